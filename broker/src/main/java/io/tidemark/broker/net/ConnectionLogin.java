@@ -150,15 +150,23 @@ final class ConnectionLogin {
                 responder.respond(response);
             }
             case AuthenticationStep.Refuse(Optional<ApiMessage> response, Objection objection) ->
-                // Not cancelled when the connection closes, since the request keeps its frame until its response.
-                connection.shard().schedule(shared.listener().failureDelayMs(), () -> {
-                    response.ifPresentOrElse(responder::respond, responder::respondNothing);
-                    // In a later task, since the response is sent at the end of this one.
-                    connection.shard().execute(() -> refuse(objection));
-                });
+                refuseLater(response, objection, responder);
             case AuthenticationStep.PassOn _ ->
                 throw new IllegalStateException("a token cannot be passed on");
         }
+    }
+
+    /** Logs the refusal at once: the client may close the connection first, during the delay or after the response. */
+    private void refuseLater(Optional<ApiMessage> response, Objection objection,
+            Responder<ApiMessage> responder) {
+        shared.refusals().add(objection.kind(), connection.remoteAddress(), objection.sentence());
+        // Not cancelled when the connection closes, since the request keeps its frame until its response.
+        connection.shard().schedule(shared.listener().failureDelayMs(), () -> {
+            response.ifPresentOrElse(responder::respond, responder::respondNothing);
+            // In a later task, since the response is sent at the end of this one.
+            connection.shard()
+                    .execute(() -> connection.close(CloseReason.NOT_AUTHENTICATED, objection.sentence()));
+        });
     }
 
     private void evaluate(AuthenticationStep.Evaluate evaluate, Responder<ApiMessage> responder) {

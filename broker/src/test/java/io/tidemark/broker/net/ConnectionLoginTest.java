@@ -69,7 +69,7 @@ class ConnectionLoginTest {
         client.send(RawClient.frame(ApiKeys.METADATA, VERSION, 2, new MetadataRequestData().setTopics(null)));
     }
 
-    /** The log line follows the end of the connection. */
+    /** The log line may follow the end of the connection. */
     private static void requireRefusal(TestNetwork network, String cause) throws InterruptedException {
         Waits.until("the refusal is logged", () -> !network.refusals.isEmpty());
         assertThat(network.refusals).singleElement().asString().contains(cause);
@@ -125,7 +125,7 @@ class ConnectionLoginTest {
     }
 
     @Test
-    void aClientThatDoesNotWaitForTheFailureLeavesNoMemoryBehind() throws Exception {
+    void aClientThatDoesNotWaitForTheFailureIsLoggedAndLeavesNoMemoryBehind() throws Exception {
         try (TestNetwork network = network(LIMITS)) {
             try (RawClient client = network.client()) {
                 handshake(client, VERSION);
@@ -135,6 +135,7 @@ class ConnectionLoginTest {
             }
             Waits.until("the connection has ended", () -> network.ended.get() == 1);
             Waits.until("the memory is free", () -> network.memory.used() == 0);
+            requireRefusal(network, "User:ann has another password");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.controller.client;
 
 import com.google.protobuf.Message;
+import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;

@@ -2,6 +2,7 @@ package io.tidemark.controller.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Randomness;

@@ -3,6 +3,7 @@ package io.tidemark.controller.client;
 import com.google.protobuf.Message;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Randomness;

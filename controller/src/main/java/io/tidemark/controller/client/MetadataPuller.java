@@ -5,6 +5,7 @@ import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ContradictingRecord;
 import io.tidemark.common.metadata.record.MalformedRecord;
+import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Outcome;

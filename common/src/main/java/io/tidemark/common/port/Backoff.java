@@ -1,18 +1,16 @@
-package io.tidemark.controller.client;
-
-import io.tidemark.common.port.Randomness;
+package io.tidemark.common.port;
 
 /**
  * Exponential backoff with jitter: the pause doubles up to a maximum, and a random part of it, at least half, is used,
  * so that many nodes do not retry at the same moment. Confined to one thread.
  */
-final class Backoff {
+public final class Backoff {
     private final Randomness randomness;
     private final int firstMs;
     private final int maxMs;
     private int nextMs;
 
-    Backoff(Randomness randomness, int firstMs, int maxMs) {
+    public Backoff(Randomness randomness, int firstMs, int maxMs) {
         if (firstMs < 1 || maxMs < firstMs)
             throw new IllegalArgumentException("no backoff: from " + firstMs + " to " + maxMs + " ms");
         this.randomness = randomness;
@@ -22,7 +20,7 @@ final class Backoff {
     }
 
     /** Returns the next pause in milliseconds, at least 1. */
-    int nextMs() {
+    public int nextMs() {
         int most = nextMs;
         nextMs = (int) Math.min(maxMs, 2L * nextMs);
         int least = (most + 1) / 2;
@@ -30,7 +28,7 @@ final class Backoff {
     }
 
     /** Called after a success: the next pause is the first one again. */
-    void reset() {
+    public void reset() {
         nextMs = firstMs;
     }
 }

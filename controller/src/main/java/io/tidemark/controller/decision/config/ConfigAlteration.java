@@ -113,7 +113,7 @@ final class ConfigAlteration {
     private Optional<Refusal> refuseTogether(ConfigTarget.Found target, Map<String, String> result,
             ConfigChanged.Builder event) {
         return switch (target.keys()) {
-            case TOPIC -> topicConfigs.refuseTogether(result)
+            case TOPIC -> topicConfigs.refuseTogether(target.resource().name(), result)
                     .or(() -> topicConfigs.refuseChange(image.configs().of(target.resource()).values(),
                             result));
             case GROUP -> GroupRules.problem(result, context.config())

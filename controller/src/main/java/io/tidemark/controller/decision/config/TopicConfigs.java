@@ -45,19 +45,19 @@ public final class TopicConfigs {
     }
 
     /** Returns why a new topic cannot have these values; empty if it can. */
-    public Optional<Refusal> refuse(Map<String, String> own) {
+    public Optional<Refusal> refuse(String topic, Map<String, String> own) {
         for (Map.Entry<String, String> each : own.entrySet()) {
             ConfigOperation set = ConfigOperation.set(each.getKey(), each.getValue());
             if (AlteredKey.of(DynamicConfigKeys.TOPIC, ConfigImage.EMPTY, set,
                     defaults) instanceof AlteredKey.Refused(Refusal refusal))
                 return Optional.of(refusal);
         }
-        return refuseTogether(own);
+        return refuseTogether(topic, own);
     }
 
     /** Returns why these values contradict each other; empty if they do not. */
-    Optional<Refusal> refuseTogether(Map<String, String> own) {
-        return TopicRules.problem(with(own), context.config())
+    Optional<Refusal> refuseTogether(String topic, Map<String, String> own) {
+        return TopicRules.problem(topic, with(own), context.config())
                 .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem));
     }
 

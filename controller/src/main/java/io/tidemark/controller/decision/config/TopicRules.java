@@ -1,10 +1,11 @@
 package io.tidemark.controller.decision.config;
 
-import static io.tidemark.common.config.key.TopicKeys.CLEANUP_POLICY;
 import static io.tidemark.common.config.key.TopicKeys.LOCAL_RETENTION_BYTES;
 import static io.tidemark.common.config.key.TopicKeys.LOCAL_RETENTION_MS;
 import static io.tidemark.common.config.key.TopicKeys.MAX_COMPACTION_LAG_MS;
 import static io.tidemark.common.config.key.TopicKeys.MIN_COMPACTION_LAG_MS;
+import static io.tidemark.common.config.key.TopicKeys.REMOTE_COPY_LAG_BYTES;
+import static io.tidemark.common.config.key.TopicKeys.REMOTE_COPY_LAG_MS;
 import static io.tidemark.common.config.key.TopicKeys.REMOTE_LOG_DELETE_ON_DISABLE;
 import static io.tidemark.common.config.key.TopicKeys.REMOTE_STORAGE_ENABLE;
 import static io.tidemark.common.config.key.TopicKeys.RETENTION_BYTES;
@@ -15,6 +16,7 @@ import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.TieringKeys;
 import java.util.Optional;
+import org.apache.kafka.common.internals.Topic;
 
 /** Validates the effective configs of a topic together. */
 final class TopicRules {
@@ -26,10 +28,10 @@ final class TopicRules {
     private TopicRules() {}
 
     /** Returns what is invalid, in a sentence; empty if nothing is. */
-    static Optional<String> problem(TopicConfig topic, NodeConfig node) {
+    static Optional<String> problem(String name, TopicConfig topic, NodeConfig node) {
         if (topic.get(MIN_COMPACTION_LAG_MS) > topic.get(MAX_COMPACTION_LAG_MS))
             return Optional.of(order(topic, MIN_COMPACTION_LAG_MS, MAX_COMPACTION_LAG_MS));
-        return topic.get(REMOTE_STORAGE_ENABLE) ? remoteProblem(topic, node) : Optional.empty();
+        return topic.get(REMOTE_STORAGE_ENABLE) ? remoteProblem(name, topic, node) : Optional.empty();
     }
 
     /** Returns what is invalid about a change, in a sentence; empty if nothing is. */
@@ -41,14 +43,24 @@ final class TopicRules {
                         + " to keep them and upload nothing further.");
     }
 
-    private static Optional<String> remoteProblem(TopicConfig topic, NodeConfig node) {
+    private static Optional<String> remoteProblem(String name, TopicConfig topic, NodeConfig node) {
         if (!node.get(TieringKeys.REMOTE_LOG_STORAGE_SYSTEM_ENABLE))
             return Optional.of("remote.storage.enable cannot be true while "
                     + TieringKeys.REMOTE_LOG_STORAGE_SYSTEM_ENABLE + " is false.");
-        if (topic.get(CLEANUP_POLICY).contains("compact"))
-            return Optional.of("remote.storage.enable cannot be true for a topic that is compacted.");
+        if (Topic.isInternal(name))
+            return Optional.of("remote.storage.enable cannot be true for " + name
+                    + ": coordinators read it from their disks.");
         return localProblem(topic, LOCAL_RETENTION_MS, RETENTION_MS)
-                .or(() -> localProblem(topic, LOCAL_RETENTION_BYTES, RETENTION_BYTES));
+                .or(() -> localProblem(topic, LOCAL_RETENTION_BYTES, RETENTION_BYTES))
+                .or(() -> lagProblem(topic, REMOTE_COPY_LAG_MS, LOCAL_RETENTION_MS, RETENTION_MS))
+                .or(() -> lagProblem(topic, REMOTE_COPY_LAG_BYTES, LOCAL_RETENTION_BYTES, RETENTION_BYTES));
+    }
+
+    private static Optional<String> lagProblem(TopicConfig topic, ConfigKey<Long> lag, ConfigKey<Long> local,
+            ConfigKey<Long> whole) {
+        ConfigKey<Long> limit = topic.get(local) == ALL ? whole : local;
+        boolean fits = topic.get(limit) < 0 || topic.get(lag) <= topic.get(limit);
+        return fits ? Optional.empty() : Optional.of(order(topic, lag, limit));
     }
 
     private static Optional<String> localProblem(TopicConfig topic, ConfigKey<Long> local,

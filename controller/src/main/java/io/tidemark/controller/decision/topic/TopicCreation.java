@@ -1,12 +1,15 @@
 package io.tidemark.controller.decision.topic;
 
 import io.tidemark.common.config.key.DynamicConfigKeys;
+import io.tidemark.common.config.key.TopicKeys;
+import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.ConfigChanged;
 import io.tidemark.common.metadata.record.ConfigEntry;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.PartitionCreated;
 import io.tidemark.common.metadata.record.TopicCreated;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.decision.BoundedBatch;
@@ -70,7 +73,8 @@ final class TopicCreation {
     }
 
     Outcome create(CreatableTopic topic) {
-        Optional<Refusal> refusal = refuseName(topic.name()).or(() -> refuseConfigs(topic));
+        Optional<Refusal> refusal = refuseName(topic.name()).or(() -> refuseConfigs(topic))
+                .or(() -> refuseRestore(topic));
         if (refusal.isPresent())
             return new Outcome.Refused(refusal.get());
         return switch (topic.assignments().isEmpty() ? placed(topic) : assigned(topic)) {
@@ -83,7 +87,8 @@ final class TopicCreation {
         Optional<Refusal> overQuota = context.quota().charge(partitions.replicas().size());
         if (overQuota.isPresent())
             return new Outcome.Refused(overQuota.get());
-        Uuid id = ids.next();
+        Optional<RestoredTopic> restored = restoreOf(topic).flatMap(RestoredTopic::parse);
+        Uuid id = restored.map(each -> ids.take(each.topicId())).orElseGet(ids::next);
         Map<String, String> own = own(topic);
         own.replaceAll((name, value) -> DynamicConfigKeys.TOPIC.find(name)
                 .map(key -> DynamicConfigKeys.withoutDuplicates(key, value))
@@ -95,12 +100,44 @@ final class TopicCreation {
                 .build());
         if (!own.isEmpty())
             records.add(configChanged(topic.name(), own));
-        records.addAll(partitions.toRecords(image, context, id, 0));
+        for (MetadataRecord each : partitions.toRecords(image, context, id, 0))
+            records.add(restored.map(from -> continuing(each, from)).orElse(each));
         if (!batch.add(records))
             return new Outcome.Refused(BoundedBatch.tooLarge());
         created.add(topic.name());
         return new Outcome.Created(id, partitions.replicas().size(), partitions.replicas().getFirst().size(),
                 own);
+    }
+
+    /**
+     * Makes a new partition continue a stored one. Only its leader is in sync, and so looks into the remote storage before
+     * it leads; the followers join when their logs begin where its log does.
+     */
+    private static MetadataRecord continuing(MetadataRecord created, RestoredTopic from) {
+        PartitionCreated partition = created.getPartitionCreated();
+        return created.toBuilder().setPartitionCreated(
+                partition.toBuilder().setLeaderEpoch(from.leaderEpoch()).clearIsr()
+                        .addIsr(partition.getLeader()))
+                .build();
+    }
+
+    private static Optional<String> restoreOf(CreatableTopic topic) {
+        return topic.configs().stream().filter(each -> each.name().equals(RestoredTopic.CONFIG))
+                .map(CreatableTopicConfig::value).reduce((_, later) -> later);
+    }
+
+    private Optional<Refusal> refuseRestore(CreatableTopic topic) {
+        Optional<String> text = restoreOf(topic);
+        if (text.isEmpty())
+            return Optional.empty();
+        Optional<RestoredTopic> restored = RestoredTopic.parse(text.get());
+        if (restored.isEmpty() || !configs.with(own(topic)).get(TopicKeys.REMOTE_STORAGE_ENABLE))
+            return refused(Errors.INVALID_CONFIG,
+                    RestoredTopic.CONFIG + " must be TOPICID:LEADEREPOCH, for a topic with"
+                            + " remote.storage.enable; 'tidemark tier restore' sets it.");
+        return ids.isFree(restored.get().topicId()) ? Optional.empty()
+                : refused(Errors.INVALID_CONFIG,
+                        "There is a topic with the id " + restored.get().topicId() + " already.");
     }
 
     private static MetadataRecord configChanged(String topic, Map<String, String> own) {
@@ -132,7 +169,7 @@ final class TopicCreation {
                 return refused(Errors.INVALID_CONFIG,
                         "The config " + shown(config.name()) + " has no value.");
         }
-        return configs.refuse(own(topic));
+        return configs.refuse(topic.name(), own(topic));
     }
 
     private static String shown(String text) {
@@ -144,7 +181,7 @@ final class TopicCreation {
     private static Map<String, String> own(CreatableTopic topic) {
         Map<String, String> own = new TreeMap<>();
         for (CreatableTopicConfig config : topic.configs()) {
-            if (config.value() != null)
+            if (config.value() != null && !config.name().equals(RestoredTopic.CONFIG))
                 own.put(config.name(), config.value());
         }
         return own;

@@ -23,8 +23,19 @@ final class TopicIds {
     /** Returns an id that no topic has. If the randomness repeats itself, the next free one. */
     Uuid next() {
         Uuid id = version4(randomness.nextLong(), randomness.nextLong());
-        while (topics.topic(id) != null || !drawn.add(id))
+        while (!isFree(id))
             id = version4(id.getMostSignificantBits(), id.getLeastSignificantBits() + 1);
+        return take(id);
+    }
+
+    /** Returns whether no topic has an id, and none of this request. */
+    boolean isFree(Uuid id) {
+        return topics.topic(id) == null && !drawn.contains(id);
+    }
+
+    /** Reserves a free id, and returns it. */
+    Uuid take(Uuid id) {
+        drawn.add(id);
         return id;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.common.config.ConfigSource;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.TopicKeys;
+import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
@@ -210,6 +211,54 @@ class CreateTopicsTest {
             assertThat(only(controllerResult).errorCode()).isZero();
         else
             assertRefused(controllerResult, Errors.INVALID_CONFIG, why);
+    }
+
+    private static ControllerResult<CreateTopicsResponseData> tiered(ClusterImage image, String name,
+            String... configs) {
+        CreatableTopic topic = topic(name, 2, 3);
+        config(topic, "remote.storage.enable", "true");
+        for (int i = 0; i < configs.length; i += 2)
+            config(topic, configs[i], configs[i + 1]);
+        return new CreateTopics().decide(image, request(topic),
+                ClusterImages.context("remote.log.storage.system.enable=true"));
+    }
+
+    @Test
+    void aTopicInRemoteStorageMayBeCompactedAndIsCopiedBeforeItLeavesTheDisk() {
+        assertThat(only(tiered(THREE, "t", "cleanup.policy", "compact")).errorCode()).isZero();
+        assertRefused(tiered(THREE, "t", "local.retention.ms", "1000", "remote.copy.lag.ms", "1001"),
+                Errors.INVALID_CONFIG, "remote.copy.lag.ms is 1001, but must be at most local.retention.ms");
+    }
+
+    @Test
+    void theTopicsOfCoordinatorsStayOnTheDisks() {
+        for (String name : List.of("__consumer_offsets", "__transaction_state", "__share_group_state"))
+            assertRefused(tiered(THREE, name), Errors.INVALID_CONFIG,
+                    "coordinators read it from their disks");
+    }
+
+    @Test
+    void aRestoredTopicHasItsOldIdALaterLeaderEpochAndOnlyItsLeadersInSync() {
+        RestoredTopic restored = new RestoredTopic(new Uuid(7, 7), 1_005);
+        ClusterImage image = ClusterImages.replayed(THREE,
+                tiered(THREE, "t", RestoredTopic.CONFIG, restored.toString()).records());
+        assertThat(ClusterImages.topic(image, "t").id()).isEqualTo(restored.topicId());
+        assertThat(ClusterImages.topic(image, "t").partitions()).hasSize(2).allSatisfy(partition -> {
+            assertThat(partition.leaderEpoch()).isEqualTo(1_005);
+            assertThat(partition.isr().toArray()).containsExactly(partition.leader());
+        });
+        assertThat(image.configs().of(ConfigResource.topic("t")).values())
+                .containsOnlyKeys("remote.storage.enable");
+        assertRefused(tiered(image, "u", RestoredTopic.CONFIG, restored.toString()), Errors.INVALID_CONFIG,
+                "There is a topic with the id");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"''", "yes", "AAAAAAAAAAcAAAAAAAAABw:0", "AAAAAAAAAAcAAAAAAAAABw:9999999999",
+        "AAAAAAAAAAAAAAAAAAAAAQ:5"})
+    void aRestoreNeedsAnIdAndAnEpochThatATopicMayHave(String value) {
+        assertRefused(tiered(THREE, "t", RestoredTopic.CONFIG, value), Errors.INVALID_CONFIG,
+                "remote.storage.restore must be TOPICID:LEADEREPOCH");
     }
 
     @Test

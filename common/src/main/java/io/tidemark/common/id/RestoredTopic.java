@@ -1,0 +1,35 @@
+package io.tidemark.common.id;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.Uuid;
+
+/**
+ * Asks CreateTopics for a topic that continues one in remote storage. It is sent as the config {@link #CONFIG}, which is
+ * not stored.
+ *
+ * @param topicId the id under which the records are stored
+ * @param leaderEpoch the first leader epoch of all partitions; later than any that the topic has had
+ */
+public record RestoredTopic(Uuid topicId, int leaderEpoch) {
+    public static final String CONFIG = "remote.storage.restore";
+
+    private static final Pattern TEXT = Pattern.compile("([A-Za-z0-9_-]{22}):([1-9][0-9]{0,8})");
+
+    /** Reads {@code TOPICID:LEADEREPOCH}; returns nothing for another text, or an id that Kafka reserves. */
+    public static Optional<RestoredTopic> parse(String text) {
+        Matcher parts = TEXT.matcher(text);
+        if (!parts.matches())
+            return Optional.empty();
+        Uuid id = Uuid.fromString(parts.group(1));
+        return id.getMostSignificantBits() == 0 ? Optional.empty()
+                : Optional.of(new RestoredTopic(id, Integer.parseInt(parts.group(2))));
+    }
+
+    /** The value of the config. */
+    @Override
+    public String toString() {
+        return topicId + ":" + leaderEpoch;
+    }
+}

@@ -47,7 +47,7 @@ record GuardedNodeStatus(NodeStatusHandler handler,
             return alter;
         AccessRight describe = AccessRight.onCluster(AclOperation.DESCRIBE);
         boolean needsDescribe = request.getIncludeCluster() || request.getIncludeThrottled()
-                || request.hasScrub();
+                || request.getIncludeTiers() || request.hasScrub();
         if (needsDescribe && !client.has(describe))
             return describe;
         return client.quietly().mayOnCluster(AclOperation.DESCRIBE) ? null

@@ -72,6 +72,11 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
         this.io = io;
     }
 
+    /** Adds its partition and leader epoch to its state. */
+    CoordinatorRuntime.CommittedState<S> with(S committed) {
+        return new CoordinatorRuntime.CommittedState<>(partition.id(), leaderEpoch, committed);
+    }
+
     boolean isOf(Partition other) {
         return partition.id().equals(other.id());
     }

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -190,6 +191,19 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
      * @param done called with the results, and the last error of a coordinator or NONE; on the thread of the last one
      */
     public <T> void queryAll(Query<M, S, R, T> question, QueryCallback<T> done) {
+        queryEach(_ -> question, done);
+    }
+
+    /** The committed state of the coordinator that leads a partition in a leader epoch. */
+    public record CommittedState<S>(TopicIdPartition partition, int leaderEpoch, S state) {}
+
+    /** Reads the states of all coordinators of this broker that serve; otherwise as {@link #queryAll}. */
+    public void committedStates(QueryCallback<CommittedState<S>> done) {
+        queryEach(each -> (_, step) -> each.with(step.committed()), done);
+    }
+
+    private <T> void queryEach(Function<Coordinator<M, S, R>, Query<M, S, R, T>> question,
+            QueryCallback<T> done) {
         AtomicReference<Errors> error = new AtomicReference<>(Errors.NONE);
         List<List<T>> results = new ArrayList<>();
         Countdown running = new Countdown(shards.size(),
@@ -200,7 +214,7 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
             on.shard().dispatch(() -> {
                 for (Coordinator<M, S, R> each : on.all())
                     each.submit(
-                            (machine, step) -> ofShard.add(question.run(machine, step)),
+                            (machine, step) -> ofShard.add(question.apply(each).run(machine, step)),
                             error::set);
                 running.countDown();
             }, () -> {

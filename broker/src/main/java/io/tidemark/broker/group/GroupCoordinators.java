@@ -92,6 +92,11 @@ public final class GroupCoordinators {
         runtime.queryAll(query, done);
     }
 
+    /** Reads the groups of all coordinators of this broker; see {@link CoordinatorRuntime#committedStates}. */
+    public void committedStates(QueryCallback<CoordinatorRuntime.CommittedState<GroupsState>> done) {
+        runtime.committedStates(done);
+    }
+
     /** Deletes what is stored about deleted topics, so that a new topic with the same name starts without any. */
     public void onDelta(ClusterDelta delta) {
         boolean hasDeleted = false;

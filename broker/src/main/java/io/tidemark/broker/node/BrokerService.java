@@ -12,6 +12,9 @@ interface BrokerService {
         return List.of();
     }
 
+    /** Starts its periodic tasks. Called by the thread that runs the node. */
+    default void begin() {}
+
     /** Applies a change of the metadata. Called on the shard that applies the metadata; must not block. */
     default void onDelta(ClusterDelta delta) {}
 

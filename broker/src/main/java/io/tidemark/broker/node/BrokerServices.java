@@ -37,7 +37,6 @@ final class BrokerServices {
     private final Optional<AccessService> access;
     private final ShareConsumerService shareConsumers;
     private final QuotaService quotas;
-    private final DiskService disks;
     private final List<BrokerService> services;
 
     /**
@@ -68,13 +67,13 @@ final class BrokerServices {
         shareConsumers = new ShareConsumerService(context, replicas.host(), shareStates.store(),
                 deadLetters.letters());
         quotas = new QuotaService(context, addresses);
-        disks = new DiskService(context, replicas.host());
         status = new StatusService(context, replicas, new ThrottleStatus(quotas.requests(), addresses),
                 shareConsumers.partitions(), replicas.loadReporter()::status, isStopping);
         // Deltas are applied in this order, and services are closed in the reverse one. The replicas must be first:
         // they publish the new image, which the others read; and until the others are closed, these may still use logs.
         services = List.of(replicas, shareStates, groups, transactions, deadLetters, shareConsumers, status,
-                quotas, disks,
+                quotas, new DiskService(context, replicas.host()),
+                new CatalogService(context, replicas.remoteStorage(), groups.coordinators()),
                 new Handlers(RecordApis.all(context.config(), context.images(), replicas.host(),
                         context.environment().clock(), transactions.verifier(), fetchConnections)),
                 new Handlers(ClusterApis.all(context.config(), context.images(), context.forwarding(),
@@ -102,9 +101,7 @@ final class BrokerServices {
 
     /** Starts the periodic tasks. */
     void begin() {
-        replicas.host().begin();
-        quotas.begin();
-        disks.begin();
+        services.forEach(BrokerService::begin);
     }
 
     /** Called with each new broker epoch, on the shard that applies the metadata. */

@@ -48,7 +48,8 @@ final class DiskService implements BrokerService {
                 host::applyRetention);
     }
 
-    void begin() {
+    @Override
+    public void begin() {
         context.firstShard().execute(watch::begin);
         context.firstShard().schedule(FIRST_BALLAST_MS, this::loadBallast);
     }

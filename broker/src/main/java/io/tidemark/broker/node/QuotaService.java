@@ -34,7 +34,8 @@ final class QuotaService implements BrokerService {
     }
 
     /** Starts to forget clients that are not seen any more. */
-    void begin() {
+    @Override
+    public void begin() {
         shard.schedule(FORGET_EVERY_MS, () -> {
             requests.forgetUnused();
             addresses.forgetUnused();

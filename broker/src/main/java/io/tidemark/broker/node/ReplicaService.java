@@ -118,6 +118,10 @@ final class ReplicaService implements BrokerService {
         return loadReporter;
     }
 
+    Optional<RemoteStorage> remoteStorage() {
+        return remoteStorage;
+    }
+
     /** Returns which replicas are damaged. */
     DamagedReplicas damaged() {
         return damaged;
@@ -125,6 +129,11 @@ final class ReplicaService implements BrokerService {
 
     LeaderContact leaderContact() {
         return leaderContact;
+    }
+
+    @Override
+    public void begin() {
+        host.begin();
     }
 
     @Override

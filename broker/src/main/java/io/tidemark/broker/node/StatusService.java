@@ -9,11 +9,13 @@ import io.tidemark.broker.status.DiskStatuses;
 import io.tidemark.broker.status.OwnStatus;
 import io.tidemark.broker.status.ShareGroupStatuses;
 import io.tidemark.broker.status.ThrottleStatus;
+import io.tidemark.broker.status.TierStatuses;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.wire.NodeStatusBody;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -27,6 +29,7 @@ final class StatusService implements BrokerService {
     private final RequestedScrubs scrubs;
     private final ThrottleStatus throttled;
     private final ShareGroupStatuses shareGroups;
+    private final Optional<TierStatuses> tiers;
     private final Supplier<String> balance;
 
     /**
@@ -45,6 +48,9 @@ final class StatusService implements BrokerService {
                 context.environment().clock());
         damage = new DamageStatus(replicas.damaged());
         disks = new DiskStatuses(context.store().directories());
+        tiers = replicas.remoteStorage().map(
+                storage -> new TierStatuses(replicas.host().shards(), storage.health(),
+                        context.environment().clock()));
         scrubs = new RequestedScrubs(context.firstShard(), context.environment().clock(), replicas.host());
     }
 
@@ -72,7 +78,14 @@ final class StatusService implements BrokerService {
         if (request.getIncludeThrottled())
             throttled.addTo(response);
         shareGroups.addTo(response, request.getShareGroupsList(),
-                () -> addScrub(request, response, responder));
+                () -> addTiers(request, response, () -> addScrub(request, response, responder)));
+    }
+
+    private void addTiers(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
+        if (tiers.isPresent() && (request.getIncludeCluster() || request.getIncludeTiers()))
+            tiers.get().addTo(response, request, done);
+        else
+            done.run();
     }
 
     private void addScrub(NodeStatusRequest request, NodeStatusResponse.Builder response,

@@ -7,6 +7,7 @@ import io.tidemark.replication.directory.LogRemoval;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.repair.ScrubRun;
@@ -197,8 +198,10 @@ public final class ShardReplicas {
 
     /** Deletes a replica whose topic was deleted; its leader also deletes the records in remote storage. */
     void topicDeleted(TopicIdPartition gone) {
-        if (slots.get(gone.topicPartition()) instanceof Slot.Open open && isSame(gone, open.newest()))
-            open.partition().deleteRemoteRecords();
+        LeaderTiering tiering = find(gone) instanceof PartitionLookup.Hosted(Partition here) ? here.tiering()
+                : null;
+        if (tiering != null)
+            tiering.deleteAll();
         unassign(gone);
     }
 

@@ -81,12 +81,25 @@ public final class TopicSettings {
     }
 
     private LogConfig.Tiering tiering(TopicConfig topic) {
-        return new LogConfig.Tiering(
-                hasRemoteStorage && topic.get(TopicKeys.REMOTE_STORAGE_ENABLE) && !isCompacted(topic),
-                new LogConfig.Retention(local(topic, TopicKeys.LOCAL_RETENTION_MS, TopicKeys.RETENTION_MS),
-                        local(topic, TopicKeys.LOCAL_RETENTION_BYTES, TopicKeys.RETENTION_BYTES)),
+        LogConfig.Retention local = new LogConfig.Retention(
+                local(topic, TopicKeys.LOCAL_RETENTION_MS, TopicKeys.RETENTION_MS),
+                local(topic, TopicKeys.LOCAL_RETENTION_BYTES, TopicKeys.RETENTION_BYTES));
+        LogConfig.CopyLag lag = new LogConfig.CopyLag(lag(topic, TopicKeys.REMOTE_COPY_LAG_MS, local.ms()),
+                lag(topic, TopicKeys.REMOTE_COPY_LAG_BYTES, local.bytes()));
+        LogConfig.BacklogLimit backlog = new LogConfig.BacklogLimit(
+                broker.currentValue(TieringKeys.REMOTE_LOG_BACKLOG_MAX_DISK_PERCENT),
+                broker.currentValue(TieringKeys.REMOTE_LOG_BACKLOG_POLICY).equals("delete")
+                        && !isCompacted(topic));
+        return new LogConfig.Tiering(hasRemoteStorage && topic.get(TopicKeys.REMOTE_STORAGE_ENABLE), local,
                 !topic.get(TopicKeys.REMOTE_LOG_COPY_DISABLE),
-                topic.get(TopicKeys.REMOTE_LOG_DELETE_ON_DISABLE));
+                topic.get(TopicKeys.REMOTE_LOG_DELETE_ON_DISABLE), lag,
+                backlog);
+    }
+
+    /** A negative lag stands for the local retention. */
+    private static long lag(TopicConfig topic, ConfigKey<Long> key, long localRetention) {
+        long value = topic.get(key);
+        return value < 0 ? localRetention : value;
     }
 
     private static long local(TopicConfig topic, ConfigKey<Long> local, ConfigKey<Long> total) {

@@ -49,6 +49,11 @@ final class LazyStore implements ObjectStore {
     }
 
     @Override
+    public void read(String name, long position, ByteBuffer target) throws IOException {
+        store().read(name, position, target);
+    }
+
+    @Override
     public void list(String prefix, Consumer<StoredObject> sink) throws IOException {
         store().list(prefix, sink);
     }

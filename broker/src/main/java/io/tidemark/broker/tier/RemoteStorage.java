@@ -2,6 +2,7 @@ package io.tidemark.broker.tier;
 
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.CompactionKeys;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.RemoteStorageUrl;
 import io.tidemark.common.config.key.TieringKeys;
@@ -12,12 +13,16 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
+import io.tidemark.replication.tier.CacheFiles;
+import io.tidemark.replication.tier.ObjectStore;
 import io.tidemark.replication.tier.RemoteReads;
 import io.tidemark.replication.tier.ShardTier;
 import io.tidemark.replication.tier.StoreHealth;
+import io.tidemark.replication.tier.Transfers;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -35,6 +40,7 @@ public final class RemoteStorage implements MetricSource {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteStorage.class);
     private static final int UPLOADS = 10;
     private static final int DOWNLOADS = 8;
+    private static final int COMPACTIONS = 1;
     private static final int MAX_WAITING = 10_000;
     private static final int CLOSE_MS = 2_000;
 
@@ -44,6 +50,7 @@ public final class RemoteStorage implements MetricSource {
     private final Randomness randomness;
     private final RemoteReads.Settings reads;
     private final BackgroundCopyThrottle copies;
+    private final BackgroundCopyThrottle compactions;
     private final BoundedPool uploads;
     private final BoundedPool downloads;
 
@@ -61,8 +68,10 @@ public final class RemoteStorage implements MetricSource {
                 () -> setting(TieringKeys.REMOTE_LOG_MANAGER_COPIER_THREAD_POOL_SIZE),
                 () -> setting(TieringKeys.REMOTE_LOG_MANAGER_COPY_MAX_BYTES_PER_SECOND),
                 clock.monotonicNanos());
-        this.reads = new RemoteReads.Settings(new LazyStore(opener), new StoreHealth(), downloads, disk,
-                cache(config),
+        this.compactions = new BackgroundCopyThrottle(COMPACTIONS, () -> Long.MAX_VALUE,
+                clock.monotonicNanos());
+        this.reads = new RemoteReads.Settings(new LazyStore(opener), new StoreHealth(clock), downloads,
+                new CacheFiles(disk, cache(config)),
                 () -> setting(TieringKeys.REMOTE_LOG_INDEX_FILE_CACHE_TOTAL_SIZE_BYTES)
                         / ShardGroup.defaultShards(),
                 new BackgroundCopyThrottle(1,
@@ -105,25 +114,45 @@ public final class RemoteStorage implements MetricSource {
     /** Adds the remote storage to the context of the replicas of a shard. */
     public ReplicaContext extend(ReplicaContext context, int shard) {
         return context.with(
-                new ShardTier(context.shard(), clock, randomness, reads.store(), reads.health(), uploads,
-                        copies,
-                        new RemoteReads(context.shard(), clock, reads, String.valueOf(shard)),
-                        config.get(TieringKeys.REMOTE_LOG_MANAGER_TASK_INTERVAL_MS)));
+                new ShardTier(clock, randomness, store(), transfers(context.shard()), copies, compactions,
+                        () -> setting(CompactionKeys.LOG_CLEANER_DEDUPE_BUFFER_SIZE),
+                        new RemoteReads(context.shard(), clock, reads), intervalMs()));
+    }
+
+    public ObjectStore store() {
+        return reads.store();
+    }
+
+    public StoreHealth health() {
+        return reads.health();
+    }
+
+    /** Returns the threads for work of a shard that writes into the store. */
+    public Transfers transfers(Shard shard) {
+        return new Transfers(shard, uploads, health());
+    }
+
+    /** How often something is looked for that must be uploaded or deleted, in milliseconds. */
+    public long intervalMs() {
+        return config.get(TieringKeys.REMOTE_LOG_MANAGER_TASK_INTERVAL_MS);
     }
 
     @Override
     public void addTo(MetricPage page) {
-        StoreHealth health = reads.health();
+        StoreHealth health = health();
         page.counter("kafka_server_brokertopicmetrics_remotecopybytes_total",
                 "Bytes copied to remote storage.")
                 .add(health.copiedBytes());
         page.counter("kafka_server_brokertopicmetrics_remotefetchbytes_total",
                 "Bytes read from remote storage.")
                 .add(health.fetchedBytes());
+        page.gauge("kafka_server_brokertopicmetrics_remotecopylagbytes",
+                "Bytes of closed segments that the leaders have not copied to remote storage yet.")
+                .add(health.pendingBytes());
         page.counter("tidemark_remote_storage_failures_total", "Requests to remote storage that failed.")
                 .add(health.failures());
         page.gauge("tidemark_remote_storage_up", "Whether the last request to remote storage was successful.")
-                .add(health.problem() == null ? 1 : 0);
+                .add(health.outage() == null ? 1 : 0);
     }
 
     /** Ends the transfers, or leaves those that take long. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
@@ -61,11 +62,23 @@ final class S3Store implements ObjectStore {
 
     @Override
     public ByteBuffer read(String name, long position, int length) throws IOException {
+        return read(name, position, length, ByteBuffer::allocate);
+    }
+
+    @Override
+    public void read(String name, long position, ByteBuffer target) throws IOException {
+        ByteBuffer received = read(name, position, target.remaining(),
+                size -> target.slice(target.position(), size));
+        target.position(target.position() + received.remaining());
+    }
+
+    private ByteBuffer read(String name, long position, int length, IntFunction<ByteBuffer> memory)
+            throws IOException {
         // A range has at least one byte.
         String range = "bytes=" + position + "-" + (position + Math.max(1, length) - 1);
         try {
             return client.getObject(request -> request.bucket(bucket.name()).key(key(name)).range(range),
-                    new RangeReceiver(position, length));
+                    new RangeReceiver(position, length, memory));
         } catch (NoSuchKeyException e) {
             throw (IOException) new NoSuchFileException(name).initCause(e);
         } catch (SdkException e) {

@@ -9,6 +9,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.utils.Md5Utils;
 
 /**
  * Uploads objects: small ones by one request, others in parts. What a process leaves that dies between two parts is not
@@ -38,7 +39,8 @@ final class S3Upload {
         long size = content.size();
         try {
             if (size <= partBytes)
-                client.putObject(request -> request.bucket(bucket).key(key), body(content, 0, size));
+                client.putObject(request -> request.bucket(bucket).key(key).contentMD5(md5(content, 0, size)),
+                        body(content, 0, size));
             else
                 uploadParts(key, content, size);
         } catch (UnreadableContentException e) {
@@ -63,9 +65,12 @@ final class S3Upload {
         List<CompletedPart> parts = new ArrayList<>();
         for (long position = 0; position < size; position += length) {
             int number = parts.size() + 1;
-            RequestBody body = body(content, position, Math.min(length, size - position));
+            long bytes = Math.min(length, size - position);
+            String md5 = md5(content, position, bytes);
             String tag = client.uploadPart(
-                    request -> request.bucket(bucket).key(key).uploadId(id).partNumber(number), body).eTag();
+                    request -> request.bucket(bucket).key(key).uploadId(id).partNumber(number)
+                            .contentMD5(md5),
+                    body(content, position, bytes)).eTag();
             parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
         }
         return parts;
@@ -76,6 +81,16 @@ final class S3Upload {
             client.abortMultipartUpload(request -> request.bucket(bucket).key(key).uploadId(id));
         } catch (SdkException e) {
             cause.addSuppressed(e);
+        }
+    }
+
+    /** Returns the one checksum that every store with S3's API compares with what it has received. */
+    private static String md5(Content content, long position, long length) {
+        try {
+            return Md5Utils.md5AsBase64(
+                    new BufferedInputStream(new ContentStream(content, position, length), READ_BYTES));
+        } catch (IOException e) {
+            throw new UnreadableContentException(e);
         }
     }
 

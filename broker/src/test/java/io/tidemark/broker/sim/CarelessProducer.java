@@ -3,6 +3,8 @@ package io.tidemark.broker.sim;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedShard;
+import java.nio.ByteBuffer;
+import java.util.function.BiFunction;
 
 /** A producer that sends batches with acks 0 or 1 to one partition, and ignores the responses. */
 final class CarelessProducer {
@@ -12,9 +14,18 @@ final class CarelessProducer {
     private final SimulatedPartition partition;
     private final SimulatedShard shard;
     private final SeededRandomness random;
+    private final BiFunction<int[], SeededRandomness, ByteBuffer> batchOf;
     private boolean isStopped;
 
     CarelessProducer(ClusterWorld world, SimulatedPartition partition) {
+        this(world, partition, (values, random) -> Batches.of(world.scheduler.clock().wallMs(),
+                ClusterProducer.records(values, random)));
+    }
+
+    /** @param batchOf creates a batch with a record for each value */
+    CarelessProducer(ClusterWorld world, SimulatedPartition partition,
+            BiFunction<int[], SeededRandomness, ByteBuffer> batchOf) {
+        this.batchOf = batchOf;
         this.world = world;
         this.partition = partition;
         random = world.random.fork("careless " + partition);
@@ -30,13 +41,14 @@ final class CarelessProducer {
         if (isStopped)
             return;
         int to = partition.likelyLeader(world, random);
-        byte[][] records = ClusterProducer.records(world.nextValues(random), random);
+        ByteBuffer batch = batchOf.apply(world.nextValues(random), random);
         if (to >= 0)
             world.clientHost.sendDatagram(world.broker(to).host, ClusterBroker.PORT, (Runnable) () -> {
                 ClusterBroker.Incarnation incarnation = world.broker(to).incarnation();
                 if (incarnation != null)
                     ProduceAttempt.begin(partition, incarnation,
-                            Batches.of(world.scheduler.clock().wallMs(), records), random.nextInt(2),
+                            ByteBuffer.allocateDirect(batch.remaining()).put(batch.duplicate()).flip(),
+                            random.nextInt(2),
                             _ -> {});
             });
         shard.schedule(random.nextInt(MAX_PAUSE_MS), this::next);

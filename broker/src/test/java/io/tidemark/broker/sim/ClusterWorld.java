@@ -182,6 +182,8 @@ final class ClusterWorld {
         }
         network.datagrams(NEVER, NEVER);
         faultInjector.end();
+        if (remoteStorage != null)
+            remoteStorage.heal(); // a replica that is far behind needs it to join
         converge("all are in sync", () -> allTakePart() && invariants.areAllInSync());
         clients.stop();
         runFor(1_000);
@@ -241,7 +243,7 @@ final class ClusterWorld {
 
     /** Returns whether replicas compact the partition, each at its own time, so that their logs differ. */
     boolean isCompacted(SimulatedPartition partition) {
-        return seed.segmentMs().isPresent() && isCompacted(partition.id().topic());
+        return clients.isCompacted() || (seed.segmentMs().isPresent() && isCompacted(partition.id().topic()));
     }
 
     private static boolean isCompacted(String topic) {

@@ -32,4 +32,14 @@ class RemoteStorageInClusterTest {
         assertThat(remoteReads).isPositive();
         assertThat(failures).isPositive();
     }
+
+    @Test
+    void theNewestRecordOfEachKeyStaysWhileDisksAndStoreAreCompacted() {
+        Seeds.forEach("remote-storage", 10, 5_000, seed -> {
+            CompactedTieredClients clients = new CompactedTieredClients();
+            new ClusterWorld(seed, clients).run();
+            remoteReads += clients.remoteReads();
+        });
+        assertThat(remoteReads).isPositive();
+    }
 }

@@ -2,15 +2,18 @@ package io.tidemark.broker.sim;
 
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
+import io.tidemark.replication.tier.CacheFiles;
 import io.tidemark.replication.tier.CrashingStore;
 import io.tidemark.replication.tier.DirectoryStore;
 import io.tidemark.replication.tier.FaultyStore;
+import io.tidemark.replication.tier.ObjectNames;
 import io.tidemark.replication.tier.ObjectStore;
+import io.tidemark.replication.tier.PartitionFolder;
 import io.tidemark.replication.tier.RemoteLog;
-import io.tidemark.replication.tier.RemotePartition;
 import io.tidemark.replication.tier.RemoteReads;
 import io.tidemark.replication.tier.ShardTier;
 import io.tidemark.replication.tier.StoreHealth;
+import io.tidemark.replication.tier.Transfers;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedShard;
@@ -30,7 +33,9 @@ final class SharedStore {
     private static final int THREADS = 2;
     private static final int MAX_WAITING = 20;
     private static final int CACHE_BYTES = 4_000;
+    private static final int KEY_TABLE_BYTES = 1_000;
     private static final int MAX_DELAY_MS = 60;
+    private static final int MAX_TIDYING_MS = 30_000;
     private static final int MAX_CALM_MS = 1_500;
     private static final int MAX_REQUESTS_UNTIL_CRASH = 12;
 
@@ -76,21 +81,53 @@ final class SharedStore {
         Executor downloads = incarnation.process.pool(name + " downloads", THREADS, MAX_WAITING,
                 MAX_DELAY_MS);
         ObjectStore store = new CrashingStore(faulty, disk, () -> isCrashDue(incarnation));
-        RemoteReads.Settings settings = new RemoteReads.Settings(store, new StoreHealth(), downloads, disk,
-                CACHE, () -> CACHE_BYTES, unlimited(context));
-        return context.with(new ShardTier(context.shard(), context.clock(), random.fork(name), store,
-                settings.health(), uploads, unlimited(context),
-                new RemoteReads(context.shard(), context.clock(), settings, String.valueOf(number)),
+        StoreHealth health = new StoreHealth(context.clock());
+        RemoteReads.Settings settings = new RemoteReads.Settings(store, health, downloads,
+                new CacheFiles(disk, CACHE),
+                () -> CACHE_BYTES, unlimited(context));
+        return context.with(new ShardTier(context.clock(), random.fork(name), store,
+                new Transfers(context.shard(), uploads, health), unlimited(context), unlimited(context),
+                () -> KEY_TABLE_BYTES, new RemoteReads(context.shard(), context.clock(), settings),
                 50 + random.nextInt(300)));
     }
 
     /** Returns what is stored of a partition, without faults. */
     RemoteLog contentOf(TopicIdPartition partition) {
         try {
-            return new RemotePartition(objects, partition, Integer.MAX_VALUE - 1).read();
+            return PartitionFolder.manifests(objects, ObjectNames.folderOf(partition)).log();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Deletes the orphans of a partition, as {@code tidemark tier sweep} does, and returns what is left. */
+    PartitionFolder sweep(TopicIdPartition partition) {
+        String folder = ObjectNames.folderOf(partition);
+        try {
+            objects.delete(PartitionFolder.list(objects, folder, "").orphans(false).stream()
+                    .map(each -> folder + each).toList());
+            return PartitionFolder.list(objects, folder, "");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Checks that after a sweep each partition has one leader, one manifest, its segments, and nothing else. */
+    void requireNoOrphans() {
+        for (SimulatedPartition partition : world.partitions) {
+            for (long untilMs = world.nowMs() + MAX_TIDYING_MS; hasOrphans(partition.id()); world
+                    .runFor(100)) {
+                if (world.nowMs() > untilMs)
+                    throw new AssertionError(
+                            partition + " is " + contentOf(partition.id()) + ", and the store has "
+                                    + sweep(partition.id()).names());
+            }
+        }
+    }
+
+    private boolean hasOrphans(TopicIdPartition partition) {
+        long objects = sweep(partition).names().stream().filter(each -> !each.endsWith(".snapshot")).count();
+        return objects != 2 + 2L * contentOf(partition).segmentCount();
     }
 
     /** Returns how many requests have failed. */
@@ -103,12 +140,13 @@ final class SharedStore {
     private void next() {
         if (isHealed)
             return;
-        switch (random.nextInt(8)) {
+        switch (random.nextInt(9)) {
             case 0 -> faulty.failOneIn(3);
             case 1 -> faulty.failOneIn(4 + random.nextInt(30));
             case 2 -> faulty.beginOutageOneIn(20, 10);
             case 3 -> faulty.takeDown();
             case 4, 5 -> requestsUntilCrash = 1 + random.nextInt(MAX_REQUESTS_UNTIL_CRASH);
+            case 6 -> world.partitions.forEach(each -> sweep(each.id()));
             default -> faulty.heal();
         }
         shard.schedule(random.nextInt(MAX_CALM_MS), this::next);

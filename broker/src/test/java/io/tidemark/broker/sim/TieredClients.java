@@ -26,11 +26,7 @@ final class TieredClients implements Workload {
     private static final int MAX_SEGMENT_MS = 400;
     private static final int MAX_LOCAL_BYTES = 6_000;
 
-    /**
-     * Longer than producers take to repeat a batch. A replica that begins at the leader's local log start offset does not
-     * know the batches before it, and so does not recognise them as duplicates when it leads.
-     */
-    private static final int MIN_LOCAL_MS = 2_000;
+    private static final int MAX_LOCAL_MS = 3_000;
 
     /** One seed in so many has a long outage. */
     private static final int LONG_OUTAGES = 25;
@@ -40,7 +36,6 @@ final class TieredClients implements Workload {
     private static final int RETRY_MS = 60_000;
 
     private final ClusterProducers producers = new ClusterProducers();
-    private final List<CarelessProducer> careless = new ArrayList<>();
     private final List<WholeLogReader> readers = new ArrayList<>();
 
     /** The greatest log start offset of each partition that was in the store. */
@@ -51,8 +46,6 @@ final class TieredClients implements Workload {
     private @Nullable ClusterWorld world;
     private boolean hasRetention;
 
-    /** Whether segments leave the disks so early that there cannot be idempotent producers. */
-    private boolean leavesDisksEarly;
     private long stoppedMs = Long.MAX_VALUE;
 
     @Override
@@ -69,14 +62,13 @@ final class TieredClients implements Workload {
     public Map<String, String> settings(ClusterSeed seed) {
         SeededRandomness random = new SeededRandomness(seed.seed()).fork("remote storage of topics");
         hasRetention = random.oneIn(3);
-        leavesDisksEarly = random.oneIn(2);
         Map<String, String> settings = new TreeMap<>(Map.of("remote.storage.enable", "true", "segment.ms",
                 "" + (100 + random.nextInt(MAX_SEGMENT_MS)), "retention.bytes",
                 hasRetention ? "" + (6_000 + random.nextInt(20_000)) : "-1"));
-        if (leavesDisksEarly)
+        if (random.oneIn(2))
             settings.put("local.retention.bytes", "" + random.nextInt(MAX_LOCAL_BYTES));
         else
-            settings.put("local.retention.ms", "" + (MIN_LOCAL_MS + random.nextInt(MIN_LOCAL_MS)));
+            settings.put("local.retention.ms", "" + random.nextInt(MAX_LOCAL_MS));
         return settings;
     }
 
@@ -88,16 +80,8 @@ final class TieredClients implements Workload {
     @Override
     public void begin(ClusterWorld world) {
         this.world = world;
-        if (leavesDisksEarly)
-            world.partitions.forEach(each -> beginWithoutIds(world, each));
-        else
-            producers.begin(world);
+        producers.begin(world);
         world.partitions.forEach(each -> readers.add(new WholeLogReader(world, each)));
-    }
-
-    private void beginWithoutIds(ClusterWorld in, SimulatedPartition partition) {
-        careless.add(new CarelessProducer(in, partition));
-        new ClusterConsumer(in, partition);
     }
 
     /** Returns how many records were read from the remote storage. */
@@ -154,7 +138,6 @@ final class TieredClients implements Workload {
     @Override
     public void stop() {
         producers.stop();
-        careless.forEach(CarelessProducer::stop);
         ClusterWorld world = Objects.requireNonNull(this.world);
         if (world.random.fork("long outage").oneIn(LONG_OUTAGES)) {
             world.remoteStorage().takeDown();
@@ -162,7 +145,6 @@ final class TieredClients implements Workload {
             world.remoteStorage().heal();
             world.runFor(RETRY_MS);
         }
-        world.remoteStorage().heal();
     }
 
     @Override
@@ -179,7 +161,7 @@ final class TieredClients implements Workload {
     }
 
     /** Returns whether all closed segments are in the store, and have left the leader's disk. */
-    private static boolean isAllStored(ClusterWorld world, SimulatedPartition partition) {
+    static boolean isAllStored(ClusterWorld world, SimulatedPartition partition) {
         PartitionLog log = leaderLog(world, partition);
         if (log == null
                 || (log.config().tiering().local().bytes() < 0 && new LogRestoration(log).hasClosedSegment()))
@@ -188,7 +170,7 @@ final class TieredClients implements Workload {
         return new LogRestoration(log).closedWith(Math.max(there.endOffset(), log.logStartOffset())) == null;
     }
 
-    private static @Nullable PartitionLog leaderLog(ClusterWorld world,
+    static @Nullable PartitionLog leaderLog(ClusterWorld world,
             SimulatedPartition partition) {
         int leader = partition.in(world.controller.image()).leader();
         ClusterBroker.Incarnation incarnation = leader < 0 ? null : world.broker(leader).incarnation();
@@ -208,5 +190,10 @@ final class TieredClients implements Workload {
             throw new AssertionError(
                     "the readers of " + partition + " have found " + all + ", and not " + log);
         producers.compare(partition, all);
+    }
+
+    @Override
+    public void checkFinalState(ClusterWorld world) {
+        world.remoteStorage().requireNoOrphans();
     }
 }

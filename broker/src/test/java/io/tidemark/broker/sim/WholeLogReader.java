@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a partition from its leaders, from the log start offset to the high watermark, again and again, and checks that no
- * offset is missing.
+ * offset is missing unless the partition is compacted.
  */
 final class WholeLogReader {
     private static final int WAIT_MS = 30;
@@ -148,12 +148,12 @@ final class WholeLogReader {
 
     private void add(Pass pass, ObservedRecord found, ClusterBroker.Incarnation incarnation,
             FetchedPartition response) {
-        if (found.offset() != pass.next)
+        if (found.offset() != pass.next && !world.isCompacted(partition))
             throw new AssertionError("a reader of " + partition + " asked " + incarnation + " for offset "
                     + pass.next + " and got " + found + " of a log from " + response.logStartOffset());
         partition.history().readCommitted("reader at " + incarnation, found);
         pass.records.add(found);
-        pass.next++;
+        pass.next = found.offset() + 1;
         Partition here = incarnation.readable(partition.id());
         if (here != null && found.offset() < here.log().logStartOffset())
             remoteReads++;

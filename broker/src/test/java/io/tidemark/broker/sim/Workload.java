@@ -21,6 +21,11 @@ interface Workload {
         return false;
     }
 
+    /** Returns whether its topics are compacted. */
+    default boolean isCompacted() {
+        return false;
+    }
+
     /** Returns settings of its topics that replace the usual ones. */
     default Map<String, String> settings(ClusterSeed seed) {
         return Map.of();

@@ -64,6 +64,40 @@ class S3StoreFaultTest {
     }
 
     @Test
+    void bytesThatChangeOnTheirWayAreNotStored() throws Exception {
+        try (S3Server server = new S3Server(); ObjectStore store = open(server.endpoint())) {
+            for (int size : List.of(1000, (int) S3Upload.PART_BYTES + 1))
+                assertThatThrownBy(() -> store.put("a", new ChangingContent(size)))
+                        .isInstanceOf(IOException.class)
+                        .hasMessageContaining("BadDigest");
+            assertThat(server.names()).isEmpty();
+        }
+    }
+
+    /** Begins with another byte when it is read for the first time. */
+    private static final class ChangingContent implements ObjectStore.Content {
+        private final long size;
+        private boolean wasRead;
+
+        ChangingContent(long size) {
+            this.size = size;
+        }
+
+        @Override
+        public long size() {
+            return size;
+        }
+
+        @Override
+        public void read(ByteBuffer target, long position) {
+            byte[] bytes = new byte[(int) Math.min(target.remaining(), size - position)];
+            bytes[0] = (byte) (wasRead ? 0 : 1);
+            wasRead = true;
+            target.put(bytes);
+        }
+    }
+
+    @Test
     void aWrongPasswordIsReportedByEachOperation() throws Exception {
         try (S3Server server = new S3Server();
                 ObjectStore store = open(server.endpoint(), "segments", "wrong")) {

@@ -36,6 +36,10 @@ public final class NodeStatusApi {
     /** The maximum number of share partitions in a response, of all requested groups together. */
     public static final int MAX_SHARE_PARTITIONS = 5_000;
 
+    /** The most partitions with remote storage in a response, and the longest text of the problem of one. */
+    public static final int MAX_TIERED_PARTITIONS = 4_000;
+    public static final int MAX_PROBLEM_CHARS = 300;
+
     /** The maximum number of share groups in a request. */
     public static final int MAX_SHARE_GROUPS = 100;
 

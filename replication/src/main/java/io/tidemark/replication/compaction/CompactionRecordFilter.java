@@ -1,6 +1,7 @@
 package io.tidemark.replication.compaction;
 
 import io.netty.util.collection.LongObjectHashMap;
+import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.producer.ProducerState;
 import io.tidemark.replication.producer.ProducerStates;
 import io.tidemark.replication.record.RecordBatch;
@@ -48,6 +49,9 @@ final class CompactionRecordFilter extends RecordFilter {
     private final LastProducerBatches lastProducerBatches;
     private final long cleanedUpTo;
     private final long nowMs;
+
+    /** Whether the values that tombstones delete may still be in remote storage, where both are removed in the end. */
+    private final boolean keepsTombstones;
     private RecordFilter.BatchRetentionResult retention = new BatchRetentionResult(BatchRetention.DELETE,
             false);
     private boolean dropsAll;
@@ -57,11 +61,12 @@ final class CompactionRecordFilter extends RecordFilter {
     /**
      * @param cleanedUpTo the offset up to which an earlier compaction has come: markers are deleted only below it,
      *     because recovery assumes that transactions from there have ended
-     * @param deleteRetentionMs {@code delete.retention.ms}
+     * @param config the log's configuration
      */
     CompactionRecordFilter(KeyOffsets newest, CleanedTransactionMetadata metadata,
-            LastProducerBatches lastProducerBatches, long cleanedUpTo, long nowMs, long deleteRetentionMs) {
-        super(nowMs, deleteRetentionMs);
+            LastProducerBatches lastProducerBatches, long cleanedUpTo, long nowMs, LogConfig config) {
+        super(nowMs, config.compaction().deleteRetentionMs());
+        this.keepsTombstones = config.tiering().isOn();
         this.newest = newest;
         this.metadata = metadata;
         this.lastProducerBatches = lastProducerBatches;
@@ -118,6 +123,6 @@ final class CompactionRecordFilter extends RecordFilter {
             return true;
         if (!record.hasKey() || record.offset() < newest.offsetOf(record.key()))
             return false;
-        return record.hasValue() || !areTombstonesDue;
+        return record.hasValue() || !areTombstonesDue || keepsTombstones;
     }
 }

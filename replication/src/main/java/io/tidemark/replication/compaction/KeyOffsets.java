@@ -1,11 +1,16 @@
 package io.tidemark.replication.compaction;
 
+import io.tidemark.replication.log.LogConfig.RecordRules;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
+import org.apache.kafka.common.utils.internals.CloseableIterator;
 
 /**
  * Maps each key in a part of a log to its newest offset, in an off-heap hash table of fixed size. Keys are compared by
@@ -76,8 +81,23 @@ public final class KeyOffsets implements AutoCloseable {
         table.set(ValueLayout.JAVA_LONG, at + OFFSET_AT, offset + 1);
     }
 
+    /** Puts the keys of all records of a batch, unless there may be no room for them; returns whether it has. */
+    public boolean putAll(RecordBatch batch) {
+        if (!hasRoomFor(batch.countOrNull()))
+            return false;
+        try (CloseableIterator<Record> records = batch.streamingIterator(BufferSupplier.NO_CACHING,
+                RecordRules.MAX_UNPACKED_BYTES)) {
+            while (records.hasNext()) {
+                Record record = records.next();
+                if (record.hasKey())
+                    put(record.key(), record.offset());
+            }
+        }
+        return true;
+    }
+
     /** Returns the offset of a key's newest record, or {@link #NONE}. */
-    long offsetOf(ByteBuffer key) {
+    public long offsetOf(ByteBuffer key) {
         return table.get(ValueLayout.JAVA_LONG, find(key) + OFFSET_AT) - 1;
     }
 

@@ -1,15 +1,10 @@
 package io.tidemark.replication.compaction;
 
-import io.tidemark.replication.log.LogConfig.RecordRules;
 import io.tidemark.replication.log.SegmentBatchReader;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MutableRecordBatch;
-import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 
 /**
  * Reads the dirty part of a log and collects the newest offset of each key, until the part ends or the table is full.
@@ -78,15 +73,6 @@ final class KeyScan {
 
     private void addKeys(RecordBatch batch) {
         ByteBuffer bytes = batch.buffer().slice(batch.position(), batch.sizeInBytes());
-        for (MutableRecordBatch each : MemoryRecords.readableRecords(bytes).batches()) {
-            try (CloseableIterator<Record> records = each.streamingIterator(BufferSupplier.NO_CACHING,
-                    RecordRules.MAX_UNPACKED_BYTES)) {
-                while (records.hasNext()) {
-                    Record record = records.next();
-                    if (record.hasKey())
-                        newest.put(record.key(), record.offset());
-                }
-            }
-        }
+        MemoryRecords.readableRecords(bytes).batches().forEach(newest::putAll);
     }
 }

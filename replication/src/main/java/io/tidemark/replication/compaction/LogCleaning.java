@@ -186,7 +186,7 @@ public final class LogCleaning {
         KeyOffsets table = new KeyOffsets(maxTableBytes, part.endOffset() - part.firstOffset());
         newest = table;
         filter = new CompactionRecordFilter(table, new CleanedTransactionMetadata(aborted, 0, kept::add),
-                lastProducerBatches, part.firstOffset(), nowMs, config.compaction().deleteRetentionMs());
+                lastProducerBatches, part.firstOffset(), nowMs, config);
         SegmentBatchReader dirty = new SegmentBatchReader(files,
                 sources.stream().filter(each -> each.endOffset() > part.firstOffset()).toList());
         scanned = dirty;

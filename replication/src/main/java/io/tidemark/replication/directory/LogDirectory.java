@@ -423,9 +423,15 @@ public final class LogDirectory implements AutoCloseable {
 
     /** Removes all records of a log, which then begins at {@code offset}; otherwise as {@link #truncate}. */
     public void truncateFullyAndStartAt(PartitionLog log, long offset) throws IOException {
+        truncateFullyAndStartAt(log, offset, null);
+    }
+
+    /** @param producers the snapshot of the producers' states at that offset; null if there are none */
+    void truncateFullyAndStartAt(PartitionLog log, long offset, @Nullable ByteBuffer producers)
+            throws IOException {
         log.prepareFullTruncation(offset);
         checkpoint();
-        log.truncateFullyAndStartAt(offset);
+        log.truncateFullyAndStartAt(offset, producers);
     }
 
     /**

@@ -3,7 +3,9 @@ package io.tidemark.replication.directory;
 import io.tidemark.replication.log.LogEnvironment;
 import io.tidemark.replication.log.PartitionLog;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lends a log from its shard to an I/O thread, which may block, to truncate it. The shard creates the loan while no
@@ -36,8 +38,8 @@ public final class LogLoan {
     }
 
     /** As {@link LogDirectory#truncateFullyAndStartAt}. On the I/O thread. */
-    public void truncateFullyAndStartAt(long offset) throws IOException {
-        directory.truncateFullyAndStartAt(log, offset);
+    public void truncateFullyAndStartAt(long offset, @Nullable ByteBuffer producers) throws IOException {
+        directory.truncateFullyAndStartAt(log, offset, producers);
         log.closeFiles();
     }
 

@@ -3,6 +3,7 @@ package io.tidemark.replication.directory;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.SegmentDeletion;
+import io.tidemark.replication.producer.ProducerSnapshot;
 import io.tidemark.replication.record.AppendOutcome.Refused;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
@@ -79,7 +80,7 @@ public final class LogMove {
         long base = new RecordBatch().wrap(batches, batches.position()).baseOffset();
         boolean isEmpty = copy.logStartOffset() == copy.logEndOffset();
         if (isEmpty && base < copy.logEndOffset())
-            restartAt(base);
+            restartAt(base, null);
         if (copy.appendAsFollower(batches) instanceof Refused(var error, String sentence))
             throw new LogMoveAbortedException(error + ": " + sentence);
         copy.write();
@@ -110,10 +111,19 @@ public final class LogMove {
         copy.truncateTo(offset);
     }
 
-    /** Removes all records and continues at an offset. */
-    public void restartAt(long offset) {
+    /**
+     * Returns the work that empties the copy, which then continues at the log's start with the producers that have no
+     * batch from there on: these may be in remote storage, and be sent again. On the log's shard.
+     */
+    public Runnable restart(PartitionLog log) {
+        long offset = log.logStartOffset();
+        ByteBuffer producers = ProducerSnapshot.encodeBefore(log.state().producers, offset);
+        return () -> restartAt(offset, ProducerSnapshot.isEmpty(producers) ? null : producers);
+    }
+
+    private void restartAt(long offset, @Nullable ByteBuffer producers) {
         copy.prepareFullTruncation(offset);
-        copy.truncateFullyAndStartAt(offset);
+        copy.truncateFullyAndStartAt(offset, producers);
     }
 
     /** Sets the log's high watermark, and deletes the segments that are below its log start offset. */

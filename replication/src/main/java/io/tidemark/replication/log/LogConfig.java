@@ -102,8 +102,46 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
      * @param isDeletedWhenOff {@code remote.log.delete.on.disable}: whether the copies are deleted once {@code isOn}
      *     becomes false
      */
-    public record Tiering(boolean isOn, Retention local, boolean isCopying, boolean isDeletedWhenOff) {
+    public record Tiering(boolean isOn, Retention local, boolean isCopying, boolean isDeletedWhenOff,
+            CopyLag lag,
+            BacklogLimit backlog) {
         public static final Tiering OFF = new Tiering(false, Retention.FOR_EVER, false, false);
+
+        /** Creates the configuration of a topic whose segments are copied at once, and kept until they are. */
+        public Tiering(boolean isOn, Retention local, boolean isCopying, boolean isDeletedWhenOff) {
+            this(isOn, local, isCopying, isDeletedWhenOff, CopyLag.NONE, BacklogLimit.NONE);
+        }
+
+        /** Whether each segment is copied before it may leave the disk. */
+        public boolean isUploading() {
+            return isOn && isCopying;
+        }
+    }
+
+    /**
+     * When a closed segment is copied: as soon as one of the two is reached, or local retention would delete it. Negative
+     * for one that does not count.
+     *
+     * @param ms {@code remote.copy.lag.ms}: the age of its newest record
+     * @param bytes {@code remote.copy.lag.bytes}: the size of the log after it
+     */
+    public record CopyLag(long ms, long bytes) {
+        public static final CopyLag NONE = new CopyLag(0, 0);
+
+        boolean isNone() {
+            return ms == 0 || bytes == 0 || (ms < 0 && bytes < 0);
+        }
+    }
+
+    /**
+     * The limit of the backlog: the segments that local retention would delete, but that are not in remote storage yet.
+     *
+     * @param diskPercent {@code remote.log.backlog.max.disk.percent}: the share of a disk that all backlogs on it may take
+     * @param deletes {@code remote.log.backlog.policy}: whether a leader beyond it deletes its backlog, instead of
+     *     refusing records
+     */
+    public record BacklogLimit(int diskPercent, boolean deletes) {
+        public static final BacklogLimit NONE = new BacklogLimit(100, false);
     }
 
     /**

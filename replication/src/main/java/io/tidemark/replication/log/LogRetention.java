@@ -1,5 +1,6 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.log.LogConfig.CopyLag;
 import io.tidemark.replication.log.LogConfig.Retention;
 import java.io.IOException;
 import java.time.Instant;
@@ -26,6 +27,8 @@ final class LogRetention {
     List<Segment> apply(long nowMs) throws IOException {
         Retention retention = state.config.retention();
         rollIfAllExpired(retention, nowMs);
+        if (mustBeCopied())
+            rollForUpload(nowMs);
         int deleted = belowLogStart();
         int old = mustBeCopied() ? 0 : olderThan(retention, nowMs);
         int large = mustBeCopied() ? 0 : beyondSize(retention);
@@ -42,7 +45,37 @@ final class LogRetention {
      * Otherwise readers of these would meet a gap.
      */
     private boolean mustBeCopied() {
-        return state.config.tiering().isOn() && state.config.tiering().isCopying();
+        return state.config.tiering().isUploading();
+    }
+
+    /** Rolls the active segment of a log that nobody writes to, since only closed ones are copied. */
+    private void rollForUpload(long nowMs) throws IOException {
+        appender.rollIfAged(nowMs);
+        Segment active = state.segments.active();
+        if (active.size() > 0 && isOld(active, state.config.tiering().local(), nowMs) && closed() == 0)
+            appender.roll();
+    }
+
+    /** As {@link PartitionLog#isDueForUpload}. */
+    boolean isDueForUpload(long baseOffset, long lastStableOffset, long nowMs) throws IOException {
+        int index = state.segments.floor(baseOffset);
+        if (!mustBeCopied() || index >= closed()
+                || state.segments.get(index + 1).baseOffset() > Math.min(lastStableOffset, durableUpTo()))
+            return false;
+        CopyLag lag = state.config.tiering().lag();
+        return lag.isNone() || index < beyondLocalRetention(nowMs)
+                || (lag.ms() > 0 && nowMs - state.segments.get(index).timestamps().newestMs() >= lag.ms())
+                || (lag.bytes() > 0 && size(state.segments.count()) - size(index + 1) >= lag.bytes());
+    }
+
+    /** As {@link PartitionLog#backlogEndOffset}. */
+    long backlogEndOffset(long nowMs) throws IOException {
+        return state.segments.get(mustBeCopied() ? beyondLocalRetention(nowMs) : 0).baseOffset();
+    }
+
+    private int beyondLocalRetention(long nowMs) throws IOException {
+        Retention local = state.config.tiering().local();
+        return Math.max(olderThan(local, nowMs), beyondSize(local));
     }
 
     /** Returns how many of the first segments are in remote storage and need not stay here. */
@@ -51,8 +84,7 @@ final class LogRetention {
             return 0;
         int n = 0;
         while (n < closed() && state.segments.get(n + 1).baseOffset() <= state.copiedUpTo) n++;
-        Retention local = state.config.tiering().local();
-        return Math.min(n, Math.max(olderThan(local, nowMs), beyondSize(local)));
+        return Math.min(n, beyondLocalRetention(nowMs));
     }
 
     /** Removes the segments that are wholly below the log start offset. */
@@ -152,12 +184,16 @@ final class LogRetention {
     private int removable() {
         if (state.isCleaning)
             return 0;
-        long bound = Math.min(state.highWatermark, state.recoveryPoint);
-        if (!state.pendingSnapshots.isEmpty())
-            bound = Math.min(bound, state.pendingSnapshots.getFirst().offset() - 1);
+        long bound = Math.min(state.highWatermark, durableUpTo());
         int n = 0;
         while (n < closed() && state.segments.get(n + 1).baseOffset() <= bound) n++;
         return n;
+    }
+
+    /** Returns the offset up to which the segments and the producer snapshots at their ends are on disk. */
+    private long durableUpTo() {
+        return state.pendingSnapshots.isEmpty() ? state.recoveryPoint
+                : Math.min(state.recoveryPoint, state.pendingSnapshots.getFirst().offset() - 1);
     }
 
     private int closed() {

@@ -1,13 +1,17 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.TruncationMarker;
 import io.tidemark.replication.log.LogState.PendingSnapshot;
+import io.tidemark.replication.producer.ProducerSnapshot;
 import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
 import io.tidemark.replication.record.DamagedLogException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,7 +66,7 @@ final class LogTruncation {
         if (offset >= state.logEndOffset)
             return;
         if (offset < state.segments.first().baseOffset()) {
-            restartAt(offset);
+            restartAt(offset, null);
             return;
         }
         begin();
@@ -103,7 +107,7 @@ final class LogTruncation {
      * As {@link PartitionLog#truncateFullyAndStartAt}. Deletes the segments first, the newest before the older ones, so
      * that a crash in between leaves a consistent log.
      */
-    void restartAt(long offset) throws IOException {
+    void restartAt(long offset, @Nullable ByteBuffer producers) throws IOException {
         appender.write();
         begin();
         deleteAll(state.segments.removeFrom(1));
@@ -112,14 +116,33 @@ final class LogTruncation {
         snapshots().deleteAll();
         state.epochs.clear();
         state.epochs.write(state.environment().disk(), state.files.directory());
+        state.producers.reset();
+        if (producers != null)
+            adopt(offset, producers);
         Segment fresh = new Segment(state.files, offset, 0);
         fresh.openLog(true).file().force();
         state.environment().disk().syncDirectory(state.files.directory());
         state.segments.replaceAll(fresh);
         state.logStartOffset = offset;
         state.durableLogStart.set(offset);
-        state.producers.reset();
         finish(offset);
+    }
+
+    /**
+     * Takes the producers of another replica's snapshot, without their open transactions: compaction may have deleted
+     * the markers, and a transaction with further batches begins again with these.
+     */
+    private void adopt(long offset, ByteBuffer snapshot) throws IOException {
+        try {
+            ProducerSnapshot.decode(snapshots().file(offset).path(), offset, snapshot.duplicate(),
+                    state.producers);
+        } catch (CorruptStateFileException e) {
+            LOG.warn("A log begins without the producers before it: {}", e.getMessage());
+            state.producers.reset();
+        }
+        state.producers.endTransactionsBelow(offset);
+        state.producers.onHighWatermark(offset);
+        snapshots().write(offset, ProducerSnapshot.encode(state.producers));
     }
 
     private void begin() throws IOException {

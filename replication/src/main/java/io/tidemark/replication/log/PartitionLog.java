@@ -148,6 +148,11 @@ public final class PartitionLog {
         return bytes;
     }
 
+    /** The size of all closed segments with records from an offset on. */
+    public long closedSizeFrom(long offset) {
+        return sizeFrom(offset) - state.segments.active().writtenSize();
+    }
+
     /** The size of all segments with records from an offset on. */
     public long sizeFrom(long offset) {
         long bytes = 0;
@@ -310,7 +315,12 @@ public final class PartitionLog {
 
     /** Removes all records; the log then begins at {@code offset}. Otherwise as {@link #truncateTo}. Blocks. */
     public void truncateFullyAndStartAt(long offset) {
-        state.doOnDisk(() -> new LogTruncation(state, appender).restartAt(offset));
+        truncateFullyAndStartAt(offset, null);
+    }
+
+    /** As the other method, with a snapshot of the producers' states at that offset, or null. */
+    public void truncateFullyAndStartAt(long offset, @Nullable ByteBuffer producers) {
+        state.doOnDisk(() -> new LogTruncation(state, appender).restartAt(offset, producers));
     }
 
     /**
@@ -342,18 +352,30 @@ public final class PartitionLog {
         return state.deletionOf(new LogRetention(state, appender).removeBelowLogStart());
     }
 
-    /**
-     * Sets the offset below which everything is in remote storage, so that it need not stay here; 0 if this replica does
-     * not know it.
-     */
-    public void setCopiedUpTo(long offset) {
-        state.copiedUpTo = offset;
-    }
-
     /** Removes the producers that have written nothing for {@code producer.id.expiration.ms}; returns their number. */
     public int expireProducers() {
         return state.producers.expire(state.environment().clock().agreedMs(),
                 state.config.producerIdExpirationMs());
+    }
+
+    // ---- remote storage
+
+    /** Sets the offset below which everything is in remote storage; 0 if this replica does not know it. */
+    public void setCopiedUpTo(long offset) {
+        state.copiedUpTo = offset;
+    }
+
+    /** Whether the segment with an offset is closed, flushed and stable, and {@code remote.copy.lag.*} is over. */
+    public boolean isDueForUpload(long offset) {
+        long nowMs = state.environment().clock().agreedMs();
+        return state.onDisk(
+                () -> new LogRetention(state, appender).isDueForUpload(offset, lastStableOffset(), nowMs));
+    }
+
+    /** The offset below which local retention would delete the segments, if they were in remote storage. */
+    public long backlogEndOffset() {
+        long nowMs = state.environment().clock().agreedMs();
+        return state.onDisk(() -> new LogRetention(state, appender).backlogEndOffset(nowMs));
     }
 
     // ---- compaction

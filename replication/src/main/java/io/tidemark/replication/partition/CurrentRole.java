@@ -7,6 +7,7 @@ import io.tidemark.replication.partition.PartitionRole.Settling;
 import io.tidemark.replication.request.ProduceResult;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,6 +25,7 @@ final class CurrentRole {
     private final PendingFetches pendingFetches;
     private final Consumer<Follower> onFollowing;
     private final Runnable retention;
+    private final Predicate<PartitionRegistration> mayLead;
     private final PendingProduces produces = new PendingProduces();
     private final PendingDeletes deletes = new PendingDeletes();
     private PartitionRole role = Settling.INSTANCE;
@@ -33,10 +35,12 @@ final class CurrentRole {
     /**
      * @param onFollowing called after a registration has been applied to a follower, which may be ready to fetch
      * @param retention applies the retention of the log, unless that is in use by a job
+     * @param mayLead whether the log is ready for a leader; if not, {@link #applyNewest} is called when it may be
      */
     CurrentRole(LocalReplica local, LogTrimming trimming, PendingFetches pendingFetches,
-            Consumer<Follower> onFollowing, Runnable retention) {
+            Consumer<Follower> onFollowing, Runnable retention, Predicate<PartitionRegistration> mayLead) {
         this.retention = retention;
+        this.mayLead = mayLead;
         this.local = local;
         this.trimming = trimming;
         this.pendingFetches = pendingFetches;
@@ -115,6 +119,11 @@ final class CurrentRole {
             end(Errors.KAFKA_STORAGE_ERROR);
             return;
         }
+        if (!mayLead.test(next)) {
+            fail(Errors.NOT_LEADER_OR_FOLLOWER);
+            listener.run();
+            return;
+        }
         Leader leader = new Leader(local, pendingFetches, produces, deletes, next,
                 new LeaderTiering(local, pendingFetches, next.leaderEpoch(), retention));
         role = leader;
@@ -155,6 +164,7 @@ final class CurrentRole {
             leave();
         }
         role = new Offline(error);
+        local.setBacklog(0);
         fail(error);
         listener.run();
         pendingFetches.wake();

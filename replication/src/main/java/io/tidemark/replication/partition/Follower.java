@@ -40,6 +40,9 @@ final class Follower implements PartitionRole {
     /** The response whose batches are staged, until the end of the turn. */
     private @Nullable LeaderResponse staged;
 
+    /** Whether it does not fetch, because the remote storage is being asked where its log begins. */
+    private boolean isWaitingForStore;
+
     Follower(LocalReplica local, PendingFetches pendingFetches, LogTrimming trimming,
             PartitionRegistration registration) {
         this.local = local;
@@ -62,6 +65,10 @@ final class Follower implements PartitionRole {
         registration = later;
     }
 
+    void setWaitingForStore(boolean isWaiting) {
+        isWaitingForStore = isWaiting;
+    }
+
     /** Returns whether it lacks records that are known to be committed. */
     boolean isBehind() {
         return local.log.logEndOffset() < leaderHighWatermark;
@@ -81,7 +88,7 @@ final class Follower implements PartitionRole {
 
     /** Returns whether it may fetch from its leader. Starts a flush if one is needed first. */
     boolean isReady() {
-        if (!registration.hasLeader() || staged != null)
+        if (!registration.hasLeader() || staged != null || isWaitingForStore)
             return false;
         if (local.replicatedOffset() == local.log.logEndOffset())
             return true;
@@ -98,7 +105,8 @@ final class Follower implements PartitionRole {
     }
 
     FollowerStep fetched(FetchPosition sent, LeaderResponse response) {
-        boolean fits = staged == null && sent.leaderEpoch() == registration.leaderEpoch()
+        boolean fits = staged == null && !isWaitingForStore
+                && sent.leaderEpoch() == registration.leaderEpoch()
                 && sent.fetchOffset() == local.log.logEndOffset();
         if (!fits)
             return FollowerStep.Continue.INSTANCE;
@@ -120,7 +128,7 @@ final class Follower implements PartitionRole {
     FollowerStep append(LeaderResponse response) {
         long base = baseOffsetAcrossStart(response.records());
         if (base >= 0)
-            return new FollowerStep.RestartAt(base, response.copy());
+            return new FollowerStep.RestartAt(base, response.copy(), null);
         if (local.log
                 .appendAsFollower(response.records()) instanceof Refused(Errors error, String sentence)) {
             LOG.error("{} does not take what leader {} of epoch {} sent ({}): {}", local.partition,
@@ -159,7 +167,9 @@ final class Follower implements PartitionRole {
     /** Restarts the log only if it ends before the leader's log starts: only then do the two have nothing in common. */
     private FollowerStep outOfRange(LeaderResponse response) {
         if (response.logStartOffset() > local.log.logEndOffset())
-            return new FollowerStep.RestartAt(response.logStartOffset(), null);
+            return local.log.config().tiering().isOn() && local.context.tier() != null
+                    ? new FollowerStep.RestartFromStore(response.logStartOffset())
+                    : new FollowerStep.RestartAt(response.logStartOffset(), null, null);
         LOG.error("{} ends at offset {} of epoch {}, which leader {} of epoch {} does not know",
                 local.partition,
                 local.log.logEndOffset(), local.log.epochOfLastRecord(), registration.leader(),

@@ -3,6 +3,7 @@ package io.tidemark.replication.partition;
 import io.tidemark.replication.directory.LogLoan;
 import io.tidemark.replication.log.LogOfflineException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -71,11 +72,9 @@ final class FollowerTruncation {
     private static void truncate(LogLoan loan, FollowerStep step) throws IOException {
         switch (step) {
             case FollowerStep.TruncateTo(long offset) -> loan.truncateTo(offset);
-            case FollowerStep.RestartAt(long offset, var _) -> loan.truncateFullyAndStartAt(offset);
-            case FollowerStep.Continue _ -> {
-            }
-            case FollowerStep.Write _ -> {
-            }
+            case FollowerStep.RestartAt(long offset, var _, ByteBuffer producers) ->
+                loan.truncateFullyAndStartAt(offset, producers);
+            default -> throw new IllegalArgumentException(step + " is no truncation");
         }
     }
 

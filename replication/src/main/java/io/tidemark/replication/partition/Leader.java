@@ -77,7 +77,7 @@ final class Leader implements PartitionRole, IsrNegotiation.Listener {
     /** Starts to lead: flushes if needed, and continues with the pending requests. */
     void begin() {
         local.context.silentBrokers().add(this);
-        tiering.configured();
+        tiering.configured(epochStartOffset);
         local.commits.flushIfDue();
         registrationChanged();
         setTimer();
@@ -151,7 +151,8 @@ final class Leader implements PartitionRole, IsrNegotiation.Listener {
     /** Returns whether there is room for a batch; a duplicate needs none. */
     private boolean hasRoom(ProduceRequest request) {
         return switch (request.origin()) {
-            case CLIENT -> local.room() == Room.FOR_ALL || local.log.isDuplicate(request.records());
+            case CLIENT -> (local.room() == Room.FOR_ALL && !tiering.isRefusing())
+                    || local.log.isDuplicate(request.records());
             case COORDINATOR -> local.room() != Room.FOR_METADATA;
             // Without the marker, transactional consumers would wait for ever. It is small.
             case MARKER, LATER_MARKER -> true;
@@ -161,8 +162,8 @@ final class Leader implements PartitionRole, IsrNegotiation.Listener {
     private void refuse(ProduceRequest request, Errors error) {
         if (request.origin() == AppendOrigin.CLIENT)
             refusedBatches.refused(request.records());
-        request.refuse(error == Errors.KAFKA_STORAGE_ERROR ? ProduceResult.diskFull(local.context.brokerId())
-                : ProduceResult.failed(error));
+        request.refuse(
+                error == Errors.KAFKA_STORAGE_ERROR ? tiering.withoutRoom() : ProduceResult.failed(error));
     }
 
     /**
@@ -252,7 +253,7 @@ final class Leader implements PartitionRole, IsrNegotiation.Listener {
      */
     FetchedPartition fetch(PartitionFetch fetch, boolean atLeastOneBatch, boolean isNew) {
         return switch (fetch.reader()) {
-            case FetchReader.Consumer consumer -> fetch(fetch, consumer, atLeastOneBatch);
+            case FetchReader.Consumer consumer -> tiering.complete(fetch(fetch, consumer, atLeastOneBatch));
             case FetchReader.Repair _ -> PartitionReads.read(local, fetch, atLeastOneBatch);
             case FetchReader.Follower follower -> throttled(follower, isNew
                     ? fetch(fetch, follower, atLeastOneBatch)
@@ -407,7 +408,7 @@ final class Leader implements PartitionRole, IsrNegotiation.Listener {
 
     /** Called when {@code min.insync.replicas} or {@code flush.messages} may have changed. */
     void reconfigured() {
-        tiering.configured();
+        tiering.configured(epochStartOffset);
         local.commits.flushIfDue();
         registrationChanged();
     }

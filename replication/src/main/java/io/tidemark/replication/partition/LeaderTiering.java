@@ -1,6 +1,7 @@
 package io.tidemark.replication.partition;
 
 import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.log.LogConfig.Tiering;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.TimestampedOffset;
@@ -9,12 +10,17 @@ import io.tidemark.replication.request.FetchedPartition.Rest;
 import io.tidemark.replication.request.FoundOffset;
 import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.replication.request.PartitionFetch;
+import io.tidemark.replication.request.ProduceResult;
 import io.tidemark.replication.tier.LeaderTier;
+import io.tidemark.replication.tier.ObjectNames;
 import io.tidemark.replication.tier.RemoteLog;
 import io.tidemark.replication.tier.RemoteReads;
 import io.tidemark.replication.tier.ShardTier;
+import io.tidemark.replication.tier.TierStatus;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -23,36 +29,35 @@ import org.jspecify.annotations.Nullable;
  * start offset that consumers see is that of the remote part. Followers see the one of the leader's own log, and so
  * delete the same segments as the leader. Owned by the shard.
  */
-final class LeaderTiering implements LeaderTier.Replica {
+public final class LeaderTiering {
     private final LocalReplica local;
-    private final PendingFetches pendingFetches;
     private final Runnable retention;
     private final int leaderEpoch;
+
+    /** One object, so that it waits once for a download that many readers need. */
+    private final Runnable wakeReaders;
     private @Nullable LeaderTier tier;
 
     /** @param retention applies the retention of the replica's log */
     LeaderTiering(LocalReplica local, PendingFetches pendingFetches, int leaderEpoch, Runnable retention) {
         this.local = local;
-        this.pendingFetches = pendingFetches;
         this.leaderEpoch = leaderEpoch;
         this.retention = retention;
+        this.wakeReaders = pendingFetches::wake;
     }
 
-    /** Begins or ends the use of remote storage, as the topic's configuration requires. */
-    void configured() {
+    /**
+     * Begins or ends the use of remote storage, as the topic's configuration requires.
+     *
+     * @param epochStartOffset the first offset of this leader epoch
+     */
+    void configured(long epochStartOffset) {
         ShardTier shared = local.context.tier();
-        boolean isWanted = shared != null && local.log.config().tiering().isOn();
-        if (isWanted == (tier != null))
-            return;
-        if (tier != null && local.log.config().tiering().isDeletedWhenOff()) {
-            deleteAll();
-        } else if (tier != null) {
-            end();
-        } else if (shared != null) {
-            LeaderTier begun = new LeaderTier(shared, local.partition, leaderEpoch, this);
-            tier = begun;
-            begun.begin();
-        }
+        Tiering config = local.log.config().tiering();
+        if (tier == null && shared != null && (config.isOn() || config.isDeletedWhenOff()))
+            tier = new LeaderTier(shared, local.partition, leaderEpoch, epochStartOffset, new Callbacks());
+        if (tier != null)
+            tier.step();
     }
 
     void end() {
@@ -61,40 +66,74 @@ final class LeaderTiering implements LeaderTier.Replica {
         tier = null;
     }
 
-    /** Deletes everything from the remote storage, which the topic does not use any more. */
-    void deleteAll() {
+    /** Deletes everything from the remote storage, because the topic was deleted. */
+    public void deleteAll() {
         if (tier != null)
             tier.deleteAll();
         tier = null;
     }
 
+    private boolean isOn() {
+        return tier != null && local.log.config().tiering().isOn();
+    }
+
+    /** Returns what is in the remote storage; null if that is not known yet, or the topic does not use it. */
+    private @Nullable RemoteLog remote() {
+        return tier != null && isOn() ? tier.remote() : null;
+    }
+
+    private RemoteReads reads() {
+        return Objects.requireNonNull(local.context.tier()).reads();
+    }
+
+    /** Returns the state of the remote part; null if the topic has none. */
+    public @Nullable TierStatus status() {
+        return tier != null && isOn() ? tier.status() : null;
+    }
+
     // ---- the leader's requests
 
     /** Returns the partition's log start offset; -1 until it is known what is in the remote storage. */
-    long logStartOffset() {
-        if (tier == null)
-            return local.log.logStartOffset();
-        RemoteLog remote = tier.remote();
+    public long logStartOffset() {
+        RemoteLog remote = remote();
         if (remote == null)
-            return -1;
+            return isOn() ? -1 : local.log.logStartOffset();
         // A predecessor may have deleted more records than this replica had heard of.
         return remote.isEmpty() ? Math.max(remote.startOffset(), local.log.logStartOffset())
                 : remote.startOffset();
     }
 
+    /** Returns whether records of clients are refused, because too many segments wait for the remote storage. */
+    public boolean isRefusing() {
+        return local.isBacklogExcessive() && !local.log.config().tiering().backlog().deletes();
+    }
+
+    /** Returns the result for a batch that the disk has no room for. */
+    ProduceResult withoutRoom() {
+        int brokerId = local.context.brokerId();
+        return isRefusing() ? ProduceResult.backlogFull(brokerId) : ProduceResult.diskFull(brokerId);
+    }
+
+    /** Gives the result of a consumer's fetch the partition's log start offset. */
+    FetchedPartition complete(FetchedPartition read) {
+        return isOn() && read.logStartOffset() >= 0 ? read.withLogStartOffset(Math.max(0, logStartOffset()))
+                : read;
+    }
+
     /** Returns whether a consumer asks for records that are not in the leader's own log any more. */
     boolean isRemote(PartitionFetch fetch) {
-        return tier != null && fetch.fetchOffset() < local.log.logStartOffset();
+        return isOn() && fetch.fetchOffset() < local.log.logStartOffset();
     }
 
     /** Reads for a consumer from the remote storage. Without a result there it is woken once there is one. */
     FetchedPartition fetch(PartitionFetch fetch, boolean readCommitted, boolean atLeastOneBatch) {
-        RemoteLog remote = tier == null ? null : tier.remote();
-        if (tier == null || remote == null)
+        RemoteLog remote = remote();
+        if (remote == null)
             return nothing(Rest.NONE);
-        if (!remote.contains(fetch.fetchOffset()))
+        if (fetch.fetchOffset() < logStartOffset())
             return FetchedPartition.failed(Errors.OFFSET_OUT_OF_RANGE, logStartOffset());
-        RemoteReads.Found found = tier.read(fetch.fetchOffset(), fetch.maxBytes(), atLeastOneBatch);
+        RemoteReads.Found found = reads().read(folder(), remote, local.log.logStartOffset(), fetch,
+                atLeastOneBatch, wakeReaders);
         if (found == null)
             return nothing(Rest.NONE);
         if (found.isAtEnd())
@@ -111,23 +150,34 @@ final class LeaderTiering implements LeaderTier.Replica {
                 Math.max(0, logStartOffset()), null, List.of(), null, rest);
     }
 
-    /** Finds an offset that depends on the remote storage; returns null if the leader's own log has the answer. */
-    @Nullable
-    FoundOffset find(OffsetQuery query) {
-        LeaderTier now = tier;
-        if (now == null || query.timestampMs() == OffsetQuery.LATEST
-                || query.timestampMs() == OffsetQuery.MAX_TIMESTAMP
-                || query.timestampMs() == OffsetQuery.EARLIEST_LOCAL)
-            return null;
-        RemoteLog remote = now.remote();
+    /**
+     * Finds an offset, in the remote storage as far as it depends on that.
+     *
+     * @param inOwnLog finds it in the leader's own log
+     */
+    FoundOffset find(OffsetQuery query, Supplier<FoundOffset> inOwnLog) {
+        long timestampMs = query.timestampMs();
+        if (!isOn() || timestampMs == OffsetQuery.LATEST || timestampMs == OffsetQuery.EARLIEST_LOCAL)
+            return inOwnLog.get();
+        RemoteLog remote = remote();
         if (remote == null)
             return FoundOffset.failed(Errors.OFFSET_NOT_AVAILABLE); // clients ask again
-        if (query.timestampMs() >= 0)
-            return find(now, query.timestampMs());
-        if (query.timestampMs() == OffsetQuery.LATEST_TIERED)
+        if (timestampMs >= 0)
+            return find(remote, timestampMs, inOwnLog);
+        if (timestampMs == OffsetQuery.MAX_TIMESTAMP)
+            return findNewest(remote, inOwnLog.get());
+        if (timestampMs == OffsetQuery.LATEST_TIERED)
             return remote.isEmpty() ? FoundOffset.of(-1, -1, -1) : found(remote, remote.endOffset() - 1);
-        return found(remote, query.timestampMs() == OffsetQuery.EARLIEST ? logStartOffset()
-                : Math.max(remote.endOffset(), local.log.logStartOffset()));
+        if (timestampMs == OffsetQuery.EARLIEST_PENDING_UPLOAD)
+            return found(remote, Math.max(remote.endOffset(), local.log.logStartOffset()));
+        return timestampMs == OffsetQuery.EARLIEST ? found(remote, logStartOffset()) : inOwnLog.get();
+    }
+
+    private FoundOffset findNewest(RemoteLog remote, FoundOffset own) {
+        long newestMs = remote.maxTimestampMs(local.log.logStartOffset());
+        boolean isOwn = own.error() != Errors.NONE || own.isSearchUnfinished() || newestMs < 0
+                || own.timestampMs() > newestMs;
+        return isOwn ? own : find(remote, newestMs, () -> own);
     }
 
     private FoundOffset found(RemoteLog remote, long offset) {
@@ -135,17 +185,22 @@ final class LeaderTiering implements LeaderTier.Replica {
         return FoundOffset.of(-1, offset, epoch);
     }
 
-    private @Nullable FoundOffset find(LeaderTier now, long timestampMs) {
-        Optional<TimestampedOffset> found = now.find(timestampMs, local.log.logStartOffset());
+    private FoundOffset find(RemoteLog remote, long timestampMs, Supplier<FoundOffset> inOwnLog) {
+        Optional<TimestampedOffset> found = reads().find(folder(), remote, local.log.logStartOffset(),
+                timestampMs);
         if (found == null)
             return FoundOffset.failed(Errors.OFFSET_NOT_AVAILABLE); // clients ask again
         return found.map(each -> FoundOffset.of(each.timestampMs(), each.offset(), each.leaderEpoch()))
-                .orElse(null);
+                .orElseGet(inOwnLog);
+    }
+
+    private String folder() {
+        return ObjectNames.folderOf(local.partition);
     }
 
     /** Returns the end offset of the greatest leader epoch that is not above {@code leaderEpoch} (KIP-279). */
     EpochEndOffset endOffsetForEpoch(int leaderEpoch) {
-        RemoteLog remote = tier == null ? null : tier.remote();
+        RemoteLog remote = remote();
         long start = local.log.logStartOffset();
         if (remote == null || remote.isEmpty() || leaderEpoch >= local.log.epochAt(start))
             return local.log.endOffsetForEpoch(leaderEpoch);
@@ -154,31 +209,31 @@ final class LeaderTiering implements LeaderTier.Replica {
 
     /** Deletes the records below an offset from the remote storage first; {@code then} deletes them here. */
     void deleteBelow(long offset, Runnable then) {
-        if (tier == null)
+        if (tier == null || !isOn())
             then.run();
         else
             tier.deleteBelow(offset, then);
     }
 
-    // ---- the replica, for the tier
+    private final class Callbacks implements LeaderTier.Replica {
+        @Override
+        public PartitionLog log() {
+            return local.log;
+        }
 
-    @Override
-    public PartitionLog log() {
-        return local.log;
-    }
+        @Override
+        public void applyRetention() {
+            retention.run();
+        }
 
-    @Override
-    public void copied() {
-        retention.run();
-    }
+        @Override
+        public void changed() {
+            wakeReaders.run();
+        }
 
-    @Override
-    public void changed() {
-        pendingFetches.wake();
-    }
-
-    @Override
-    public void damaged(Damage damage) {
-        local.repair.isAwaited(damage);
+        @Override
+        public void damaged(Damage damage) {
+            local.repair.isAwaited(damage);
+        }
     }
 }

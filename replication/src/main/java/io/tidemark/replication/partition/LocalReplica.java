@@ -6,6 +6,7 @@ import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.repair.ReplicaRepair;
 import io.tidemark.replication.space.Room;
+import io.tidemark.replication.throttle.ReplicaThrottle;
 import io.tidemark.replication.traffic.TopicTraffic;
 import org.apache.kafka.common.TopicIdPartition;
 
@@ -24,6 +25,9 @@ final class LocalReplica {
     final ReplicaRepair repair;
     final TopicTraffic traffic;
     private int minInsyncReplicas;
+
+    /** The size of the segments that stay only because they are not in remote storage yet, as last counted. */
+    private long backlogBytes;
 
     /** The bytes that clients have written since {@link #takeAppendedBytes}. */
     private long appendedBytes;
@@ -53,6 +57,7 @@ final class LocalReplica {
 
     /** Switches to another log in another directory. No flush of the previous log runs or starts. */
     void moved(PartitionLog newLog, LogDirectory newDirectory) {
+        setBacklog(0);
         log = newLog;
         directory = newDirectory;
         commits = commitsOf(newLog);
@@ -80,6 +85,23 @@ final class LocalReplica {
     /** Returns which records the disk under its log has room for. */
     Room room() {
         return directory.space().room();
+    }
+
+    /** Counts its backlog for the disk under its log. */
+    void countBacklog() {
+        setBacklog(log.config().tiering().isUploading()
+                ? log.sizeInBytes() - log.sizeFrom(log.backlogEndOffset()) : 0);
+    }
+
+    void setBacklog(long bytes) {
+        directory.space().addBacklog(bytes - backlogBytes);
+        backlogBytes = bytes;
+    }
+
+    /** Returns whether it has a backlog, and those on its disk exceed their limit together. */
+    boolean isBacklogExcessive() {
+        return backlogBytes > 0
+                && directory.space().isBacklogBeyond(log.config().tiering().backlog().diskPercent());
     }
 
     /** Returns {@code min.insync.replicas}, but at most the number of replicas. */

@@ -4,12 +4,16 @@ import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.SegmentDeletion;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Removes records from the start of a replica's log, by retention or DeleteRecords. It persists each new log start
  * offset at once, so that deleted records do not reappear after a crash. Owned by the shard.
  */
 final class LogTrimming {
+    private static final Logger LOG = LoggerFactory.getLogger(LogTrimming.class);
+
     private final LocalReplica local;
     private final SegmentCleanup cleanup;
     private final Runnable onDurable;
@@ -39,13 +43,28 @@ final class LogTrimming {
     /**
      * Removes expired segments and producers as configured, and flushes segments that must be flushed before they can
      * be removed.
+     *
+     * @param isLeader whether it decides about the segments that wait for the remote storage
      */
-    void applyRetention() {
+    void applyRetention(boolean isLeader) {
         local.log.expireProducers();
         delete(local.log.applyRetention());
+        if (isLeader && local.isBacklogExcessive() && local.log.config().tiering().backlog().deletes())
+            deleteBacklog();
         awaitsFlush = local.log.flushing().hasClosedUnflushed();
         if (awaitsFlush)
             local.commits.flushIfDue();
+    }
+
+    private void deleteBacklog() {
+        long end = Math.min(local.log.backlogEndOffset(), local.log.lastStableOffset());
+        if (end <= local.log.logStartOffset())
+            return;
+        LOG.error(
+                "{}: offsets {} to {} are deleted although they may not be in the remote storage: such segments take more"
+                        + " than remote.log.backlog.max.disk.percent of the disk, and remote.log.backlog.policy is delete",
+                local.partition, local.log.logStartOffset(), end - 1);
+        deleteBelow(end);
     }
 
     /** Returns whether retention may remove more once a flush has ended. */
@@ -56,6 +75,7 @@ final class LogTrimming {
     private void delete(SegmentDeletion deletion) {
         cleanup.delete(deletion);
         local.repair.onDeleted();
+        local.countBacklog();
         commitLogStart();
     }
 

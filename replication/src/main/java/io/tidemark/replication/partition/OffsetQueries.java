@@ -46,10 +46,10 @@ final class OffsetQueries {
     }
 
     private static FoundOffset find(LocalReplica local, Leader leader, OffsetQuery query) {
-        FoundOffset remote = leader.tiering().find(query);
         boolean isHighWatermarkBehind = !query.byReplica()
                 && local.log.highWatermark() < leader.epochStartOffset();
-        return remote != null ? remote : find(local, leader.leaderEpoch(), isHighWatermarkBehind, query);
+        return leader.tiering().find(query,
+                () -> find(local, leader.leaderEpoch(), isHighWatermarkBehind, query));
     }
 
     private static FoundOffset find(LocalReplica local, int leaderEpoch, boolean isHighWatermarkBehind,

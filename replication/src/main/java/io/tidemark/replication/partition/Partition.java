@@ -46,6 +46,7 @@ public final class Partition {
     private final LogTrimming trimming;
     private final CurrentRole role;
     private final LogJobs jobs;
+    private final TieredRestart tieredRestart;
     private boolean inTurn;
 
     /**
@@ -61,10 +62,11 @@ public final class Partition {
         this.pendingFetches = new PendingFetches(context.limits().maxWaitingFetches());
         this.trimming = new LogTrimming(local, this::goOffline, this::flushed);
         this.role = new CurrentRole(local, trimming, pendingFetches, this::notifyIfReady,
-                this::applyRetention);
+                this::applyRetention, this::mayLead);
         this.jobs = new LogJobs(local, role::isOffline,
                 new MoveCallbacks(this::endTurn, this::append, this::resume, this::goOffline),
                 pendingFetches::wake);
+        this.tieredRestart = new TieredRestart(local, role, jobs::isLogHeld, this::truncate, this::resume);
     }
 
     // ---- state
@@ -195,6 +197,10 @@ public final class Partition {
         jobs.stop(isRemoved, whenReleased);
     }
 
+    private boolean mayLead(PartitionRegistration next) {
+        return tieredRestart.mayLead(next);
+    }
+
     private void goOffline(LogOfflineException cause) {
         role.goOffline(cause);
     }
@@ -296,19 +302,23 @@ public final class Partition {
                 return follower.isReady();
             }
             case FollowerStep.Write _ -> joinTurn();
-            case FollowerStep.TruncateTo _ -> truncate(follower, step, null);
-            case FollowerStep.RestartAt(long _, LeaderResponse leaderResponse) ->
-                truncate(follower, step, leaderResponse);
+            case FollowerStep.TruncateTo _ -> truncate(step);
+            case FollowerStep.RestartAt _ -> truncate(step);
+            case FollowerStep.RestartFromStore(long leaderStart) ->
+                tieredRestart.follow(follower, leaderStart);
         }
         return false;
     }
 
-    private void truncate(Follower follower, FollowerStep step, @Nullable LeaderResponse appendThen) {
+    private void truncate(FollowerStep step) {
+        int leaderEpoch = role.get() instanceof Follower follower ? follower.leaderEpoch() : -1;
+        LeaderResponse appendThen = step instanceof FollowerStep.RestartAt restart ? restart.response()
+                : null;
         role.settle();
         jobs.truncate(step, () -> role.guarded(() -> {
             role.applyNewest();
             if (appendThen != null && role.get() instanceof Follower next
-                    && next.leaderEpoch() == follower.leaderEpoch())
+                    && next.leaderEpoch() == leaderEpoch)
                 step(next, next.append(appendThen));
         }));
     }
@@ -402,19 +412,18 @@ public final class Partition {
             listener.answered(refused, -1);
     }
 
-    /** Deletes all its records from remote storage if it leads, because the topic was deleted. */
-    public void deleteRemoteRecords() {
-        context.shard().requireOwner(this);
-        if (role.get() instanceof Leader leader)
-            leader.tiering().deleteAll();
-    }
-
     /** Removes expired segments and producers as configured; called periodically. */
     public void applyRetention() {
         context.shard().requireOwner(this);
         boolean hasLog = role.get() instanceof Leader || role.get() instanceof Follower;
         if (hasLog && !jobs.isLogHeld())
-            role.guarded(trimming::applyRetention);
+            role.guarded(() -> trimming.applyRetention(isLeader()));
+    }
+
+    /** The part of its log that is in remote storage; null unless it leads. */
+    public @Nullable LeaderTiering tiering() {
+        context.shard().requireOwner(this);
+        return role.get() instanceof Leader leader ? leader.tiering() : null;
     }
 
     /** The compaction of its log. */
@@ -441,7 +450,7 @@ public final class Partition {
         return jobs.moving.moveProgress();
     }
 
-    /** Applies the changes that were deferred while the move completed. */
+    /** Applies the changes that were deferred while a move completed, or the remote storage was asked. */
     private void resume() {
         if (role.isOffline())
             return;

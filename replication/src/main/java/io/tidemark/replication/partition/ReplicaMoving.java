@@ -277,7 +277,7 @@ final class ReplicaMoving implements LogJob {
                 onNearlyCopied(piece);
             }
             case LogRead.Nothing _ -> onNearlyCopied(piece);
-            case LogRead.OutOfRange(long start, long _) -> onIo(() -> now.restartAt(start), () -> {});
+            case LogRead.OutOfRange _ -> onIo(now.restart(local.log)::run, () -> {});
             case LogRead.Damaged(Damage damage) -> onDamage(damage);
         }
     }
@@ -286,11 +286,10 @@ final class ReplicaMoving implements LogJob {
     private boolean cut(LogMove now) {
         long end = cutTo;
         boolean all = cutAll;
-        long start = local.log.logStartOffset();
         cutTo = Long.MAX_VALUE;
         cutAll = false;
         if (all)
-            onIo(() -> now.restartAt(start), () -> {});
+            onIo(now.restart(local.log)::run, () -> {});
         else if (end < now.logEndOffset())
             onIo(() -> now.truncateTo(end), () -> {});
         return working;
@@ -354,7 +353,7 @@ final class ReplicaMoving implements LogJob {
         switch (nextChunk(now)) {
             case LogRead.Records(LogRegion region) -> copy(now, piece, region);
             case LogRead.Nothing _ -> takeOver(now, log);
-            case LogRead.OutOfRange(long start, long _) -> onIo(() -> now.restartAt(start), () -> {});
+            case LogRead.OutOfRange _ -> onIo(now.restart(local.log)::run, () -> {});
             case LogRead.Damaged(Damage damage) -> onDamage(damage);
         }
     }

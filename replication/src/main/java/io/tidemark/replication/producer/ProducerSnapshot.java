@@ -4,6 +4,9 @@ import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProducerSnapshot {
     /** The largest size that is read: enough for 200,000 producers, each with seven entries. */
-    static final int MAX_BYTES = 64 << 20;
+    public static final int MAX_BYTES = 64 << 20;
 
     private static final short VERSION = 1;
     private static final int CRC_AT = 2;
@@ -40,12 +43,32 @@ public final class ProducerSnapshot {
 
     /** Encodes {@code states}. Runs on the thread that owns them; the result may be used on any. */
     public static ByteBuffer encode(ProducerStates states) {
-        int[] count = {0};
-        states.forEach(state -> count[0] += entryCount(state));
-        ByteBuffer bytes = ByteBuffer.allocate(ENTRIES_AT + Math.multiplyExact(count[0], ENTRY_BYTES));
-        bytes.putShort(VERSION).putInt(0).putInt(count[0]);
-        states.forEach(state -> putEntries(bytes, state));
+        return encode(states, _ -> true);
+    }
+
+    /**
+     * Encodes the producers that have no batch from an offset on, as a snapshot at that offset: the batches from there on
+     * tell the states of the others.
+     */
+    public static ByteBuffer encodeBefore(ProducerStates states, long offset) {
+        return encode(states,
+                state -> state.lastOffset() < offset && state.transactionFirstOffset() < offset);
+    }
+
+    private static ByteBuffer encode(ProducerStates states, Predicate<ProducerState> which) {
+        List<ProducerState> chosen = new ArrayList<>(states.producerIdCount());
+        states.forEach(chosen::add);
+        chosen.removeIf(which.negate());
+        int count = chosen.stream().mapToInt(ProducerSnapshot::entryCount).sum();
+        ByteBuffer bytes = ByteBuffer.allocate(ENTRIES_AT + Math.multiplyExact(count, ENTRY_BYTES));
+        bytes.putShort(VERSION).putInt(0).putInt(count);
+        chosen.forEach(state -> putEntries(bytes, state));
         return bytes.putInt(CRC_AT, crcOf(bytes.flip()));
+    }
+
+    /** Returns whether an encoded snapshot has no producer. */
+    public static boolean isEmpty(ByteBuffer bytes) {
+        return bytes.remaining() <= ENTRIES_AT;
     }
 
     /**

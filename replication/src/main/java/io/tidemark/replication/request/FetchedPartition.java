@@ -77,6 +77,13 @@ public record FetchedPartition(Errors error, long highWatermark, long lastStable
                 records, rest);
     }
 
+    /** Returns the same records of a log that begins in remote storage. */
+    public FetchedPartition withLogStartOffset(long newLogStartOffset) {
+        return new FetchedPartition(error, highWatermark, lastStableOffset, newLogStartOffset, diverging,
+                aborted,
+                records, preferredReadReplica, rest);
+    }
+
     /** Returns whether the fetch must be answered at once, however few bytes there are. */
     public boolean isUrgent() {
         return error != Errors.NONE || diverging != null || isRedirected();

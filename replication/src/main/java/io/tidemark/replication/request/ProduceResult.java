@@ -28,6 +28,13 @@ public record ProduceResult(Errors error, @Nullable String message, long baseOff
                         + " is full. Records are accepted again when there is room.");
     }
 
+    /** The result of a request to a leader whose old segments wait for the remote storage for too long. Clients retry. */
+    public static ProduceResult backlogFull(int brokerId) {
+        return failed(Errors.KAFKA_STORAGE_ERROR, "Segments that wait for the remote storage take more than"
+                + " remote.log.backlog.max.disk.percent of the disk of broker " + brokerId
+                + ". Records are accepted again when they are uploaded.");
+    }
+
     public static ProduceResult failed(Errors error) {
         return failed(error, null);
     }

@@ -4,6 +4,7 @@ import io.tidemark.common.port.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +17,7 @@ public final class DiskSpace {
     /** The reserve that is computed from the size of the disk. */
     public static final long AUTOMATIC = -1;
 
+    private static final int WHOLE_PERCENT = 100;
     private static final int PART = 20;
     private static final long LEAST = 128L << 20;
     private static final int LARGEST_PART = 4;
@@ -42,6 +44,7 @@ public final class DiskSpace {
     private final Disk disk;
     private final Path directory;
     private final SpaceTrend trend = new SpaceTrend();
+    private final AtomicLong backlogBytes = new AtomicLong();
     private volatile long configuredBytes = AUTOMATIC;
     private volatile Room room = Room.FOR_ALL;
     private volatile @Nullable DiskStatus status;
@@ -87,6 +90,17 @@ public final class DiskSpace {
     /** The size of the ballast that is deleted when the disk is full in spite of the reserve ({@code BallastDisk}). */
     public long ballastBytes() {
         return Math.min(reserveBytes() / BALLAST_PART, MOST_BALLAST);
+    }
+
+    /** Adds to the size of the segments that stay only because they are not in remote storage yet. */
+    public void addBacklog(long bytes) {
+        backlogBytes.addAndGet(bytes);
+    }
+
+    /** Whether these segments take more than a share of the disk; false before the first look. */
+    public boolean isBacklogBeyond(int percent) {
+        DiskStatus last = status;
+        return last != null && backlogBytes.get() > last.totalBytes() / WHOLE_PERCENT * percent;
     }
 
     /** Returns the reserve for a disk of this size: 5 %, at least 128 MiB and at most 1 GiB. */

@@ -18,13 +18,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.zip.CRC32C;
 
 /**
  * Keeps objects as files below a directory that all brokers see, such as one on NFS. The slashes in a name separate
  * directories, so an object cannot have a name that another one's name continues after a slash.
  *
  * <p>An upload writes to a file in {@code .uploads}, which gets the object's name when it is complete and synced. What
- * a process that died has left there is deleted after a day.
+ * a process that died has left there is deleted after a day. Reads go past the page cache, which is left to the logs.
  */
 public final class DirectoryStore implements ObjectStore {
     static final String UPLOADS = ".uploads";
@@ -71,10 +72,11 @@ public final class DirectoryStore implements ObjectStore {
     public void put(String name, Content content) throws IOException {
         Path file = path(name);
         Path directory = Objects.requireNonNull(file.getParent());
+        requireMounted();
         deleteAbandonedUploads();
         Path upload = root.resolve(UPLOADS).resolve(process + "-" + uploads.incrementAndGet());
         try {
-            write(upload, content);
+            verify(upload, name, write(upload, content));
             create(directory);
             disk.rename(upload, file);
         } catch (IOException e) {
@@ -82,6 +84,14 @@ public final class DirectoryStore implements ObjectStore {
             throw e;
         }
         disk.syncDirectory(directory);
+    }
+
+    /** An empty mount point must not be taken for an empty store. */
+    private void requireMounted() throws IOException {
+        if (!disk.exists(root.resolve(UPLOADS)))
+            throw new IOException(
+                    "The directory " + root + " of remote.log.storage.url has lost its content: mount its"
+                            + " file system again.");
     }
 
     /** Creates a directory below the root, and syncs all names on the way: an earlier attempt may have failed to. */
@@ -93,7 +103,9 @@ public final class DirectoryStore implements ObjectStore {
         }
     }
 
-    private void write(Path upload, Content content) throws IOException {
+    /** Returns the checksum of what it has written. */
+    private long write(Path upload, Content content) throws IOException {
+        CRC32C checksum = new CRC32C();
         long size = content.size();
         ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(COPY_BYTES, size));
         try (DiskFile file = disk.open(upload, Disk.Mode.APPEND)) {
@@ -103,10 +115,24 @@ public final class DirectoryStore implements ObjectStore {
                 if (buffer.hasRemaining())
                     throw new IOException("the content ends before its size, " + size + " bytes");
                 position += buffer.flip().remaining();
+                checksum.update(buffer.duplicate());
                 file.append(buffer);
             }
             file.force();
         }
+        return checksum.getValue();
+    }
+
+    /** Reads a file back from its disk or server. */
+    private void verify(Path upload, String name, long expected) throws IOException {
+        CRC32C checksum = new CRC32C();
+        try (DiskFile file = disk.openUncached(upload)) {
+            ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(COPY_BYTES, file.size()));
+            for (long position = 0; file.read(buffer.clear(), position) > 0; position += buffer.limit())
+                checksum.update(buffer.flip());
+        }
+        if (checksum.getValue() != expected)
+            throw new IOException("the object " + name + " was read back with other bytes than were written");
     }
 
     private void discard(Path upload, IOException cause) {
@@ -135,11 +161,18 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public ByteBuffer read(String name, long position, int length) throws IOException {
-        try (DiskFile file = disk.open(path(name), Disk.Mode.READ)) {
+        try (DiskFile file = disk.openUncached(path(name))) {
             long available = Math.max(0, file.size() - position);
             ByteBuffer target = ByteBuffer.allocate((int) Math.min(length, available));
             file.read(target, position);
             return target.flip();
+        }
+    }
+
+    @Override
+    public void read(String name, long position, ByteBuffer target) throws IOException {
+        try (DiskFile file = disk.openUncached(path(name))) {
+            file.read(target, position);
         }
     }
 
@@ -149,6 +182,7 @@ public final class DirectoryStore implements ObjectStore {
         if (!directory.isEmpty())
             path(directory + "x");
         list(directory, prefix, sink);
+        requireMounted();
     }
 
     /** Lists the objects in {@code directory}, which is empty or ends with a slash, and below it. */

@@ -1,25 +1,19 @@
 package io.tidemark.replication.tier;
 
-import io.tidemark.common.id.OffsetAndEpoch;
+import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Shard;
-import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
-import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.LogRestoration;
 import io.tidemark.replication.log.LogRestoration.Expected;
 import io.tidemark.replication.log.PartitionLog;
-import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.DamagedLogException;
-import io.tidemark.replication.record.TimestampedOffset;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
+import io.tidemark.replication.tier.Transfers.Work;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,24 +21,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The remote part of a partition's log while this broker leads it, in one leader epoch. It reads from the store what is
- * there, uploads closed segments one after the other, and deletes expired ones. Does one thing at a time. Owned by the
- * shard.
+ * there, and then takes one step at a time, the most urgent first: it expires segments, deletes their objects, uploads
+ * closed segments, and compacts. Owned by the shard.
  */
 public final class LeaderTier {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderTier.class);
-    private static final long FIRST_RETRY_MS = 1_000;
-    private static final long MAX_RETRY_MS = 60_000;
 
-    /** How often the deletion of a partition is tried. */
-    private static final int MAX_DELETIONS = 10;
+    /** How long a segment waits for its turn or for the limit of uploads, in milliseconds. */
+    private static final long TURN_MS = 500;
 
     /** The replica that leads. Called on the shard. */
     public interface Replica {
         /** Its log, which is another one after a move to another directory. */
         PartitionLog log();
 
-        /** Called when segments are in the store, so that retention may delete them here. */
-        void copied();
+        /** Applies the retention of its log, which also rolls and flushes segments that are due for upload. */
+        void applyRetention();
 
         /** Called when readers may find more, or another log start offset. */
         void changed();
@@ -53,133 +45,51 @@ public final class LeaderTier {
         void damaged(Damage damage);
     }
 
-    /** Work that blocks. */
-    private interface Transfer {
-        RemoteLog run() throws IOException;
-    }
-
     private final ShardTier shared;
     private final TopicIdPartition partition;
     private final RemotePartition objects;
+    private final RemoteCleaner cleaner;
     private final Replica replica;
-    private final String folder;
-
-    /** Calls {@link Replica#changed}; one object, so that it waits once for many readers. */
-    private final Runnable whenChanged;
-
-    /** The log end offset when this began: the records before it are from earlier leaders. */
-    private final long firstOwnOffset;
+    private final Backoff backoff;
+    private final long epochStartOffset;
     private @Nullable RemoteLog remote;
-    private boolean isWorking;
+    private @Nullable String problem;
+    private long pendingBytes;
     private Shard.@Nullable Timer timer;
+    private boolean isWorking;
     private boolean isOver;
+    private boolean isTopicDeleted;
 
-    /** Runs after the present transfer; null if there is nothing more to do. */
-    private @Nullable Runnable afterTransfer;
-    private long retryMs = FIRST_RETRY_MS;
+    /** Whether the store is known to have nothing of a topic that does not use it. */
+    private boolean isCleared;
+
+    /** Whether the last step deleted objects: a store that refuses only that must not stop the uploads. */
+    private boolean hasJustDeleted;
 
     /** The log start offset that DeleteRecords has asked for, and who waits for it. */
     private long wantedStart;
     private List<Runnable> whenDeleted = new ArrayList<>(0);
 
-    public LeaderTier(ShardTier shared, TopicIdPartition partition, int leaderEpoch, Replica replica) {
+    /** @param epochStartOffset the first offset of this leader epoch */
+    public LeaderTier(ShardTier shared, TopicIdPartition partition, int leaderEpoch, long epochStartOffset,
+            Replica replica) {
         this.shared = shared;
         this.partition = partition;
         this.objects = new RemotePartition(shared.store(), partition, leaderEpoch);
+        this.cleaner = new RemoteCleaner(shared, partition, objects);
         this.replica = replica;
-        this.folder = RemotePartition.folderOf(partition);
-        this.whenChanged = replica::changed;
-        this.firstOwnOffset = replica.log().logEndOffset();
+        this.backoff = Transfers.backoff(shared.randomness());
+        this.epochStartOffset = epochStartOffset;
     }
-
-    /** Begins to work; ends with {@link #end}. */
-    public void begin() {
-        step();
-    }
-
-    /** Ends the work: this broker does not lead any more. What still runs has no effect here. */
-    public void end() {
-        isOver = true;
-        if (timer != null)
-            timer.cancel();
-        replica.log().setCopiedUpTo(0);
-        whenDeleted.clear();
-    }
-
-    /** Ends the work, and deletes all objects of the partition, because its topic was deleted. */
-    public void deleteAll() {
-        end();
-        if (isWorking)
-            afterTransfer = () -> deleteObjects(MAX_DELETIONS);
-        else
-            deleteObjects(MAX_DELETIONS);
-    }
-
-    private void deleteObjects(int attempts) {
-        transfer(() -> {
-            objects.deleteAll();
-            return RemoteLog.EMPTY;
-        }, _ -> LOG.info("{}: its records are deleted from the remote storage", partition), failure -> {
-            shared.health().failed(failure);
-            if (attempts > 1)
-                shared.shard().schedule(MAX_RETRY_MS, () -> deleteObjects(attempts - 1));
-            else
-                LOG.error("{}: its records could not be deleted from the remote storage, and stay in {}",
-                        partition,
-                        folder);
-        });
-    }
-
-    // ---- reading
 
     /** What is in the store; null until it is known. */
     public @Nullable RemoteLog remote() {
         return remote;
     }
 
-    /**
-     * Finds records that are only in the store, from {@code offset} on, which it must contain.
-     *
-     * @return null if they must be downloaded first; then {@link Replica#changed} is called
-     */
-    public RemoteReads.@Nullable Found read(long offset, int maxBytes, boolean atLeastOneBatch) {
-        RemoteLog known = remote;
-        if (known == null)
-            return null;
-        for (RemoteSegment segment : known.segmentsFrom(offset)) {
-            RemoteReads.Found found = shared.reads().read(folder, segment, offset, maxBytes, atLeastOneBatch,
-                    whenChanged);
-            if (found == null || !found.isAtEnd())
-                return found;
-        }
-        return RemoteReads.Found.AT_END;
+    public TierStatus status() {
+        return new TierStatus(remote, uncopiedBytes(), problem);
     }
-
-    /**
-     * Finds the first record with this timestamp or a later one that is only in the store.
-     *
-     * @param localStart the first offset that is not only there
-     * @return empty if there is none; null if it is not known yet
-     */
-    @SuppressWarnings("NullableOptional") // "Not known yet" is not "none".
-    public @Nullable Optional<TimestampedOffset> find(long timestampMs, long localStart) {
-        RemoteLog known = remote;
-        if (known == null)
-            return null;
-        for (RemoteSegment each : known.segments()) {
-            if (each.baseOffset() >= localStart)
-                break;
-            if (each.maxTimestampMs() < timestampMs)
-                continue;
-            Optional<TimestampedOffset> found = shared.reads().find(folder, each, known.startOffset(),
-                    timestampMs);
-            if (found == null || found.isPresent())
-                return found;
-        }
-        return Optional.empty();
-    }
-
-    // ---- deleting records
 
     /** Deletes the records below an offset from the store; {@code then} runs once they cannot come back. */
     public void deleteBelow(long offset, Runnable then) {
@@ -188,232 +98,257 @@ public final class LeaderTier {
         step();
     }
 
-    // ---- steps
-
-    private void step() {
-        if (isOver || isWorking)
-            return;
-        if (timer != null)
-            timer.cancel();
-        try {
-            begin(remote);
-        } catch (LogOfflineException failed) {
-            later(shared.intervalMs()); // the replica finds it out by itself
-        }
+    /** Ends the work: this broker does not lead any more. What still runs has no effect here. */
+    public void end() {
+        isOver = true;
+        cancelTimer();
+        replica.log().setCopiedUpTo(0);
+        setPending(0);
+        whenDeleted.clear();
+        if (!isWorking)
+            finish();
     }
 
-    private void begin(@Nullable RemoteLog known) {
-        if (known == null) {
-            transfer(objects::load, this::loaded);
+    /** Ends the work, and tries once to delete all objects of the partition, because its topic was deleted. */
+    public void deleteAll() {
+        isTopicDeleted = true;
+        end();
+    }
+
+    private void finish() {
+        cleaner.abort();
+        if (isTopicDeleted)
+            shared.transfers().run(this::clear, _ -> {}, _ -> {});
+    }
+
+    // ---- steps
+
+    /** Takes the next step unless one runs; called at the beginning, and when the topic's configuration has changed. */
+    public void step() {
+        if (isOver || isWorking)
             return;
+        cancelTimer();
+        try {
+            if (!replica.log().config().tiering().isOn())
+                stepWhileOff();
+            else if (remote == null)
+                load();
+            else
+                step(remote);
+        } catch (DamagedLogException e) {
+            failed(e);
+        } catch (LogOfflineException failed) {
+            stepIn(shared.intervalMs()); // the replica finds it out by itself
         }
+        setPending(isOver ? 0 : uncopiedBytes());
+    }
+
+    private void step(RemoteLog known) throws DamagedLogException {
         replica.log().setCopiedUpTo(known.endOffset());
         RemoteLog kept = expire(known);
         if (!kept.equals(known)) {
-            delete(known, kept);
+            transfer(() -> objects.save(kept), () -> logExpiry(known, kept));
             return;
         }
-        runAll();
-        Expected next = nextToUpload(known);
-        if (next != null)
-            upload(known, next);
-        else
-            later(shared.intervalMs());
+        completeDeletes();
+        boolean mayDelete = objects.hasUnlisted() && !hasJustDeleted;
+        hasJustDeleted = false;
+        if (mayDelete)
+            deleteUnlisted(known);
+        else if (!upload(known) && !compact(known))
+            rest(known);
     }
 
-    private void runAll() {
+    private void rest(RemoteLog known) {
+        if (objects.hasUnlisted()) {
+            deleteUnlisted(known);
+            return;
+        }
+        recovered();
+        int intervalMs = Math.clamp(shared.intervalMs(), 1, Integer.MAX_VALUE);
+        stepIn(intervalMs - shared.randomness().nextInt(Math.max(1, intervalMs / 2))); // not all leaders at once
+    }
+
+    private void recovered() {
+        backoff.reset();
+        problem = null;
+    }
+
+    private void stepWhileOff() {
+        remote = null;
+        replica.log().setCopiedUpTo(0);
+        cleaner.abort();
+        completeDeletes();
+        if (!isCleared && replica.log().config().tiering().isDeletedWhenOff())
+            transfer(this::clear, () -> {
+                remote = null;
+                isCleared = true;
+            });
+    }
+
+    private void completeDeletes() {
         List<Runnable> waited = whenDeleted;
         whenDeleted = new ArrayList<>(0);
         waited.forEach(Runnable::run);
     }
 
-    /** Waits up to {@code ms}, so that the leaders of a broker do not all begin at the same time. */
-    private void later(long ms) {
-        long half = Math.max(1, ms / 2);
-        timer = shared.shard().schedule(
-                half + shared.randomness().nextInt((int) Math.min(Integer.MAX_VALUE, half)), this::step);
-    }
-
-    /** Runs work on an I/O thread, and its result here unless the work has ended meanwhile. */
-    private void transfer(Transfer transfer, Consumer<RemoteLog> then) {
-        transfer(transfer, result -> {
-            if (!isOver)
-                then.accept(result);
-        }, failure -> {
-            if (!isOver)
-                failed(failure);
+    private void stepIn(long ms) {
+        cancelTimer();
+        timer = shared.shard().schedule(ms, () -> {
+            replica.applyRetention();
+            step();
         });
     }
 
-    private void transfer(Transfer transfer, Consumer<RemoteLog> then, Consumer<IOException> onFailure) {
+    private void cancelTimer() {
+        if (timer != null)
+            timer.cancel();
+        timer = null;
+    }
+
+    // ---- transfers
+
+    private void transfer(Work<RemoteLog> work, Runnable onSuccess) {
+        transfer(work, onSuccess, () -> {});
+    }
+
+    /**
+     * Runs work that returns what is in the store afterwards, and then takes the next step.
+     *
+     * @param always runs first afterwards, also after a failure and after the end
+     */
+    private void transfer(Work<RemoteLog> work, Runnable onSuccess, Runnable always) {
         isWorking = true;
-        try {
-            shared.transfers().execute(() -> {
-                try {
-                    RemoteLog result = transfer.run();
-                    shared.health().succeeded();
-                    shared.shard().execute(() -> ended(() -> then.accept(result)));
-                } catch (IOException e) {
-                    shared.shard().execute(() -> ended(() -> onFailure.accept(e)));
-                }
-            });
-        } catch (RejectedExecutionException busy) {
-            shared.shard().schedule(FIRST_RETRY_MS,
-                    () -> ended(() -> onFailure.accept(new IOException(busy))));
-        }
+        shared.transfers().run(work, result -> ended(always, () -> succeeded(result, onSuccess)),
+                failure -> ended(always, () -> failed(failure)));
     }
 
-    private void ended(Runnable result) {
+    private void ended(Runnable always, Runnable unlessOver) {
         isWorking = false;
-        result.run();
-        Runnable next = afterTransfer;
-        afterTransfer = null;
-        if (next != null)
-            next.run();
+        always.run();
+        if (isOver)
+            finish();
+        else
+            unlessOver.run();
     }
 
-    private void failed(IOException cause) {
-        if (cause instanceof DamagedLogException damaged)
-            replica.damaged(damaged.damage());
-        else if (!(cause instanceof ReplacedLeaderException))
-            shared.health().failed(cause);
-        later(retryMs);
-        retryMs = Math.min(MAX_RETRY_MS, 2 * retryMs);
-    }
-
-    private void changed(RemoteLog now) {
-        retryMs = FIRST_RETRY_MS;
+    private void succeeded(RemoteLog now, Runnable onSuccess) {
+        if (!hasJustDeleted)
+            recovered();
         remote = now;
         replica.log().setCopiedUpTo(now.endOffset());
+        onSuccess.run();
         replica.changed();
         step();
     }
 
-    // ---- what is there
-
-    private void loaded(RemoteLog found) {
-        long end = endOfCommonHistory(found);
-        RemoteLog usable = found.endingBefore(end);
-        if (!usable.equals(found)) {
-            LOG.warn(
-                    "{}: the remote storage has records up to offset {}, which this leader has never had from offset {} on."
-                            + " They stay there, but are not read any more",
-                    partition, found.endOffset() - 1, end);
-            objects.keepOlderManifests();
-        }
-        // After an unclean election the log may have ended before the records that were deleted.
-        use(usable.startOffset() > firstOwnOffset ? RemoteLog.EMPTY : usable);
+    private void failed(IOException cause) {
+        problem = StoreHealth.describe(cause);
+        if (cause instanceof DamagedLogException damaged)
+            replica.damaged(damaged.damage());
+        stepIn(backoff.nextMs());
     }
 
-    private void use(RemoteLog found) {
-        if (!objects.hasOrphans()) {
-            changed(found);
-            return;
-        }
-        transfer(() -> {
-            objects.deleteOrphans(found);
-            return found;
-        }, this::changed);
+    // ---- the kinds of steps
+
+    private void load() {
+        LeaderEpochs epochs = new LeaderEpochs();
+        epochs.copyFrom(replica.log().state().epochs);
+        long endOffset = replica.log().logEndOffset();
+        isCleared = false;
+        transfer(() -> objects.load(found -> found.commonWith(epochs, epochStartOffset, endOffset)),
+                () -> {});
     }
 
-    /**
-     * Returns the offset up to which the store has the same records as this leader: after an unclean election it may have
-     * others behind that.
-     */
-    private long endOfCommonHistory(RemoteLog found) {
-        PartitionLog log = replica.log();
-        LeaderEpochs there = found.leaderEpochs();
-        long end = found.endOffset();
-        for (int i = there.size() - 1; i >= 0; i--) {
-            OffsetAndEpoch epoch = there.entry(i);
-            EpochEndOffset here = log.endOffsetForEpoch(epoch.leaderEpoch());
-            if (here.equals(EpochEndOffset.UNDEFINED))
-                return Math.min(end, log.logStartOffset());
-            if (here.leaderEpoch() == epoch.leaderEpoch())
-                return Math.min(end, here.endOffset());
-            end = Math.min(end, epoch.offset());
-        }
-        return end;
+    private RemoteLog clear() throws IOException {
+        objects.deleteAll();
+        return RemoteLog.EMPTY;
     }
-
-    // ---- retention
 
     private RemoteLog expire(RemoteLog known) {
-        Retention retention = replica.log().config().retention();
-        RemoteLog kept = known.startingAt(wantedStart);
+        PartitionLog log = replica.log();
         long nowMs = shared.clock().agreedMs();
-        long bytes = kept.sizeInBytes() + replica.log().sizeFrom(kept.endOffset());
-        while (!kept.isEmpty()) {
-            RemoteSegment oldest = kept.segments().getFirst();
-            boolean isOld = retention.ms() >= 0 && nowMs - oldest.maxTimestampMs() > retention.ms();
-            boolean isTooMuch = retention.bytes() >= 0 && bytes - oldest.size() >= retention.bytes();
-            if (!isOld && !isTooMuch)
-                break;
-            bytes -= oldest.size();
-            kept = kept.startingAt(oldest.endOffset());
-        }
-        return kept;
+        RemoteLog kept = known.startingAt(wantedStart);
+        kept = kept.retaining(log.config().retention(), log.sizeFrom(kept.endOffset()), nowMs);
+        return kept.with(kept.cleaned().expiring(log.logStartOffset(), nowMs));
     }
 
-    private void delete(RemoteLog before, RemoteLog after) {
-        List<RemoteSegment> gone = new ArrayList<>(before.segments());
-        gone.removeAll(after.segments());
+    private void logExpiry(RemoteLog before, RemoteLog after) {
+        if (after.segmentCount() < before.segmentCount())
+            LOG.info("{}: offsets {} to {} are deleted from the remote storage ({} bytes): {}", partition,
+                    before.startOffset(), after.startOffset() - 1, before.sizeInBytes() - after.sizeInBytes(),
+                    after.startOffset() == wantedStart ? "the log start offset is " + wantedStart
+                            : "they exceed retention.ms or retention.bytes");
+    }
+
+    private void deleteUnlisted(RemoteLog known) {
+        hasJustDeleted = true;
         transfer(() -> {
-            objects.save(after);
-            objects.delete(gone);
-            return after;
-        }, saved -> {
-            if (!gone.isEmpty())
-                LOG.info("{}: offsets {} to {} are deleted from the remote storage", partition,
-                        before.startOffset(),
-                        saved.startOffset() - 1);
-            changed(saved);
-        });
+            objects.deleteUnlisted();
+            return known;
+        }, () -> {});
     }
 
-    // ---- uploads
-
-    private @Nullable Expected nextToUpload(RemoteLog known) {
+    /** Uploads the next segment or waits for its turn; returns false if none is due. */
+    private boolean upload(RemoteLog known) throws DamagedLogException {
         PartitionLog log = replica.log();
-        if (!log.config().tiering().isCopying() || log.isOffline())
-            return null;
-        Expected next = new LogRestoration(log).closedWith(Math.max(known.endOffset(), log.logStartOffset()));
-        if (next != null && !next.isClosed())
-            replica.copied(); // flushes closed segments
-        return next != null && next.isClosed() && next.segment().endOffset() <= log.lastStableOffset() ? next
-                : null;
-    }
-
-    private void upload(RemoteLog known, Expected next) {
+        long from = Math.max(known.endOffset(), log.logStartOffset());
+        Expected next = new LogRestoration(log).closedWith(from);
+        if (next == null || !log.isDueForUpload(next.segment().baseOffset()))
+            return false;
         BackgroundCopyThrottle copies = shared.copies();
-        long waitMs = copies.waitMs(shared.clock().monotonicNanos());
-        if (waitMs > 0 || !copies.tryAcquire()) {
-            later(Math.max(FIRST_RETRY_MS, waitMs));
-            return;
+        if (copies.waitMs(shared.clock().monotonicNanos()) > 0 || !copies.tryAcquire()) {
+            stepIn(TURN_MS);
+            return true;
         }
-        copies.copied(next.segment().size());
-        PartitionLog log = replica.log();
-        List<AbortedTransaction> aborted = log.abortedTransactions(next.segment().baseOffset(),
-                next.segment().endOffset());
-        long start = log.logStartOffset();
-        int unique = shared.randomness().nextInt(Integer.MAX_VALUE);
-        transfer(() -> {
-            RemoteLog extended = known.with(objects.upload(next, aborted, unique), start);
-            objects.save(extended);
-            return extended;
-        }, this::uploaded, failure -> {
-            copies.release();
-            if (!isOver)
-                failed(failure);
-        });
+        LocalSegment segment = null;
+        try {
+            segment = LocalSegment.open(log, next, from);
+        } finally {
+            if (segment == null)
+                copies.release();
+        }
+        if (segment != null)
+            upload(known, segment);
+        return segment != null;
     }
 
-    private void uploaded(RemoteLog extended) {
-        shared.copies().release();
-        if (isOver)
-            return;
-        shared.health().copied(extended.segments().getLast().size());
-        changed(extended);
-        replica.copied();
+    private void upload(RemoteLog known, LocalSegment segment) {
+        shared.copies().copied(segment.size());
+        long nowMs = shared.clock().agreedMs();
+        int unique = shared.randomness().nextInt(Integer.MAX_VALUE);
+        transfer(
+                () -> objects
+                        .save(known.with(objects.upload(segment.read(nowMs), unique), segment.baseOffset())),
+                () -> {
+                    shared.health().copied(segment.size());
+                    replica.applyRetention();
+                }, () -> {
+                    shared.copies().release();
+                    segment.release();
+                });
+    }
+
+    /** Takes the next step of a compaction or waits for the limit of its rate; returns false if none is due. */
+    private boolean compact(RemoteLog known) {
+        if (!cleaner.hasWork(known, replica.log().config()))
+            return false;
+        long waitMs = shared.copies().waitMs(shared.clock().monotonicNanos());
+        if (waitMs > 0)
+            stepIn(waitMs);
+        else
+            transfer(cleaner.nextStep(known), () -> {});
+        return true;
+    }
+
+    private long uncopiedBytes() {
+        PartitionLog log = replica.log();
+        return log.config().tiering().isUploading()
+                ? log.closedSizeFrom(remote == null ? 0 : remote.endOffset()) : 0;
+    }
+
+    private void setPending(long bytes) {
+        shared.health().addPending(bytes - pendingBytes);
+        pendingBytes = bytes;
     }
 }

@@ -11,49 +11,54 @@ import org.apache.kafka.common.TopicIdPartition;
  *
  * <pre>
  * {"format":1, "topic":"orders", "topicId":"...", "partition":0, "logStartOffset":0,
+ *  "cleaned":{"endOffset":0, "firstTombstone":-1, "expiringBelow":0, "expiringSinceMs":0},
  *  "segments":[{"baseOffset":0, "endOffset":4711, "name":"...", "size":1073741824, "maxTimestampMs":1766400000000,
- *               "leaderEpochs":[{"epoch":3, "startOffset":0}]}]}
+ *               "leaderEpochs":[{"epoch":3, "startOffset":0}], "hasProducers":true}]}
  * </pre>
  */
 record Manifest(int format, String topic, String topicId, int partition, long logStartOffset,
+        CleanedPart cleaned,
         List<Segment> segments) {
-    /** Its greatest size: some 100,000 segments. */
-    static final int MAX_BYTES = 32 << 20;
-    private static final int FORMAT = 1;
+    /** Its greatest size: some 150,000 segments. */
+    private static final int MAX_BYTES = 32 << 20;
 
     /** A segment; the fields are those of {@link RemoteSegment}. */
     record Segment(long baseOffset, long endOffset, String name, int size, long maxTimestampMs,
-            List<Epoch> leaderEpochs) {
+            List<Epoch> leaderEpochs, boolean hasProducers) {
         static Segment of(RemoteSegment from) {
+            List<Epoch> epochs = from.leaderEpochs().stream()
+                    .map(each -> new Epoch(each.leaderEpoch(), each.offset())).toList();
             return new Segment(from.baseOffset(), from.endOffset(), from.name(), from.size(),
-                    from.maxTimestampMs(),
-                    from.leaderEpochs().stream().map(each -> new Epoch(each.leaderEpoch(), each.offset()))
-                            .toList());
+                    from.maxTimestampMs(), epochs, from.hasProducers());
         }
 
         RemoteSegment decode() {
-            return new RemoteSegment(baseOffset, endOffset, name, size, maxTimestampMs,
-                    leaderEpochs.stream().map(each -> new OffsetAndEpoch(each.startOffset, each.epoch))
-                            .toList());
+            List<OffsetAndEpoch> epochs = leaderEpochs.stream()
+                    .map(each -> new OffsetAndEpoch(each.startOffset, each.epoch)).toList();
+            return new RemoteSegment(baseOffset, endOffset, name, size, maxTimestampMs, epochs, hasProducers);
         }
     }
 
     /** A leader epoch, and its first offset in the segment. */
     record Epoch(int epoch, long startOffset) {}
 
-    static ByteBuffer encode(TopicIdPartition partition, RemoteLog log) throws IOException {
-        return JsonObject.encode(new Manifest(FORMAT, partition.topic(), partition.topicId().toString(),
-                partition.partition(), log.startOffset(), log.segments().stream().map(Segment::of).toList()));
+    static void write(ObjectStore store, String name, TopicIdPartition partition, RemoteLog log)
+            throws IOException {
+        ByteBuffer bytes = JsonObject.encode(new Manifest(JsonObject.FORMAT, partition.topic(),
+                partition.topicId().toString(), partition.partition(), log.startOffset(), log.cleaned(),
+                log.segments().stream().map(Segment::of).toList()));
+        if (bytes.remaining() > MAX_BYTES)
+            throw new IOException(partition.topicPartition() + " has " + log.segmentCount()
+                    + " segments there, more"
+                    + " than a manifest can list: lower retention.ms or retention.bytes, and raise segment.bytes");
+        store.put(name, Contents.of(bytes));
     }
 
-    /** @param name the object's name, for errors */
-    static RemoteLog decode(String name, ByteBuffer bytes) throws IOException {
-        Manifest read = JsonObject.decode(name, bytes, Manifest.class);
-        if (read.format != FORMAT)
-            throw new IOException(
-                    "the object " + name + " has format " + read.format + ", which this release lacks");
+    static RemoteLog read(ObjectStore store, String name) throws IOException {
+        Manifest read = JsonObject.read(store, name, MAX_BYTES, Manifest.class);
         try {
-            return new RemoteLog(read.logStartOffset, read.segments.stream().map(Segment::decode).toList());
+            return new RemoteLog(read.logStartOffset, read.segments.stream().map(Segment::decode).toList(),
+                    read.cleaned);
         } catch (RuntimeException e) {
             throw JsonObject.damaged(name, e);
         }

@@ -26,7 +26,10 @@ public interface ObjectStore extends AutoCloseable {
      */
     record StoredObject(String name, long size, long modifiedMs) {}
 
-    /** Stores an object, which is visible only when it is whole, and then to everybody. Replaces one of the same name. */
+    /**
+     * Stores an object, which is visible only when it is whole, and then to everybody. Replaces one of the same name.
+     * Returns once a checksum has confirmed that the store has these bytes.
+     */
     void put(String name, Content content) throws IOException;
 
     /**
@@ -36,6 +39,11 @@ public interface ObjectStore extends AutoCloseable {
      * @throws java.nio.file.NoSuchFileException if there is no such object
      */
     ByteBuffer read(String name, long position, int length) throws IOException;
+
+    /** As the other method, until {@code target} is full: a reader of much needs no new memory for each part. */
+    default void read(String name, long position, ByteBuffer target) throws IOException {
+        target.put(read(name, position, target.remaining()));
+    }
 
     /** Passes all objects whose names begin with {@code prefix} to {@code sink}, in the order of their names. */
     void list(String prefix, Consumer<StoredObject> sink) throws IOException;

@@ -1,7 +1,5 @@
 package io.tidemark.replication.tier;
 
-import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.DiskFile;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
 import io.tidemark.replication.record.LogRegion;
@@ -9,16 +7,14 @@ import io.tidemark.replication.record.SharedFile;
 import io.tidemark.replication.record.TimestampedOffset;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A downloaded chunk of a segment: a file without a name, so that its space is free as soon as nobody reads it, also
- * after a crash. Owned by the shard.
- */
+/** A downloaded chunk of a segment, in a file of the cache. Owned by the shard. */
 final class RemoteChunk {
     /** About so many bytes lie between two known batches: a reader searches through no more. */
     private static final int INDEX_INTERVAL_BYTES = 64 << 10;
@@ -27,15 +23,13 @@ final class RemoteChunk {
     private final int size;
     private final long endOffset;
 
-    /** The base offsets of some of its batches, and their positions. */
-    private final long[] offsets;
-    private final int[] positions;
+    /** The positions of some of its batches by their base offsets. */
+    private final NavigableMap<Long, Integer> positions;
 
-    private RemoteChunk(SharedFile file, int size, long endOffset, long[] offsets, int[] positions) {
+    private RemoteChunk(SharedFile file, int size, long endOffset, NavigableMap<Long, Integer> positions) {
         this.file = file;
         this.size = size;
         this.endOffset = endOffset;
-        this.offsets = offsets;
         this.positions = positions;
     }
 
@@ -54,47 +48,30 @@ final class RemoteChunk {
         file.release();
     }
 
-    /** Writes a downloaded chunk to the disk, and checks each batch. Blocks. */
-    static RemoteChunk write(Disk disk, Path path, ByteBuffer bytes) throws IOException {
-        int size = bytes.remaining();
-        try (DiskFile written = disk.open(path, Disk.Mode.APPEND)) {
-            written.append(bytes);
-        }
-        DiskFile file = disk.open(path, Disk.Mode.READ);
+    /** Writes a downloaded chunk to the disk. Blocks. */
+    static RemoteChunk write(CacheFiles files, DownloadedBatches batches) throws IOException {
+        NavigableMap<Long, Integer> positions = new TreeMap<>();
+        long[] endOffset = {0};
+        batches.forEach(batch -> {
+            if (positions.isEmpty()
+                    || batch.position() - positions.lastEntry().getValue() >= INDEX_INTERVAL_BYTES)
+                positions.put(batch.baseOffset(), batch.position());
+            if (!batch.isEmptied())
+                endOffset[0] = batch.nextOffset();
+        });
+        SharedFile file = new SharedFile(files.create());
         try {
-            disk.delete(path);
-            return index(file, size);
-        } catch (IOException | RuntimeException e) {
-            file.close();
+            file.file().append(batches.bytes().duplicate());
+            return new RemoteChunk(file, batches.bytes().limit(), endOffset[0], positions);
+        } catch (IOException e) {
+            file.release();
             throw e;
         }
     }
 
-    private static RemoteChunk index(DiskFile file, int size) throws IOException {
-        int most = size / INDEX_INTERVAL_BYTES + 1;
-        long[] offsets = new long[most];
-        int[] positions = new int[most];
-        int count = 0;
-        long end = 0;
-        BatchScanner scanner = BatchScanner.ofBatches(file, size,
-                ByteBuffer.allocate(BatchScanner.WHOLE_WINDOW_BYTES));
-        for (Found found = scanner.peek(); found != Found.END; found = scanner.peek()) {
-            if (found == Found.DAMAGE)
-                throw new IOException(
-                        "it is damaged at " + scanner.position() + ": " + scanner.damageReason());
-            if (count == 0 || scanner.position() - positions[count - 1] >= INDEX_INTERVAL_BYTES) {
-                offsets[count] = scanner.batch().baseOffset();
-                positions[count++] = scanner.position();
-            }
-            end = scanner.batch().nextOffset();
-            scanner.advance();
-        }
-        return new RemoteChunk(new SharedFile(file), size, end, Arrays.copyOf(offsets, count),
-                Arrays.copyOf(positions, count));
-    }
-
     /**
-     * Finds batches, from the one with {@code offset} or the first one after it on.
+     * Finds batches, from the first one on that has records from {@code offset} on: many clients do not advance past
+     * one that compaction has emptied.
      *
      * @param scratch memory for headers
      * @return the batches, which the reader releases; or null if the first one is larger than {@code maxBytes}
@@ -102,11 +79,17 @@ final class RemoteChunk {
     @Nullable
     LogRegion find(long offset, int maxBytes, boolean atLeastOneBatch, ByteBuffer scratch)
             throws IOException {
-        int known = Arrays.binarySearch(offsets, offset);
+        Map.Entry<Long, Integer> known = positions.floorEntry(offset);
         BatchScanner scanner = BatchScanner.ofHeaders(file.file(), size, scratch)
-                .seek(positions[Math.max(0, known < 0 ? -known - 2 : known)]);
-        while (scanner.peek() == Found.BATCH && scanner.batch().lastOffset() < offset)
-            scanner.advance();
+                .seek(known == null ? 0 : known.getValue());
+        for (; scanner.peek() == Found.BATCH; scanner.advance()) {
+            if (scanner.batch().lastOffset() >= offset && !scanner.batch().isEmptied())
+                return region(scanner, maxBytes, atLeastOneBatch);
+        }
+        throw new IOException("it has no batch with offset " + offset + " any more");
+    }
+
+    private @Nullable LogRegion region(BatchScanner scanner, int maxBytes, boolean atLeastOneBatch) {
         int first = scanner.batch().sizeInBytes();
         if (first > maxBytes && !atLeastOneBatch)
             return null;

@@ -3,26 +3,31 @@ package io.tidemark.replication.tier;
 import io.tidemark.common.id.OffsetAndEpoch;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
+import io.tidemark.replication.log.LogConfig.Retention;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The part of a partition's log that is in the object store, oldest first. Two segments may overlap, since the replicas
- * that uploaded them do not begin their segments at the same offsets. Immutable.
+ * The part of a partition's log that is in the object store, oldest first. Its segments do not overlap. Immutable.
  *
  * @param startOffset the partition's log start offset; the first segment may begin before it
  */
-public record RemoteLog(long startOffset, List<RemoteSegment> segments) {
+public record RemoteLog(long startOffset, List<RemoteSegment> segments, CleanedPart cleaned) {
     /** Nothing was uploaded yet. */
     public static final RemoteLog EMPTY = new RemoteLog(0, List.of());
 
     public RemoteLog {
         segments = List.copyOf(segments);
         for (int i = 1; i < segments.size(); i++) {
-            if (segments.get(i).endOffset() <= segments.get(i - 1).endOffset())
+            if (segments.get(i).baseOffset() < segments.get(i - 1).endOffset())
                 throw new IllegalArgumentException(
                         segments.get(i - 1) + " is followed by " + segments.get(i));
         }
+    }
+
+    /** Creates a log that was never compacted. */
+    public RemoteLog(long startOffset, List<RemoteSegment> segments) {
+        this(startOffset, segments, CleanedPart.NONE);
     }
 
     public boolean isEmpty() {
@@ -34,9 +39,13 @@ public record RemoteLog(long startOffset, List<RemoteSegment> segments) {
         return isEmpty() ? startOffset : segments.getLast().endOffset();
     }
 
-    /** Returns whether the store has the record at an offset. */
+    /** Returns whether an offset is between its start and its end. */
     public boolean contains(long offset) {
-        return !isEmpty() && offset >= startOffset && offset < endOffset();
+        return offset >= startOffset && offset < endOffset();
+    }
+
+    public int segmentCount() {
+        return segments.size();
     }
 
     /** The size of all segments in bytes. */
@@ -44,8 +53,27 @@ public record RemoteLog(long startOffset, List<RemoteSegment> segments) {
         return segments.stream().mapToLong(RemoteSegment::size).sum();
     }
 
+    /** The greatest timestamp of the segments that begin below an offset; -1 if there are none. */
+    public long maxTimestampMs(long belowOffset) {
+        return between(startOffset, belowOffset).stream().mapToLong(RemoteSegment::maxTimestampMs).max()
+                .orElse(-1);
+    }
+
     /** Returns the segments that end after an offset. */
     List<RemoteSegment> segmentsFrom(long offset) {
+        return segments.subList(firstEndingAfter(offset), segments.size());
+    }
+
+    /** Returns the segments with offsets from {@code from} up to {@code end}. */
+    List<RemoteSegment> between(long from, long end) {
+        int first = firstEndingAfter(from);
+        int last = firstEndingAfter(end);
+        if (last < segments.size() && segments.get(last).baseOffset() < end)
+            last++;
+        return segments.subList(first, Math.max(first, last));
+    }
+
+    private int firstEndingAfter(long offset) {
         int low = 0;
         int high = segments.size();
         while (low < high) {
@@ -55,8 +83,10 @@ public record RemoteLog(long startOffset, List<RemoteSegment> segments) {
             else
                 low = middle + 1;
         }
-        return segments.subList(low, segments.size());
+        return low;
     }
+
+    // ---- leader epochs
 
     /** Returns the leader epoch of the record at an offset. */
     public int epochAt(long offset) {
@@ -72,14 +102,40 @@ public record RemoteLog(long startOffset, List<RemoteSegment> segments) {
         return leaderEpochs().endOffsetFor(leaderEpoch, localStart);
     }
 
-    /** Returns the leader epochs of all records in the store. */
-    LeaderEpochs leaderEpochs() {
+    private LeaderEpochs leaderEpochs() {
+        return leaderEpochsOf(segments);
+    }
+
+    /** Returns the leader epochs of adjacent segments. */
+    static LeaderEpochs leaderEpochsOf(List<RemoteSegment> segments) {
         LeaderEpochs all = new LeaderEpochs();
         for (RemoteSegment segment : segments) {
             for (OffsetAndEpoch each : segment.leaderEpochs())
                 all.assignIfLater(each.leaderEpoch(), each.offset());
         }
         return all;
+    }
+
+    /**
+     * Returns the part that has the same history as a leader's log: after an unclean election the store may have other
+     * records from some offset on.
+     *
+     * @param local the leader epochs of that log, its own one included
+     * @param epochStartOffset the first offset of its own epoch
+     */
+    RemoteLog commonWith(LeaderEpochs local, long epochStartOffset, long logEndOffset) {
+        if (startOffset > epochStartOffset && leaderEpochs().latestEpoch() < local.latestEpoch())
+            return EMPTY; // the leader's log had ended before the records that were deleted
+        LeaderEpochs there = leaderEpochs();
+        long end = endOffset();
+        for (int i = there.size() - 1; i >= 0; i--) {
+            OffsetAndEpoch epoch = there.entry(i);
+            EpochEndOffset here = local.endOffsetFor(epoch.leaderEpoch(), logEndOffset);
+            if (here.leaderEpoch() == epoch.leaderEpoch())
+                return endingAt(Math.min(end, here.endOffset()));
+            end = Math.min(end, epoch.offset());
+        }
+        return endingAt(end);
     }
 
     // ---- changes
@@ -92,7 +148,20 @@ public record RemoteLog(long startOffset, List<RemoteSegment> segments) {
     RemoteLog with(RemoteSegment uploaded, long logStartOffset) {
         List<RemoteSegment> all = new ArrayList<>(segments);
         all.add(uploaded);
-        return new RemoteLog(isEmpty() ? Math.max(startOffset, logStartOffset) : startOffset, all);
+        return new RemoteLog(isEmpty() ? Math.max(startOffset, logStartOffset) : startOffset, all, cleaned);
+    }
+
+    /** Replaces the segments that have the offsets of their compacted form. */
+    RemoteLog replacedBy(RemoteSegment compacted) {
+        List<RemoteSegment> all = new ArrayList<>(
+                segments.subList(0, firstEndingAfter(compacted.baseOffset())));
+        all.add(compacted);
+        all.addAll(segmentsFrom(compacted.endOffset()));
+        return new RemoteLog(startOffset, all, cleaned);
+    }
+
+    RemoteLog with(CleanedPart other) {
+        return other.equals(cleaned) ? this : new RemoteLog(startOffset, segments, other);
     }
 
     /**
@@ -100,14 +169,40 @@ public record RemoteLog(long startOffset, List<RemoteSegment> segments) {
      * have one whose upload seemed to fail.
      */
     RemoteLog startingAt(long offset) {
-        return offset <= startOffset ? this
-                : new RemoteLog(offset, segments.stream().filter(each -> each.endOffset() > offset).toList());
+        return offset <= startOffset ? this : new RemoteLog(offset, segmentsFrom(offset), cleaned);
     }
 
-    /** Removes the segments with records from {@code offset} on. */
-    RemoteLog endingBefore(long offset) {
-        return endOffset() <= offset ? this
-                : new RemoteLog(startOffset,
-                        segments.stream().filter(each -> each.endOffset() <= offset).toList());
+    /**
+     * Removes the oldest segments as far as they exceed the retention.
+     *
+     * @param localBytes the size of the records after its end
+     */
+    RemoteLog retaining(Retention retention, long localBytes, long nowMs) {
+        long bytes = sizeInBytes() + localBytes;
+        long start = startOffset;
+        for (RemoteSegment oldest : segments) {
+            bytes -= oldest.size();
+            boolean isOld = retention.ms() >= 0 && nowMs - oldest.maxTimestampMs() > retention.ms();
+            boolean isTooMuch = retention.bytes() >= 0 && bytes >= retention.bytes();
+            if (!isOld && !isTooMuch)
+                break;
+            start = oldest.endOffset();
+        }
+        return startingAt(start);
+    }
+
+    /** Removes the records from {@code offset} on. */
+    private RemoteLog endingAt(long offset) {
+        if (endOffset() <= offset)
+            return this;
+        List<RemoteSegment> before = offset <= startOffset ? List.of() : between(startOffset, offset);
+        return new RemoteLog(startOffset, before.stream().map(each -> each.endingAt(offset)).toList(),
+                cleaned.endingAt(offset));
+    }
+
+    /** Forgets the snapshots of producers. */
+    RemoteLog withoutProducers() {
+        return new RemoteLog(startOffset, segments.stream().map(RemoteSegment::withoutProducers).toList(),
+                cleaned);
     }
 }

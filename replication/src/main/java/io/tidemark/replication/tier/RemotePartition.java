@@ -1,34 +1,30 @@
 package io.tidemark.replication.tier;
 
-import io.tidemark.replication.log.LogRestoration.Expected;
-import io.tidemark.replication.producer.AbortedTransaction;
-import io.tidemark.replication.tier.ObjectStore.StoredObject;
+import static io.tidemark.replication.tier.ObjectNames.DIVERGED;
+import static io.tidemark.replication.tier.ObjectNames.LEADER;
+import static io.tidemark.replication.tier.ObjectNames.MANIFEST;
+import static io.tidemark.replication.tier.ObjectNames.epochOf;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicIdPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The objects of one partition, as its leader sees them in one leader epoch:
- *
- * <pre>
- *   TOPIC/TOPICID/PARTITION/
- *       leader-LEADEREPOCH                       who may write: the last one
- *       manifest-LEADEREPOCH-NUMBER              the last one counts
- *       BASEOFFSET-LEADEREPOCH-UNIQUE.log        batches of a segment
- *       BASEOFFSET-LEADEREPOCH-UNIQUE.index      where they are, and the aborted transactions
- *       BASEOFFSET-LEADEREPOCH-UNIQUE.snapshot   the producers' states at its end, if there are any
- * </pre>
- *
- * Used by one thread at a time; blocks.
+ * Writes the objects of one partition as its leader, in one leader epoch. A change counts when its manifest is stored and
+ * no later leader had begun by then; only after that is anything deleted. A successor begins first and reads then, so it
+ * finds each change that has counted. Used by one thread at a time; blocks.
  */
 public final class RemotePartition {
-    private static final String LEADER = "leader-";
-    private static final String MANIFEST = "manifest-";
-
+    private static final Logger LOG = LoggerFactory.getLogger(RemotePartition.class);
     private static final byte[] EMPTY_OBJECT = {'{', '}'};
 
     private final ObjectStore store;
@@ -39,22 +35,25 @@ public final class RemotePartition {
     /** The number of the next manifest of this leader epoch. */
     private long nextNumber;
 
-    /** The manifests in the store; only the last one counts. */
-    private List<String> manifests = List.of();
+    /** The last manifest that has counted, and its name. */
+    private RemoteLog saved = RemoteLog.EMPTY;
+    private String manifest = "";
 
-    /** Objects of earlier leaders that no manifest lists. */
-    private List<String> orphans = List.of();
+    /** Objects that the last change has made obsolete. */
+    private final List<String> obsolete = new ArrayList<>();
+
+    /** Whether a request has failed, so that only a listing shows which objects there are. */
+    private boolean mayHaveOrphans;
 
     public RemotePartition(ObjectStore store, TopicIdPartition partition, int leaderEpoch) {
         this.store = store;
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
-        this.folder = folderOf(partition);
+        this.folder = ObjectNames.folderOf(partition);
     }
 
-    /** The folder of a partition's objects; it ends with a slash. */
-    static String folderOf(TopicIdPartition partition) {
-        return partition.topic() + "/" + partition.topicId() + "/" + partition.partition() + "/";
+    String folder() {
+        return folder;
     }
 
     /**
@@ -62,131 +61,141 @@ public final class RemotePartition {
      * one that was paused would otherwise take for stored what this one does not know of, and delete its own copy. Writes a
      * manifest of this epoch, so that one which an earlier leader still writes never counts.
      *
+     * @param usable returns the part of what is there that this leader continues
      * @throws ReplacedLeaderException if a later leader has begun
      */
-    public RemoteLog load() throws IOException {
-        store.put(leader(leaderEpoch), SegmentUpload.contentOf(ByteBuffer.wrap(EMPTY_OBJECT)));
-        requireLeader();
-        RemoteLog found = read();
-        List<String> all = new ArrayList<>(manifests);
-        all.add(put(found));
-        manifests = all;
-        return found;
-    }
-
-    private String leader(int epoch) {
-        return "%s%s%010d".formatted(folder, LEADER, epoch);
-    }
-
-    /** Checks that no later leader has begun; returns the objects of earlier ones. */
-    private List<String> requireLeader() throws IOException {
-        List<String> leaders = new ArrayList<>();
-        store.list(folder + LEADER, each -> leaders.add(each.name()));
-        String own = leader(leaderEpoch);
-        if (!leaders.isEmpty() && leaders.getLast().compareTo(own) > 0)
-            throw new ReplacedLeaderException(leaders.getLast());
-        leaders.remove(own);
-        return leaders;
-    }
-
-    /**
-     * Reads what is in the store.
-     *
-     * @throws ReplacedLeaderException if a later leader has written there
-     */
-    public RemoteLog read() throws IOException {
-        List<String> found = new ArrayList<>();
-        store.list(folder + MANIFEST, each -> found.add(each.name()));
-        manifests = found;
-        Set<String> listed = new HashSet<>();
-        RemoteLog newest = RemoteLog.EMPTY;
-        for (String each : found) {
-            newest = Manifest.decode(each, store.read(each, 0, Manifest.MAX_BYTES));
-            newest.segments().forEach(segment -> listed.add(folder + segment.name()));
-        }
-        orphans = new ArrayList<>();
-        store.list(folder, each -> {
-            int suffix = each.name().lastIndexOf('.');
-            if (suffix > 0 && !listed.contains(each.name().substring(0, suffix)))
-                orphans.add(each.name());
-        });
-        if (!found.isEmpty())
-            continueAfter(found.getLast());
-        return newest;
-    }
-
-    private void continueAfter(String last) throws ReplacedLeaderException {
-        if (last.compareTo(manifest(leaderEpoch + 1, 0)) >= 0)
-            throw new ReplacedLeaderException(last);
-        if (last.compareTo(manifest(leaderEpoch, 0)) >= 0)
-            nextNumber = Long.parseLong(last.substring(last.lastIndexOf('-') + 1)) + 1;
-    }
-
-    /** Whether {@link #load} has found objects that no manifest lists: the rest of uploads that were interrupted. */
-    public boolean hasOrphans() {
-        return !orphans.isEmpty();
-    }
-
-    /**
-     * Deletes the objects that no manifest lists. A replaced leader may still write a manifest with some of them, so the
-     * manifest of this leader must be there before.
-     */
-    public void deleteOrphans(RemoteLog log) throws IOException {
+    public RemoteLog load(UnaryOperator<RemoteLog> usable) throws IOException {
+        PartitionFolder listing = begin();
+        RemoteLog found = listing.log();
+        RemoteLog log = usable.apply(found);
+        if (!found.isEmpty() && log.endOffset() < found.endOffset())
+            keepDiverged(new RemoteLog(log.endOffset(), found.segmentsFrom(log.endOffset())));
         save(log);
-        store.delete(orphans);
-        orphans = List.of();
+        obsolete.clear();
+        mayHaveOrphans = listing.names().size() > 1;
+        return log;
     }
 
-    private String manifest(int epoch, long number) {
-        return "%s%s%010d-%010d".formatted(folder, MANIFEST, epoch, number);
+    private PartitionFolder begin() throws IOException {
+        store.put(folder + ObjectNames.leader(leaderEpoch), Contents.of(ByteBuffer.wrap(EMPTY_OBJECT)));
+        PartitionFolder listing = PartitionFolder.list(store, folder, "");
+        requireLeader(listing);
+        listing.last(MANIFEST).filter(last -> epochOf(last) == leaderEpoch)
+                .ifPresent(last -> nextNumber = Math.max(nextNumber, ObjectNames.numberOf(last) + 1));
+        return listing;
+    }
+
+    private void requireLeader(PartitionFolder listing) throws ReplacedLeaderException {
+        Optional<String> last = listing.last(LEADER);
+        if (last.isPresent() && epochOf(last.get()) > leaderEpoch)
+            throw new ReplacedLeaderException(folder + last.get());
+    }
+
+    /** Lists segments that this leader does not use in a manifest of their own, so that an operator can find them. */
+    private void keepDiverged(RemoteLog lost) throws IOException {
+        String name = folder + ObjectNames.numbered(DIVERGED, leaderEpoch, nextNumber);
+        Manifest.write(store, name, partition, lost);
+        LOG.warn(
+                "{}: the remote storage has records from offset {} to {} that this leader has never had. They are not"
+                        + " read any more; {} lists them until \"tidemark tier sweep --diverged\" deletes them",
+                partition,
+                lost.startOffset(), lost.endOffset() - 1, name);
     }
 
     /**
-     * Stores which segments there are, and deletes the manifests before it.
-     *
-     * @throws ReplacedLeaderException if a later leader has begun, which may not have read this
-     */
-    public void save(RemoteLog log) throws IOException {
-        String name = put(log);
-        List<String> obsolete = requireLeader();
-        obsolete.addAll(manifests);
-        manifests = List.of(name);
-        store.delete(obsolete);
-    }
-
-    private String put(RemoteLog log) throws IOException {
-        String name = manifest(leaderEpoch, nextNumber++);
-        store.put(name, SegmentUpload.contentOf(Manifest.encode(partition, log)));
-        return name;
-    }
-
-    /** Leaves the manifests that are there now, so that an operator can still find what they list. */
-    void keepOlderManifests() {
-        manifests = List.of();
-    }
-
-    /**
-     * Uploads a closed segment, which no manifest lists yet.
+     * Uploads a segment, which no manifest lists yet.
      *
      * @param unique distinguishes it from other attempts
      */
-    public RemoteSegment upload(Expected segment, List<AbortedTransaction> aborted, int unique)
-            throws IOException {
-        String name = "%020d-%d-%08x".formatted(segment.segment().baseOffset(), leaderEpoch, unique);
-        return new SegmentUpload(segment, aborted).run(store, folder, name);
+    RemoteSegment upload(SegmentCopy segment, int unique) throws IOException {
+        try {
+            return segment.upload(store, folder,
+                    ObjectNames.segment(segment.baseOffset(), leaderEpoch, unique));
+        } catch (IOException e) {
+            mayHaveOrphans = true;
+            throw e;
+        }
     }
 
-    /** Deletes the objects of segments that the manifest does not list any more. */
-    public void delete(List<RemoteSegment> segments) throws IOException {
-        store.delete(segments.stream().flatMap(each -> List
-                .of(SegmentUpload.LOG, SegmentUpload.INDEX, SegmentUpload.PRODUCERS).stream()
-                .map(suffix -> folder + each.name() + suffix)).toList());
+    /**
+     * Stores which segments there are, and returns the argument.
+     *
+     * @throws ReplacedLeaderException if a later leader has begun, which may not have read this
+     */
+    public RemoteLog save(RemoteLog log) throws IOException {
+        String name = ObjectNames.numbered(MANIFEST, leaderEpoch, nextNumber++);
+        try {
+            Manifest.write(store, folder + name, partition, log);
+            requireLeader(PartitionFolder.list(store, folder, LEADER));
+        } catch (IOException e) {
+            mayHaveOrphans = true;
+            throw e;
+        }
+        Set<String> listed = objectsOf(log);
+        objectsOf(saved).stream().filter(each -> !listed.contains(each)).sorted().forEach(obsolete::add);
+        obsolete.add(manifest);
+        saved = log;
+        manifest = name;
+        return log;
     }
 
-    /** Deletes all objects of a partition whose topic was deleted. */
-    public void deleteAll() throws IOException {
-        List<String> names = new ArrayList<>();
-        store.list(folder, (StoredObject each) -> names.add(each.name()));
-        store.delete(names);
+    private static Set<String> objectsOf(RemoteLog log) {
+        Set<String> names = new HashSet<>();
+        log.segments().forEach(each -> names.addAll(ObjectNames.objectsOf(each)));
+        return names;
+    }
+
+    // ---- deleting
+
+    /** Whether {@link #deleteUnlisted} has something to do. */
+    boolean hasUnlisted() {
+        return mayHaveOrphans || !obsolete.isEmpty();
+    }
+
+    /** Deletes what the manifest does not list: earlier manifests and their segments, and remains of failed uploads. */
+    void deleteUnlisted() throws IOException {
+        List<String> names = mayHaveOrphans ? findOrphans() : List.copyOf(obsolete);
+        obsolete.clear();
+        mayHaveOrphans = true;
+        delete(names);
+        mayHaveOrphans = false;
+    }
+
+    private List<String> findOrphans() throws IOException {
+        PartitionFolder listing = PartitionFolder.list(store, folder, "");
+        requireLeader(listing);
+        // A manifest whose upload seemed to fail may be there, and must not be the last one when its segments go.
+        if (!manifest.equals(ObjectNames.numbered(MANIFEST, leaderEpoch, nextNumber - 1)))
+            save(saved);
+        Set<String> kept = listing.listedBy(listing.named(DIVERGED));
+        kept.addAll(objectsOf(saved));
+        kept.addAll(List.of(manifest, ObjectNames.leader(leaderEpoch)));
+        return ownAndEarlier(listing).stream().filter(each -> !kept.contains(each)).toList();
+    }
+
+    private List<String> ownAndEarlier(PartitionFolder listing) {
+        return listing.names().stream().filter(each -> epochOf(each) <= leaderEpoch).toList();
+    }
+
+    /**
+     * Deletes all objects, because the topic was deleted or does not use the store any more. A successor that uses it again
+     * finds either all of the segments or none.
+     */
+    void deleteAll() throws IOException {
+        if (PartitionFolder.list(store, folder, LEADER).names().isEmpty())
+            return;
+        List<String> before = new ArrayList<>(ownAndEarlier(begin()));
+        save(RemoteLog.EMPTY);
+        obsolete.clear();
+        String leader = ObjectNames.leader(leaderEpoch);
+        before.remove(leader);
+        delete(before);
+        delete(List.of(manifest));
+        delete(List.of(leader));
+    }
+
+    private void delete(Collection<String> names) throws IOException {
+        if (!names.isEmpty())
+            store.delete(names.stream().map(each -> folder + each).toList());
     }
 }

@@ -1,17 +1,16 @@
 package io.tidemark.replication.tier;
 
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.TimestampedOffset;
+import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import io.tidemark.replication.tier.SegmentIndex.Chunk;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -22,8 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,7 +43,11 @@ public final class RemoteReads {
 
     /** How long nobody tries to download an object again after a failure, in milliseconds. */
     private static final long RETRY_MS = 1_000;
+    /** How many chunks are downloaded ahead of a reader, as far as they fit into a quarter of the cache. */
+    private static final int READ_AHEAD = 4;
+    private static final int CACHE_PARTS = 4;
     private static final int SCRATCH_BYTES = 6 << 10;
+    private static final int INDEX = -1;
     private static final int LOAD_FACTOR_ENTRIES = 16;
     private static final float LOAD_FACTOR = 0.75f;
 
@@ -53,12 +55,10 @@ public final class RemoteReads {
      * The node's parts that all shards share.
      *
      * @param executor runs downloads; it may reject them
-     * @param directory for the cached chunks
      * @param cacheBytes the size of a shard's cache, which may change
      * @param limit limits the bytes per second that the node downloads
      */
-    public record Settings(ObjectStore store, StoreHealth health, Executor executor, Disk disk,
-            Path directory,
+    public record Settings(ObjectStore store, StoreHealth health, Executor executor, CacheFiles files,
             LongSupplier cacheBytes, BackgroundCopyThrottle limit) {}
 
     /**
@@ -71,7 +71,7 @@ public final class RemoteReads {
         /** The first batch is larger than the reader's limit. */
         static final Found TOO_LARGE = new Found(null, List.of());
 
-        /** The segment has no record from the offset on. */
+        /** The store has no record from the offset on. */
         static final Found AT_END = new Found(null, List.of());
 
         /** Whether the store has no record from the offset on. */
@@ -81,8 +81,8 @@ public final class RemoteReads {
         }
     }
 
-    /** An object or a part of it; the index of a segment has the chunk -1. */
-    private record Source(String object, int chunk) {}
+    /** A chunk of a segment, or with the number {@link #INDEX} its index. */
+    private record Source(String folder, RemoteSegment segment, int chunk) {}
 
     /** A download that runs; afterwards all its readers are called. */
     private static final class Download {
@@ -92,9 +92,9 @@ public final class RemoteReads {
     private final Shard shard;
     private final Clock clock;
     private final Settings settings;
-    private final String name;
+    private final Transfers transfers;
     private final ByteBuffer scratch = ByteBuffer.allocateDirect(SCRATCH_BYTES);
-    private final Map<String, SegmentIndex> indexes = new LinkedHashMap<>(LOAD_FACTOR_ENTRIES, LOAD_FACTOR,
+    private final Map<Source, SegmentIndex> indexes = new LinkedHashMap<>(LOAD_FACTOR_ENTRIES, LOAD_FACTOR,
             true);
     private final Map<Source, RemoteChunk> chunks = new LinkedHashMap<>(LOAD_FACTOR_ENTRIES, LOAD_FACTOR,
             true);
@@ -103,56 +103,86 @@ public final class RemoteReads {
     /** Readers that are called again after a pause. */
     private final Set<Runnable> waiting = new LinkedHashSet<>();
     private long cachedBytes;
-    private long pausedUntilMs;
-    private long lastFile;
+    private @Nullable Source lastMissing;
 
-    /** @param name distinguishes the files of this shard */
-    public RemoteReads(Shard shard, Clock clock, Settings settings, String name) {
-        this.name = name;
+    public RemoteReads(Shard shard, Clock clock, Settings settings) {
         this.shard = shard;
         this.clock = clock;
         this.settings = settings;
+        this.transfers = new Transfers(shard, settings.executor, settings.health);
+    }
+
+    CacheFiles files() {
+        return settings.files;
     }
 
     /**
      * Finds the batches from the one with {@code offset} on.
      *
      * @param folder the folder of the partition's objects
+     * @param localStart the first offset on the leader's disk
      * @param reader called when it can read again, after a download that it needs; the same object each time
      * @return null if they must be downloaded first
      */
-    @Nullable
-    Found read(String folder, RemoteSegment segment, long offset, int maxBytes, boolean atLeastOneBatch,
-            Runnable reader) {
-        String object = folder + segment.name();
-        SegmentIndex index = index(object, reader);
-        if (index == null)
-            return null;
-        int number = index.chunkWith(offset);
-        RemoteChunk chunk = chunk(object, index, number, reader);
-        while (chunk != null && chunk.endOffset() <= offset && ++number < index.chunks().size())
-            chunk = chunk(object, index, number, reader);
-        if (chunk == null)
-            return null;
-        if (chunk.endOffset() <= offset)
-            return Found.AT_END;
-        if (number + 1 < index.chunks().size())
-            chunk(object, index, number + 1, null);
+    public @Nullable Found read(String folder, RemoteLog log, long localStart, PartitionFetch fetch,
+            boolean atLeastOneBatch, Runnable reader) {
+        long offset = fetch.fetchOffset();
+        List<RemoteSegment> segments = log.between(offset, localStart);
+        for (int i = 0; i < segments.size(); i++) {
+            SegmentIndex index = index(folder, segments.get(i), reader);
+            if (index == null)
+                return null;
+            Source source = new Source(folder, segments.get(i), index.chunkWith(offset));
+            if (source.chunk == index.chunks().size())
+                continue;
+            RemoteChunk chunk = chunk(source, index, reader);
+            readAhead(folder, segments.subList(i, segments.size()), source.chunk + 1);
+            if (chunk == null)
+                return null;
+            if (chunk.endOffset() > offset)
+                return read(source, index, chunk, fetch, atLeastOneBatch, reader);
+        }
+        return Found.AT_END;
+    }
+
+    private @Nullable Found read(Source source, SegmentIndex index, RemoteChunk chunk, PartitionFetch fetch,
+            boolean atLeastOneBatch, Runnable reader) {
+        long offset = fetch.fetchOffset();
         try {
-            LogRegion region = chunk.find(offset, maxBytes, atLeastOneBatch, scratch.clear());
+            LogRegion region = chunk.find(offset, fetch.maxBytes(), atLeastOneBatch, scratch.clear());
             return region == null ? Found.TOO_LARGE : new Found(region, index.aborted().stream()
                     .filter(each -> each.lastOffset() >= offset && each.firstOffset() < region.endOffset())
                     .toList());
         } catch (IOException e) {
-            drop(new Source(object, number), e);
+            drop(source, e);
             retry(reader);
             return null;
         }
     }
 
+    /** Begins to download what follows, from a chunk of the first of these segments on. */
+    private void readAhead(String folder, List<RemoteSegment> segments, int firstChunk) {
+        long room = settings.cacheBytes.getAsLong() / CACHE_PARTS;
+        int left = READ_AHEAD;
+        for (int i = 0; i < Math.min(segments.size(), READ_AHEAD + 1) && left > 0; i++) {
+            SegmentIndex index = index(folder, segments.get(i), null);
+            if (index == null)
+                return;
+            for (int number = i == 0 ? firstChunk : 0; number < index.chunks().size()
+                    && left > 0; number++, left--) {
+                room -= index.chunks().get(number).size();
+                if (room < 0)
+                    return;
+                chunk(new Source(folder, segments.get(i), number), index, null);
+            }
+        }
+    }
+
     /** Removes a chunk that the local disk cannot read; it is downloaded again. */
     private void drop(Source source, IOException cause) {
-        LOG.warn("{} cannot be read from the cache for remote storage: {}", source.object, cause.toString());
+        LOG.warn("{}{} cannot be read from the cache for remote storage: {}", source.folder,
+                source.segment.name(),
+                cause.toString());
         RemoteChunk unreadable = chunks.remove(source);
         if (unreadable == null)
             return;
@@ -161,21 +191,34 @@ public final class RemoteReads {
     }
 
     /**
-     * Finds the first record of a segment from {@code offset} on that has this timestamp or a later one.
+     * Finds the first record with this timestamp or a later one in the segments that begin below {@code localStart}.
      *
      * @return empty if there is none; null if something must be downloaded first
      */
     @SuppressWarnings("NullableOptional") // "Not known yet" is not "none".
-    @Nullable
-    Optional<TimestampedOffset> find(String folder, RemoteSegment segment, long offset, long timestampMs) {
-        String object = folder + segment.name();
-        SegmentIndex index = index(object, null);
+    public @Nullable Optional<TimestampedOffset> find(String folder, RemoteLog log, long localStart,
+            long timestampMs) {
+        for (RemoteSegment each : log.between(log.startOffset(), localStart)) {
+            if (each.maxTimestampMs() < timestampMs)
+                continue;
+            Optional<TimestampedOffset> found = find(folder, each, log.startOffset(), timestampMs);
+            if (found == null || found.isPresent())
+                return found;
+        }
+        return Optional.empty();
+    }
+
+    @SuppressWarnings("NullableOptional") // As above.
+    private @Nullable Optional<TimestampedOffset> find(String folder, RemoteSegment segment, long offset,
+            long timestampMs) {
+        SegmentIndex index = index(folder, segment, null);
         if (index == null)
             return null;
         for (int i = index.chunkWith(offset); i < index.chunks().size(); i++) {
             if (index.chunks().get(i).maxTimestampMs() < timestampMs)
                 continue;
-            RemoteChunk chunk = chunk(object, index, i, null);
+            Source source = new Source(folder, segment, i);
+            RemoteChunk chunk = chunk(source, index, null);
             if (chunk == null)
                 return null;
             try {
@@ -183,55 +226,51 @@ public final class RemoteReads {
                 if (found != null)
                     return Optional.of(found);
             } catch (IOException e) {
-                drop(new Source(object, i), e);
+                drop(source, e);
                 return null;
             }
         }
         return Optional.empty();
     }
 
+    // ---- the cache
+
     /** Returns the index of a segment, or null if it must be downloaded first. */
-    private @Nullable SegmentIndex index(String object, @Nullable Runnable reader) {
-        SegmentIndex known = indexes.get(object);
+    private @Nullable SegmentIndex index(String folder, RemoteSegment segment, @Nullable Runnable reader) {
+        Source source = new Source(folder, segment, INDEX);
+        SegmentIndex known = indexes.get(source);
         if (known == null)
-            download(new Source(object, -1), reader, () -> {
-                String name = object + SegmentUpload.INDEX;
-                SegmentIndex read = SegmentIndex.decode(name,
-                        settings.store.read(name, 0, SegmentIndex.MAX_BYTES));
-                return () -> add(object, read);
-            });
+            download(source, reader, () -> SegmentIndex.read(settings.store, folder, segment),
+                    read -> add(source, read));
         return known;
     }
 
-    private void add(String object, SegmentIndex index) {
-        indexes.put(object, index);
+    private void add(Source source, SegmentIndex index) {
+        indexes.put(source, index);
         if (indexes.size() > MAX_INDEXES)
             indexes.remove(indexes.keySet().iterator().next());
     }
 
-    private @Nullable RemoteChunk chunk(String object, SegmentIndex index, int number,
-            @Nullable Runnable reader) {
-        Source source = new Source(object, number);
+    /** Returns a chunk, or null if it must be downloaded first. */
+    private @Nullable RemoteChunk chunk(Source source, SegmentIndex index, @Nullable Runnable reader) {
         RemoteChunk known = chunks.get(source);
-        if (known == null) {
-            Chunk part = index.chunks().get(number);
-            int size = index.sizeOf(number);
-            Path file = settings.directory.resolve(name + "-" + lastFile++);
-            download(source, reader, () -> {
-                RemoteChunk read = download(object + SegmentUpload.LOG, part.position(), size, file);
-                settings.limit.copied(size);
-                settings.health.fetched(size);
-                return () -> add(source, read);
-            });
-        }
+        if (known == null)
+            download(source, reader, () -> download(source, index.chunks().get(source.chunk)),
+                    read -> add(source, read));
         return known;
     }
 
-    private RemoteChunk download(String name, int position, int size, Path file) throws IOException {
-        ByteBuffer bytes = settings.store.read(name, position, size);
-        if (bytes.remaining() < size)
-            throw new EOFException("the object " + name + " is shorter than its index says");
-        return RemoteChunk.write(settings.disk, file, bytes);
+    private RemoteChunk download(Source source, Chunk part) throws IOException {
+        ByteBuffer memory = settings.files.borrowBuffer(part.size());
+        try {
+            DownloadedBatches batches = DownloadedBatches.read(settings.store, source.folder, source.segment,
+                    part, memory);
+            settings.limit.copied(part.size());
+            settings.health.fetched(part.size());
+            return RemoteChunk.write(settings.files, batches);
+        } finally {
+            settings.files.giveBack(memory);
+        }
     }
 
     private void add(Source source, RemoteChunk chunk) {
@@ -249,12 +288,8 @@ public final class RemoteReads {
 
     // ---- downloads
 
-    /** Work on an I/O thread, which returns what to do with its result on the shard. */
-    private interface Work {
-        Runnable run() throws IOException;
-    }
-
-    private void download(Source source, @Nullable Runnable reader, Work work) {
+    private <T> void download(Source source, @Nullable Runnable reader, Transfers.Work<T> work,
+            Consumer<T> keep) {
         Download running = downloads.get(source);
         if (running == null && mustWait()) {
             if (reader != null)
@@ -264,7 +299,8 @@ public final class RemoteReads {
         if (running == null) {
             running = new Download();
             downloads.put(source, running);
-            begin(source, work);
+            transfers.run(work, result -> ended(source, () -> keep.accept(result)),
+                    failure -> failed(source, failure));
         }
         if (reader != null)
             running.readers.add(reader);
@@ -282,29 +318,21 @@ public final class RemoteReads {
     }
 
     private boolean mustWait() {
-        return downloads.size() >= MAX_DOWNLOADS || nowMs() < pausedUntilMs
-                || settings.limit.waitMs(clock.monotonicNanos()) > 0;
+        return downloads.size() >= MAX_DOWNLOADS || settings.limit.waitMs(clock.monotonicNanos()) > 0;
     }
 
-    private void begin(Source source, Work work) {
-        try {
-            settings.executor.execute(() -> {
-                try {
-                    Runnable keep = work.run();
-                    settings.health.succeeded();
-                    shard.execute(() -> ended(source, keep));
-                } catch (IOException e) {
-                    settings.health.failed(e);
-                    shard.execute(() -> ended(source, this::pause));
-                }
-            });
-        } catch (RejectedExecutionException busy) {
-            shard.schedule(RETRY_MS, () -> ended(source, () -> {}));
-        }
-    }
-
-    private void pause() {
-        pausedUntilMs = nowMs() + RETRY_MS;
+    /**
+     * Lets the download count as running for a while, so that nobody repeats it at once. An object that is missing once is
+     * no trouble: retention or compaction may just have deleted it.
+     */
+    private void failed(Source source, IOException cause) {
+        shard.schedule(RETRY_MS, () -> ended(source, () -> {}));
+        if (!(cause instanceof NoSuchFileException))
+            return;
+        if (source.equals(lastMissing))
+            settings.health.failed(new DamagedObjectException(
+                    "the objects of the segment " + source.folder + source.segment.name() + " are missing"));
+        lastMissing = source;
     }
 
     private void ended(Source source, Runnable result) {
@@ -312,9 +340,5 @@ public final class RemoteReads {
         Download ended = downloads.remove(source);
         if (ended != null)
             new ArrayList<>(ended.readers).forEach(Runnable::run);
-    }
-
-    private long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
     }
 }

@@ -1,78 +1,114 @@
 package io.tidemark.replication.tier;
 
 import io.tidemark.replication.producer.AbortedTransaction;
+import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Where the records of a segment are in its object. Readers download whole chunks, which begin and end with a batch, so
  * that all readers of the same records share them.
  *
- * @param size the size of the segment in bytes
- * @param chunks at least one; the first begins at position 0
- * @param aborted the aborted transactions whose markers are in the segment
+ * @param chunks the parts of the object, in their order
+ * @param aborted the aborted transactions with records in the segment
  */
-record SegmentIndex(int size, List<Chunk> chunks, List<AbortedTransaction> aborted) {
+record SegmentIndex(int format, List<Chunk> chunks, List<AbortedTransaction> aborted) {
     /** A chunk ends with the batch that reaches this size. */
     static final int CHUNK_BYTES = 4 << 20;
 
-    /** The greatest size of its object: a GiB has 256 chunks, and few transactions are aborted. */
-    static final int MAX_BYTES = 64 << 20;
+    /** The greatest size of its object: a GiB has 256 chunks, and there is room for 600,000 aborted transactions. */
+    private static final int MAX_BYTES = 64 << 20;
 
     /**
      * A part of the segment.
      *
-     * @param offset the offset of its first record
      * @param position the position of its first batch
+     * @param size its size in bytes
+     * @param endOffset the offset after the last batch up to here that has records
      * @param maxTimestampMs the greatest timestamp of a record in it; -1 if there is none
      */
-    record Chunk(long offset, int position, long maxTimestampMs) {}
+    record Chunk(int position, int size, long endOffset, long maxTimestampMs) {}
+
+    /** Collects the chunks from the batches of a segment. */
+    static final class Builder {
+        private final List<Chunk> chunks = new ArrayList<>();
+        private int position;
+        private int size;
+        private long endOffset;
+        private long maxTimestampMs = RecordBatch.NO_TIMESTAMP;
+
+        void add(RecordBatch batch) {
+            size += batch.sizeInBytes();
+            if (!batch.isEmptied()) {
+                endOffset = batch.nextOffset();
+                maxTimestampMs = Math.max(maxTimestampMs, batch.maxOrBaseTimestamp());
+            }
+            if (size >= CHUNK_BYTES)
+                endChunk();
+        }
+
+        private void endChunk() {
+            chunks.add(new Chunk(position, size, endOffset, maxTimestampMs));
+            position += size;
+            size = 0;
+            maxTimestampMs = RecordBatch.NO_TIMESTAMP;
+        }
+
+        SegmentIndex build(List<AbortedTransaction> aborted) {
+            if (size > 0)
+                endChunk();
+            return new SegmentIndex(JsonObject.FORMAT, chunks, aborted);
+        }
+    }
+
+    SegmentIndex {
+        chunks = List.copyOf(chunks);
+        aborted = List.copyOf(aborted);
+        long position = 0;
+        for (Chunk each : chunks) {
+            if (each.position != position || each.size <= 0)
+                throw new IllegalArgumentException(each + " does not begin at " + position);
+            position += each.size;
+        }
+    }
+
+    /** Downloads the index of a segment. Blocks. */
+    static SegmentIndex read(ObjectStore store, String folder, RemoteSegment segment) throws IOException {
+        String name = folder + segment.name() + ObjectNames.INDEX;
+        SegmentIndex index = JsonObject.read(store, name, MAX_BYTES, SegmentIndex.class);
+        if (index.chunks.stream().mapToLong(Chunk::size).sum() != segment.size())
+            throw new DamagedObjectException(
+                    "the object " + name + " does not describe " + segment.size() + " bytes");
+        return index;
+    }
 
     ByteBuffer encode() throws IOException {
-        return JsonObject.encode(this);
+        ByteBuffer bytes = JsonObject.encode(this);
+        if (bytes.remaining() > MAX_BYTES)
+            throw new IOException("a segment has " + aborted.size()
+                    + " aborted transactions, more than its index can list");
+        return bytes;
     }
 
-    /** @param name the object's name, for errors */
-    static SegmentIndex decode(String name, ByteBuffer bytes) throws IOException {
-        SegmentIndex read = JsonObject.decode(name, bytes, SegmentIndex.class);
-        try {
-            read.check();
-        } catch (RuntimeException e) {
-            throw JsonObject.damaged(name, e);
-        }
-        return read;
+    /** The greatest timestamp of a record in the segment, or {@code orElse} if none has one. */
+    long maxTimestampMs(long orElse) {
+        return chunks.stream().mapToLong(Chunk::maxTimestampMs).filter(each -> each >= 0).max()
+                .orElse(orElse);
     }
 
-    private void check() {
-        int position = 0;
-        for (Chunk each : chunks) {
-            if (each.position < position || each.position >= size)
-                throw new IllegalArgumentException(
-                        "a chunk begins at " + each.position + " of " + size + " bytes");
-            position = each.position + 1;
-        }
-        if (chunks.getFirst().position != 0 || aborted.contains(null))
-            throw new IllegalArgumentException("it does not describe a whole segment");
-    }
-
-    /** Returns the number of the chunk with the record at an offset, or with the first one after it. */
+    /** Returns the number of the first chunk with a record from {@code offset} on; the number of chunks if none has. */
     int chunkWith(long offset) {
         int low = 0;
-        int high = chunks.size() - 1;
+        int high = chunks.size();
         while (low < high) {
-            int middle = (low + high + 1) >>> 1;
-            if (chunks.get(middle).offset <= offset)
-                low = middle;
+            int middle = (low + high) >>> 1;
+            if (chunks.get(middle).endOffset > offset)
+                high = middle;
             else
-                high = middle - 1;
+                low = middle + 1;
         }
         return low;
-    }
-
-    /** Returns the size of a chunk in bytes. */
-    int sizeOf(int chunk) {
-        int end = chunk + 1 < chunks.size() ? chunks.get(chunk + 1).position : size;
-        return end - chunks.get(chunk).position;
     }
 }

@@ -1,7 +1,13 @@
 package io.tidemark.replication.tier;
 
+import io.tidemark.common.port.Clock;
+import io.tidemark.replication.record.DamagedLogException;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +18,34 @@ import org.slf4j.LoggerFactory;
 public final class StoreHealth {
     private static final Logger LOG = LoggerFactory.getLogger(StoreHealth.class);
 
-    private final AtomicReference<@Nullable String> problem = new AtomicReference<>();
+    /** A store that fails now and then is logged once in this time. */
+    private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    /**
+     * Requests have failed since the last one that succeeded.
+     *
+     * @param cause the message of the last failure
+     * @param sinceNanos the time of the first one, by the monotonic clock
+     */
+    public record Outage(String cause, long sinceNanos) {}
+
+    private final Clock clock;
+    private final AtomicReference<@Nullable Outage> outage = new AtomicReference<>();
+    private final AtomicBoolean isLogged = new AtomicBoolean();
+    private final AtomicLong quietUntilNanos;
     private final LongAdder copiedBytes = new LongAdder();
     private final LongAdder fetchedBytes = new LongAdder();
+    private final LongAdder pendingBytes = new LongAdder();
     private final LongAdder failures = new LongAdder();
 
-    /** The message of the last failure, or null if the store has worked since. */
-    public @Nullable String problem() {
-        return problem.get();
+    public StoreHealth(Clock clock) {
+        this.clock = clock;
+        this.quietUntilNanos = new AtomicLong(clock.monotonicNanos());
+    }
+
+    /** The present outage, or null if the last request has succeeded. */
+    public @Nullable Outage outage() {
+        return outage.get();
     }
 
     /** The size of all uploaded segments. */
@@ -27,9 +53,14 @@ public final class StoreHealth {
         return copiedBytes.sum();
     }
 
-    /** The number of bytes of segments that were downloaded. */
+    /** The number of bytes of segments that were downloaded for consumers. */
     public long fetchedBytes() {
         return fetchedBytes.sum();
+    }
+
+    /** The size of the closed segments that the leaders have not uploaded yet. */
+    public long pendingBytes() {
+        return pendingBytes.sum();
     }
 
     /** The number of requests that have failed. */
@@ -45,21 +76,36 @@ public final class StoreHealth {
         fetchedBytes.add(bytes);
     }
 
-    /** Records a failure. A missing object is none: it may have been deleted while somebody was reading it. */
+    void addPending(long bytes) {
+        pendingBytes.add(bytes);
+    }
+
+    /** Returns the text of a failure for operators. */
+    public static String describe(IOException failure) {
+        boolean isOnlyAName = failure.getMessage() == null || failure instanceof FileSystemException;
+        return isOnlyAName ? failure.toString() : String.valueOf(failure.getMessage());
+    }
+
+    /** Records a failure, unless the store is not its cause: an object may be deleted while somebody is reading it. */
     void failed(IOException cause) {
-        if (cause instanceof NoSuchFileException)
+        if (cause instanceof NoSuchFileException || cause instanceof ReplacedLeaderException
+                || cause instanceof DamagedLogException)
             return;
         failures.increment();
-        String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
-        if (problem.getAndSet(text) == null)
-            LOG.error(
-                    "The remote storage fails, so nothing is uploaded or deleted there, and consumers of old records"
-                            + " wait: {}",
-                    text);
+        String text = describe(cause);
+        long nowNanos = clock.monotonicNanos();
+        outage.updateAndGet(was -> new Outage(text, was == null ? nowNanos : was.sinceNanos));
+        if (nowNanos - quietUntilNanos.get() < 0 || isLogged.getAndSet(true))
+            return;
+        quietUntilNanos.set(nowNanos + QUIET_NANOS);
+        LOG.error(
+                "The remote storage fails, so nothing is uploaded or deleted there, and consumers of old records"
+                        + " wait: {}",
+                text);
     }
 
     void succeeded() {
-        if (problem.get() != null && problem.getAndSet(null) != null)
+        if (outage.get() != null && outage.getAndSet(null) != null && isLogged.getAndSet(false))
             LOG.info("The remote storage works again");
     }
 }

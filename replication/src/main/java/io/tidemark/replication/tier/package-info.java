@@ -2,11 +2,16 @@
  * Keeps closed segments of partitions in an object store, so that local disks hold only the newest records.
  *
  * <p>The store explains itself: the objects of a partition are its segments and a manifest, which lists them in the order
- * of their offsets. Only the partition's leader writes them. Each manifest has the leader epoch in its name, so a leader
- * that was replaced cannot change what its successor has written.
+ * of their offsets. Only the partition's leader writes them. Each name has the leader epoch in it, so a leader that was
+ * replaced cannot change what its successor has written ({@link io.tidemark.replication.tier.ObjectNames}).
  *
- * <p><b>Threads.</b> An {@link io.tidemark.replication.tier.ObjectStore} blocks, and is called only on I/O threads.
- * {@link io.tidemark.replication.tier.RemoteLog} and its parts are immutable.
+ * <p><b>Structure.</b> {@link io.tidemark.replication.tier.LeaderTier} is the job of a leader: it uploads segments
+ * ({@code LocalSegment}), expires them and compacts them ({@code RemoteCompaction}), and stores each result through
+ * {@link io.tidemark.replication.tier.RemotePartition}. {@link io.tidemark.replication.tier.RemoteReads} serves
+ * consumers. {@link io.tidemark.replication.tier.RestartPoint} finds where a replica without records begins.
+ *
+ * <p><b>Threads.</b> An {@link io.tidemark.replication.tier.ObjectStore} blocks, and is called only on I/O threads, whose
+ * results return to the shard as tasks. {@link io.tidemark.replication.tier.RemoteLog} and its parts are immutable.
  */
 @NullMarked
 package io.tidemark.replication.tier;

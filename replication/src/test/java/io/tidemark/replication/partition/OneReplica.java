@@ -66,9 +66,9 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
         }
     }
 
-    final SimulatedScheduler scheduler = new SimulatedScheduler(1);
+    public final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     final ReplicationThrottles throttles = new ReplicationThrottles(scheduler.clock(), 11, 1_000);
-    final SimulatedDisk disk = new SimulatedDisk(1).withClock(scheduler.clock());
+    public final SimulatedDisk disk = new SimulatedDisk(1).withClock(scheduler.clock());
     public final Queue<Proposed> proposed = new ArrayDeque<>();
     final Map<Integer, Long> registered = new HashMap<>(Map.of(SELF, 10L, 2, 20L, 3, 30L));
     /** The brokers in the rack {@code near}. */
@@ -94,8 +94,8 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     private final BiFunction<OneReplica, ReplicaContext, ReplicaContext> extension;
     public SimulatedProcess process;
     SimulatedShard shard;
-    LogStore store;
-    PartitionLog log;
+    public LogStore store;
+    public PartitionLog log;
     public Partition partition;
     int timesReady;
     private int partitionEpoch;
@@ -111,7 +111,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     }
 
     /** @param extension adds to the context of the replica */
-    OneReplica(LogConfig config, int minInsync, List<Path> paths,
+    public OneReplica(LogConfig config, int minInsync, List<Path> paths,
             BiFunction<OneReplica, ReplicaContext, ReplicaContext> extension) {
         this.extension = extension;
         this.paths = paths;
@@ -165,7 +165,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     }
 
     /** Kills the process and starts it again with the content of its disk. */
-    void restart() {
+    public void restart() {
         restart(() -> {});
     }
 
@@ -253,7 +253,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
         scheduler.runForMs(0, 10_000);
     }
 
-    <T extends @Nullable Object> T call(Supplier<T> what) {
+    public <T extends @Nullable Object> T call(Supplier<T> what) {
         T result = shard.call(what);
         scheduler.runForMs(0, 10_000);
         return result;
@@ -274,7 +274,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
         assign(SELF, leaderEpoch, isr);
     }
 
-    void follow(int leader, int leaderEpoch) {
+    public void follow(int leader, int leaderEpoch) {
         assign(leader, leaderEpoch, 1, 2, 3);
     }
 
@@ -283,7 +283,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     }
 
     /** Appends a batch and completes the turn. */
-    ProduceResults produce(int acks, ByteBuffer batch) {
+    public ProduceResults produce(int acks, ByteBuffer batch) {
         return produce(partition, acks, batch);
     }
 
@@ -312,7 +312,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
         return found;
     }
 
-    FetchedPartition consumerFetches(long offset, boolean readCommitted) {
+    public FetchedPartition consumerFetches(long offset, boolean readCommitted) {
         FetchReader reader = new FetchReader.Consumer(readCommitted, false);
         FetchedPartition found = call(() -> partition.fetch(new PartitionFetch(reader, offset,
                 PartitionFetch.NO_EPOCH, PartitionFetch.NO_EPOCH, 1 << 20), true));
@@ -336,8 +336,8 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     }
 
     /** Records the results of a produce request. */
-    static final class ProduceResults implements ProduceListener {
-        final List<ProduceResult> results = new ArrayList<>();
+    public static final class ProduceResults implements ProduceListener {
+        public final List<ProduceResult> results = new ArrayList<>();
         int recordsDone;
 
         @Override
@@ -354,7 +354,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
             return recordsDone == 1 && results.isEmpty();
         }
 
-        org.apache.kafka.common.protocol.Errors error() {
+        public org.apache.kafka.common.protocol.Errors error() {
             if (results.size() != 1)
                 throw new AssertionError("answers: " + results);
             return results.getFirst().error();

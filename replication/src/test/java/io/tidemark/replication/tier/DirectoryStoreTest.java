@@ -32,6 +32,37 @@ class DirectoryStoreTest {
     private final SimulatedClock clock = new SimulatedClock();
 
     @Test
+    void anObjectThatIsReadBackWithOtherBytesIsNotStored() throws IOException {
+        SimulatedDisk disk = emptyDisk(1);
+        ObjectStore store = open(disk);
+        BytesContent large = BytesContent.random(3, 3 << 20);
+        assertThatThrownBy(() -> store.put("a", new ObjectStore.Content() {
+            @Override
+            public long size() {
+                return large.size();
+            }
+
+            @Override
+            public void read(ByteBuffer target, long position) throws IOException {
+                if (position > 0)
+                    disk.flipBit(UPLOADS.resolve(disk.names(UPLOADS).getFirst()), position / 2);
+                large.read(target, position);
+            }
+        })).hasMessageContaining("was read back with other bytes");
+        assertThat(disk.names(ROOT)).containsExactly(DirectoryStore.UPLOADS);
+    }
+
+    @Test
+    void aDirectoryWhoseFileSystemIsGoneIsNotAnEmptyStore() throws IOException {
+        SimulatedDisk disk = emptyDisk(1);
+        ObjectStore store = open(disk);
+        disk.delete(UPLOADS);
+        assertThatThrownBy(() -> store.list("a/", _ -> {}))
+                .hasMessageContaining("mount its file system again");
+        assertThatThrownBy(() -> store.put("a", OLD)).hasMessageContaining("mount its file system again");
+    }
+
+    @Test
     void afterAPowerFailureAnObjectIsWholeOrNotThere() throws IOException {
         for (int operation = 1; putWithCrash(operation); operation++)
             assertThat(operation).isLessThan(100);

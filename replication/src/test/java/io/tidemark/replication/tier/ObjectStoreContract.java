@@ -41,6 +41,15 @@ public interface ObjectStoreContract {
     }
 
     @Test
+    default void aPartIsReadIntoABufferOfTheCaller() throws IOException {
+        store().put("a", text("0123456789"));
+        ByteBuffer target = ByteBuffer.allocateDirect(7);
+        store().read("a", 7, target);
+        store().read("a", 1, target);
+        assertThat(StandardCharsets.UTF_8.decode(target.flip()).toString()).isEqualTo("7891234");
+    }
+
+    @Test
     default void anObjectMayBeEmpty() throws IOException {
         store().put("a", text(""));
         assertThat(read("a", 0, 10)).isEmpty();

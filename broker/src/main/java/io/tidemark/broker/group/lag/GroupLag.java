@@ -5,6 +5,7 @@ import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.metrics.ReplicaReadings;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -100,7 +101,9 @@ public final class GroupLag implements MetricSource {
         List<RecordSearches.Search> wanted = new ArrayList<>();
         for (PartitionOffsets each : partitions) {
             PartitionEnds ends = local.get(each.partition().topicId(), each.partition().partition());
-            if (ends != null) {
+            if (ends != null && isBehindLocalLog(each, ends)) {
+                remote.put(each.partition(), each.offsets());
+            } else if (ends != null) {
                 each.setEnds(ends.withTimesOf(known.get(each.key()), each.offsets()));
                 addSearches(each, wanted);
             } else if (!isInSync(each.partition(), image)) {
@@ -121,6 +124,12 @@ public final class GroupLag implements MetricSource {
             newest.put(each.key(), complete);
         }
         known = newest;
+    }
+
+    /** Returns whether a group may still have records to read in remote storage, which only the leader serves. */
+    private boolean isBehindLocalLog(PartitionOffsets partition, PartitionEnds ends) {
+        return partition.offsets().first() < ends.logStartOffset()
+                && images.settings().of(partition.partition().topic()).get(TopicKeys.REMOTE_STORAGE_ENABLE);
     }
 
     /** Adds searches for the times that are not known from the last page. */

@@ -2,6 +2,7 @@ package io.tidemark.broker.share.partition;
 
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.metadata.ClusterMetadata;
+import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.LogRegion;
@@ -81,7 +82,8 @@ final class LeaderLog implements SourceLog, PendingFetch {
 
     @Override
     public long startOffset() {
-        return partition.log().logStartOffset();
+        LeaderTiering tiering = partition.tiering();
+        return tiering == null ? 0 : Math.max(0, tiering.logStartOffset());
     }
 
     // ---- reading

@@ -121,13 +121,16 @@ public final class ClusterMutations {
     static final List<Mutation> OF_REMOTE_STORAGE = List.of(
             new Mutation("a replaced leader goes on to write into the remote storage",
                     SeedRunner.OfRemoteStorage.class, 110, TIER + "RemotePartition",
-                    "if (!leaders.isEmpty() && leaders", "if (leaderEpoch < 0 && leaders"),
+                    "if (last.isPresent() && epochOf", "if (leaderEpoch < 0 && epochOf"),
+            new Mutation("a new follower does not know the producers before its log",
+                    SeedRunner.OfRemoteStorage.class, 0,
+                    TIER + "RestartPoint", "producersAfter(store, folder.folder(), last)", "null"),
             new Mutation("segments leave the disk before they are in the remote storage",
                     SeedRunner.OfRemoteStorage.class, 1, "io.tidemark.replication.log.LogRetention",
                     "baseOffset() <= state.copiedUpTo", "baseOffset() <= state.highWatermark"),
             new Mutation("a leader does not read what its predecessor has stored",
-                    SeedRunner.OfRemoteStorage.class, 0, TIER + "LeaderTier", "transfer(objects::load,",
-                    "transfer(() -> {objects.load(); return RemoteLog.EMPTY;},"));
+                    SeedRunner.OfRemoteStorage.class, 0, TIER + "LeaderTier",
+                    "found.commonWith(epochs, epochStartOffset, endOffset)", "RemoteLog.EMPTY"));
 
     static final List<Mutation> ALL = Stream
             .of(OF_REPLICATION, OF_TRANSACTIONS, OF_GROUPS, OF_SHARES, OF_REMOTE_STORAGE)

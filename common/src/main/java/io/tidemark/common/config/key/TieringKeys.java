@@ -76,6 +76,17 @@ public final class TieringKeys {
             .bytes("remote.log.manager.fetch.max.bytes.per.second", Long.MAX_VALUE)
             .atLeast(1).dynamic().served()
             .doc("How many bytes a second a broker reads from remote storage at most.");
+    public static final ConfigKey<Integer> REMOTE_LOG_BACKLOG_MAX_DISK_PERCENT = TABLE
+            .count("remote.log.backlog.max.disk.percent", 50)
+            .matching("a whole number from 0 to 100", percent -> percent >= 0 && percent <= 100)
+            .own().dynamic().served()
+            .doc("The share of a disk that segments may take which are beyond their local retention, and wait for their "
+                    + "upload.");
+    public static final ConfigKey<String> REMOTE_LOG_BACKLOG_POLICY = TABLE
+            .text("remote.log.backlog.policy", "refuse")
+            .oneOf("refuse", "delete").own().dynamic().served()
+            .doc("What leaders with such segments do beyond that share: refuse new records, or delete these segments, whose "
+                    + "records are lost then. Leaders of compacted topics always refuse.");
     public static final ConfigKey<Integer> REMOTE_LOG_READER_THREADS = TABLE
             .count("remote.log.reader.threads", 10)
             .atLeast(1).dynamic().doc("How many reads from remote storage run at once.");

@@ -121,10 +121,11 @@ public final class TopicKeys {
             .from(LogKeys.LOG_PREALLOCATE)
             .doc("Whether a new segment's file is made at its full size at once.");
     public static final ConfigKey<Long> REMOTE_COPY_LAG_BYTES = TABLE.bytes("remote.copy.lag.bytes", 0L)
-            .atLeast(-1)
+            .atLeast(-1).served()
             .doc("A closed segment is uploaded once so many newer bytes are on disk; -1 means as many as "
                     + "stay on disk (Kafka 4.4).");
     public static final ConfigKey<Long> REMOTE_COPY_LAG_MS = TABLE.ms("remote.copy.lag.ms", 0L).atLeast(-1)
+            .served()
             .doc("A closed segment is uploaded once it is so old; -1 means as old as stays on disk (Kafka "
                     + "4.4).");
     public static final ConfigKey<Boolean> REMOTE_LOG_COPY_DISABLE = TABLE

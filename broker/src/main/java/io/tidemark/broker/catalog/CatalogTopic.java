@@ -1,0 +1,93 @@
+package io.tidemark.broker.catalog;
+
+import io.tidemark.common.config.TopicConfig;
+import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.TopicKeys;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.ConfigResource;
+import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.replication.tier.JsonObject;
+import io.tidemark.replication.tier.ObjectNames;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
+
+/**
+ * A topic as the store describes it.
+ *
+ * @param clusterId the cluster that has written this
+ * @param leaderEpoch the greatest leader epoch of a partition then. A restored topic begins with a later one, so its
+ *     former cluster leaves this object alone
+ * @param metadataOffset the end of that cluster's metadata then
+ * @param configs the topic's own configs
+ * @param effective the values that decide which records are kept and copied, also where they are defaults of the brokers
+ */
+public record CatalogTopic(int format, String name, String id, String clusterId, int leaderEpoch,
+        long metadataOffset,
+        int partitions, int replicationFactor, Map<String, String> configs, Map<String, String> effective) {
+    /** By how many leader epochs a restored topic begins after the last known one: elections may not have been stored. */
+    public static final int RESTORE_EPOCHS = 1_000;
+
+    private static final List<ConfigKey<?>> DECISIVE = List.of(TopicKeys.CLEANUP_POLICY,
+            TopicKeys.RETENTION_MS,
+            TopicKeys.RETENTION_BYTES, TopicKeys.DELETE_RETENTION_MS, TopicKeys.MIN_COMPACTION_LAG_MS,
+            TopicKeys.LOCAL_RETENTION_MS, TopicKeys.LOCAL_RETENTION_BYTES, TopicKeys.REMOTE_STORAGE_ENABLE);
+
+    public CatalogTopic {
+        if (!Uuid.fromString(id).toString().equals(id) || partitions < 1 || replicationFactor < 1)
+            throw new IllegalArgumentException(
+                    partitions + " partitions of " + id + " with " + replicationFactor + " replicas");
+        Topic.validate(name);
+        configs = new TreeMap<>(configs);
+        effective = new TreeMap<>(effective);
+    }
+
+    static CatalogTopic of(TopicImage topic, ClusterImage image, TopicConfig config) {
+        Map<String, String> effective = new TreeMap<>();
+        DECISIVE.forEach(key -> effective.put(key.name(), text(config, key)));
+        PartitionImage first = topic.partitions().get(0);
+        return new CatalogTopic(JsonObject.FORMAT, topic.name(), topic.id().toString(), image.clusterId(),
+                leaderEpochOf(topic), image.endOffset(), topic.partitions().size(),
+                Math.max(1, first.replicas().size() - first.addingReplicas().size()),
+                image.configs().of(ConfigResource.topic(topic.name())).values(), effective);
+    }
+
+    private static <T> String text(TopicConfig config, ConfigKey<T> key) {
+        return key.print(config.get(key));
+    }
+
+    static int leaderEpochOf(TopicImage topic) {
+        int greatest = 0;
+        for (int i = 0; i < topic.partitions().size(); i++)
+            greatest = Math.max(greatest, topic.partitions().get(i).leaderEpoch());
+        return greatest;
+    }
+
+    public Uuid topicId() {
+        return Uuid.fromString(id);
+    }
+
+    /** The folder with the objects of its partitions. */
+    public String folder() {
+        return ObjectNames.folderOf(name, topicId());
+    }
+
+    /** Whether the topic uses the store; otherwise its objects are being deleted. */
+    public boolean usesStore() {
+        return Boolean.parseBoolean(effective.get(TopicKeys.REMOTE_STORAGE_ENABLE.name()));
+    }
+
+    /** Returns whether this is newer than another description of the topic, and differs in what matters. */
+    boolean supersedes(CatalogTopic stored) {
+        boolean isNewer = leaderEpoch > stored.leaderEpoch
+                || (leaderEpoch == stored.leaderEpoch && metadataOffset >= stored.metadataOffset);
+        boolean isSame = clusterId.equals(stored.clusterId)
+                && leaderEpoch - stored.leaderEpoch < RESTORE_EPOCHS / 2
+                && partitions == stored.partitions && replicationFactor == stored.replicationFactor
+                && configs.equals(stored.configs) && effective.equals(stored.effective);
+        return isNewer && !isSame;
+    }
+}

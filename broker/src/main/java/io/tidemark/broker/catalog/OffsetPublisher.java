@@ -1,0 +1,75 @@
+package io.tidemark.broker.catalog;
+
+import io.tidemark.broker.catalog.CatalogOffsets.Commit;
+import io.tidemark.broker.coordinator.CoordinatorRuntime.CommittedState;
+import io.tidemark.broker.group.state.GroupsState;
+import io.tidemark.broker.replica.TopicSettings;
+import io.tidemark.common.config.key.TopicKeys;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.replication.tier.JsonObject;
+import io.tidemark.replication.tier.ObjectStore.StoredObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.kafka.common.Uuid;
+
+/** Stores the offsets of this broker's groups when they have changed. Used by one thread at a time; blocks. */
+final class OffsetPublisher {
+    private final Catalog catalog;
+
+    /** What is in the store, by the names of the objects of the present coordinators. */
+    private final Map<String, CatalogOffsets> published = new HashMap<>();
+
+    OffsetPublisher(Catalog catalog) {
+        this.catalog = catalog;
+    }
+
+    void publish(List<CommittedState<GroupsState>> coordinators, ClusterImage image, TopicSettings settings)
+            throws IOException {
+        published.keySet().retainAll(coordinators.stream().map(OffsetPublisher::nameOf).toList());
+        Map<String, Optional<Uuid>> ids = new HashMap<>();
+        Function<String, Optional<Uuid>> idOf = topic -> ids.computeIfAbsent(topic, _ -> Optional
+                .ofNullable(image.topics().topic(topic))
+                .filter(_ -> settings.of(topic).get(TopicKeys.REMOTE_STORAGE_ENABLE)).map(TopicImage::id));
+        for (CommittedState<GroupsState> each : coordinators)
+            publish(each, new CatalogOffsets(JsonObject.FORMAT, commitsOf(each.state(), idOf)));
+    }
+
+    private static String nameOf(CommittedState<GroupsState> coordinator) {
+        return Catalog.folderOf(coordinator.partition())
+                + String.format(Locale.ROOT, "%010d", coordinator.leaderEpoch());
+    }
+
+    /** @param idOf returns the id of a topic if it uses the store */
+    private static List<Commit> commitsOf(GroupsState state, Function<String, Optional<Uuid>> idOf) {
+        List<Commit> commits = new ArrayList<>();
+        for (String group : state.groupIds())
+            state.offsets(group).forEach((partition, committed) -> idOf.apply(partition.topic())
+                    .filter(id -> id.equals(committed.topicId())
+                            || committed.topicId().equals(Uuid.ZERO_UUID))
+                    .ifPresent(id -> commits.add(new Commit(group, id.toString(), partition.partition(),
+                            committed.offset(), committed.metadata(), committed.commitTimestampMs()))));
+        return commits;
+    }
+
+    private void publish(CommittedState<GroupsState> coordinator, CatalogOffsets offsets) throws IOException {
+        String name = nameOf(coordinator);
+        CatalogOffsets before = published.remove(name);
+        if (!offsets.equals(before)) {
+            boolean isEmpty = offsets.offsets().isEmpty();
+            if (!isEmpty)
+                catalog.put(name, offsets);
+            if (isEmpty || before == null)
+                catalog.store().delete(catalog.list(Catalog.folderOf(coordinator.partition())).stream()
+                        .map(StoredObject::name)
+                        .filter(each -> each.compareTo(name) < 0 || (isEmpty && each.equals(name))).toList());
+        }
+        published.put(name, offsets);
+    }
+}

@@ -1,0 +1,96 @@
+package io.tidemark.broker.status;
+
+import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Countdown;
+import io.tidemark.common.status.NodeStatusApi;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.RemoteStorageStatus;
+import io.tidemark.common.status.TieredPartition;
+import io.tidemark.replication.partition.LeaderTiering;
+import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.tier.RemoteLog;
+import io.tidemark.replication.tier.StoreHealth;
+import io.tidemark.replication.tier.StoreHealth.Outage;
+import io.tidemark.replication.tier.TierStatus;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+
+/** Describes the remote storage of the node, and the partitions there that it leads. Safe on any thread. */
+public final class TierStatuses {
+    private final List<ShardReplicas> shards;
+    private final StoreHealth health;
+    private final Clock clock;
+
+    public TierStatuses(List<ShardReplicas> shards, StoreHealth health, Clock clock) {
+        this.shards = shards;
+        this.health = health;
+        this.clock = clock;
+    }
+
+    /**
+     * Adds the remote storage to a response.
+     *
+     * @param done called once, on any thread
+     */
+    public void addTo(NodeStatusResponse.Builder response, NodeStatusRequest request, Runnable done) {
+        Outage outage = health.outage();
+        RemoteStorageStatus.Builder status = RemoteStorageStatus.newBuilder();
+        if (outage != null)
+            status.setProblem(outage.cause())
+                    .setProblemSinceMs(
+                            TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - outage.sinceNanos()));
+        Set<String> topics = Set.copyOf(request.getTopicsList());
+        boolean wantsAll = request.getIncludeTiers() || outage != null;
+        Queue<TieredPartition> found = new ConcurrentLinkedQueue<>();
+        Countdown running = new Countdown(shards.size(), () -> {
+            response.setRemoteStorage(status.setPartitionCount(found.size()).addAllPartitions(first(found)));
+            done.run();
+        });
+        for (ShardReplicas shard : shards)
+            shard.shard().dispatch(() -> {
+                shard.partitions().stream()
+                        .filter(each -> topics.isEmpty() || topics.contains(each.id().topic()))
+                        .forEach(each -> add(each, wantsAll, found));
+                running.countDown();
+            }, running::countDown);
+    }
+
+    private static List<TieredPartition> first(Queue<TieredPartition> found) {
+        return found.stream()
+                .sorted(Comparator.comparing(TieredPartition::getTopic)
+                        .thenComparingInt(TieredPartition::getPartition))
+                .limit(NodeStatusApi.MAX_TIERED_PARTITIONS).toList();
+    }
+
+    private static void add(Partition partition, boolean evenIfWell, Queue<TieredPartition> found) {
+        LeaderTiering tiering = partition.tiering();
+        TierStatus status = tiering == null ? null : tiering.status();
+        if (tiering != null && status != null
+                && (evenIfWell || status.problem() != null || tiering.isRefusing()))
+            found.add(describe(partition, status).setRefusesRecords(tiering.isRefusing()).build());
+    }
+
+    private static TieredPartition.Builder describe(Partition partition, TierStatus status) {
+        TieredPartition.Builder described = TieredPartition.newBuilder().setTopic(partition.id().topic())
+                .setPartition(partition.id().partition())
+                .setLocalStartOffset(partition.log().logStartOffset())
+                .setLocalEndOffset(partition.log().logEndOffset())
+                .setLocalBytes(partition.log().sizeInBytes())
+                .setPendingBytes(status.pendingBytes());
+        RemoteLog remote = status.remote();
+        if (remote != null)
+            described.setRemoteStartOffset(remote.startOffset()).setRemoteEndOffset(remote.endOffset())
+                    .setRemoteBytes(remote.sizeInBytes()).setRemoteSegments(remote.segmentCount());
+        String problem = status.problem();
+        if (problem != null)
+            described.setProblem(
+                    problem.substring(0, Math.min(problem.length(), NodeStatusApi.MAX_PROBLEM_CHARS)));
+        return described;
+    }
+}

@@ -1,0 +1,233 @@
+package io.tidemark.broker.catalog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.broker.coordinator.CoordinatorRuntime.CommittedState;
+import io.tidemark.broker.group.state.CommittedOffset;
+import io.tidemark.broker.group.state.GroupLogFormat;
+import io.tidemark.broker.group.state.GroupRecord;
+import io.tidemark.broker.group.state.GroupsState;
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.config.NodeConfigs;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.record.ConfigResourceType;
+import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.replication.tier.Contents;
+import io.tidemark.replication.tier.DirectoryStore;
+import io.tidemark.replication.tier.FaultyStore;
+import io.tidemark.replication.tier.ObjectNames;
+import io.tidemark.replication.tier.ObjectStore.StoredObject;
+import io.tidemark.replication.tier.StoreHealth;
+import io.tidemark.replication.tier.Transfers;
+import io.tidemark.sim.SeededRandomness;
+import io.tidemark.sim.SimulatedDisk;
+import io.tidemark.sim.SimulatedScheduler;
+import io.tidemark.sim.SimulatedShard;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+
+/** Clusters of one broker, which all have the same cluster id, and share a store. */
+class CatalogJobTest {
+    private static final Uuid ORDERS = new Uuid(7, 7);
+    private static final String SEGMENT = ObjectNames.folderOf("orders", ORDERS) + "0/segment.log";
+    private static final int INTERVAL_MS = 1_000;
+
+    private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
+    private final Catalog catalog;
+    private final FaultyStore faulty;
+
+    CatalogJobTest() throws IOException {
+        SimulatedDisk disk = new SimulatedDisk(1).withClock(scheduler.clock());
+        disk.createDirectories(Path.of("/remote"));
+        catalog = new Catalog(
+                DirectoryStore.open(disk, Path.of("/remote"), scheduler.clock(), new SeededRandomness(1)));
+        faulty = new FaultyStore(catalog.store(), 1);
+    }
+
+    private final class Cluster {
+        private final MetadataCache images = new MetadataCache(
+                NodeConfigs.of("node.id=1", "log.retention.ms=-1"));
+        private final TopicIdPartition coordinator;
+        private final CatalogJob job;
+        private GroupsState groups = GroupsState.EMPTY;
+        private int coordinatorEpoch;
+
+        Cluster(int number) {
+            coordinator = new TopicIdPartition(new Uuid(number, 1), 0, "__consumer_offsets");
+            SimulatedShard shard = scheduler.shard("cluster " + number);
+            job = new CatalogJob(new CatalogJob.Ports(new Catalog(faulty),
+                    new Transfers(shard, shard, new StoreHealth(scheduler.clock())), images,
+                    done -> done.accept(List.of(new CommittedState<>(coordinator, coordinatorEpoch, groups)),
+                            Errors.NONE),
+                    scheduler.clock(), Transfers.backoff(new SeededRandomness(number))), INTERVAL_MS);
+            apply(Events.clusterFormed("same"), Events.registered(1, 0), Events.unfenced(1, 0));
+            job.begin();
+        }
+
+        Cluster apply(MetadataRecord... records) {
+            ClusterDelta delta = images.get().replay(List.of(records), images.get().endOffset() + 1);
+            images.set(delta.after());
+            job.onDelta(delta);
+            return this;
+        }
+
+        Cluster withOrders(int leaderEpoch) {
+            return apply(Events.topic(ORDERS, "orders"),
+                    Events.created(Events.partition(ORDERS, 0, 1).setLeaderEpoch(leaderEpoch)))
+                    .configure("remote.storage.enable", "true");
+        }
+
+        Cluster configure(String key, String value) {
+            return apply(Events.config(ConfigResourceType.TOPIC, "orders", Map.of(key, value)));
+        }
+
+        void commit(String topic, long offset) {
+            groups = new GroupLogFormat().replay(groups, new GroupRecord.OffsetCommitted("billing",
+                    new TopicPartition(topic, 0), new CommittedOffset(offset, 0, "", 0, -1, Uuid.ZERO_UUID)));
+        }
+    }
+
+    private void pass(long ms) {
+        scheduler.runForMs(ms, 1_000_000);
+    }
+
+    private void settle() {
+        pass(3 * INTERVAL_MS + 1);
+    }
+
+    private List<String> names() throws IOException {
+        return catalog.list("").stream().map(StoredObject::name).toList();
+    }
+
+    private List<CatalogTopic> topics() throws IOException {
+        return catalog.topics(damage -> assertThat(damage).isNull());
+    }
+
+    private List<Long> offsets() throws IOException {
+        return catalog.offsets(damage -> assertThat(damage).isNull()).values().stream()
+                .flatMap(each -> each.offsets().stream()).map(CatalogOffsets.Commit::offset).toList();
+    }
+
+    private void put(String name, String content) throws IOException {
+        catalog.store().put(name, Contents.of(ByteBuffer.wrap(content.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    @Test
+    void aTopicIsDescribedWithItsNewestConfigsAndTheDefaultsThatMatter() throws IOException {
+        Cluster cluster = new Cluster(1).withOrders(0).apply(Events.topic(new Uuid(8, 8), "local"));
+        settle();
+        cluster.configure("segment.ms", "5000");
+        settle();
+        assertThat(topics()).singleElement().satisfies(topic -> {
+            assertThat(topic.configs()).containsEntry("segment.ms", "5000");
+            assertThat(topic.effective()).containsEntry("retention.ms", "-1");
+        });
+    }
+
+    @Test
+    void theLastCoordinatorsOffsetsInTopicsOfTheStoreAreThere() throws IOException {
+        Cluster cluster = new Cluster(1).withOrders(0).apply(Events.topic(new Uuid(8, 8), "local"));
+        cluster.commit("local", 1);
+        cluster.commit("orders", 5);
+        settle();
+        assertThat(offsets()).containsExactly(5L);
+        cluster.coordinatorEpoch++;
+        cluster.commit("orders", 6);
+        settle();
+        assertThat(offsets()).containsExactly(6L);
+        assertThat(names()).filteredOn(each -> each.contains("offsets")).hasSize(1);
+    }
+
+    @Test
+    void nothingIsLeftOfATopicThatWasDeletedWhileTheStoreWasAway() throws IOException {
+        Cluster cluster = new Cluster(1).withOrders(0);
+        cluster.commit("orders", 5);
+        put(SEGMENT, "");
+        settle();
+        faulty.takeDown();
+        cluster.apply(Events.topicDeleted(ORDERS));
+        pass(300_000);
+        faulty.heal();
+        pass(70_000);
+        assertThat(names()).isEmpty();
+    }
+
+    @Test
+    void anUploadThatEndsAfterTheDeletionIsDeletedToo() throws IOException {
+        Cluster cluster = new Cluster(1).withOrders(0);
+        settle();
+        cluster.apply(Events.topicDeleted(ORDERS));
+        pass(INTERVAL_MS);
+        put(SEGMENT, "");
+        settle();
+        assertThat(names()).isEmpty();
+    }
+
+    @Test
+    void aNewClusterWithTheSameIdDeletesNothingThatItCouldRestore() throws IOException {
+        Cluster destroyed = new Cluster(1).withOrders(0);
+        destroyed.commit("orders", 5);
+        put(SEGMENT, "");
+        settle();
+        destroyed.job.close();
+        List<String> before = names();
+        Cluster next = new Cluster(2);
+        for (int i = 0; i < 10; i++)
+            next.apply(Events.barrier(i + 1));
+        pass(3_600_000);
+        assertThat(names()).isEqualTo(before);
+    }
+
+    @Test
+    void theFormerClusterOfARestoredTopicNeitherDescribesNorDeletesIt() throws IOException {
+        Cluster former = new Cluster(1).withOrders(3);
+        put(SEGMENT, "");
+        settle();
+        new Cluster(2).withOrders(3 + CatalogTopic.RESTORE_EPOCHS);
+        settle();
+        former.configure("segment.ms", "5000");
+        settle();
+        assertThat(topics()).singleElement().satisfies(topic -> assertThat(topic.configs()).hasSize(1));
+        former.apply(Events.topicDeleted(ORDERS));
+        settle();
+        assertThat(names()).contains(SEGMENT, Catalog.nameOf(ORDERS));
+    }
+
+    @Test
+    void aTopicThatLeavesTheStoreIsDescribedUntilItsLeadersHaveDeletedAll() throws IOException {
+        Cluster cluster = new Cluster(1).withOrders(0);
+        put(SEGMENT, "");
+        settle();
+        cluster.configure("remote.storage.enable", "false");
+        settle();
+        assertThat(topics()).singleElement().matches(topic -> !topic.usesStore());
+        catalog.store().delete(List.of(SEGMENT));
+        settle();
+        assertThat(names()).isEmpty();
+    }
+
+    @Test
+    void aDamagedDescriptionIsReportedAndWrittenAgain() throws IOException {
+        for (String damaged : List.of("", "null", "[]", "{\"format\":2}", "{\"format\":1}",
+                "{\"format\":1")) {
+            put(Catalog.nameOf(ORDERS), damaged);
+            List<String> problems = new ArrayList<>();
+            assertThat(catalog.topics(damage -> problems.add(damage.getMessage()))).isEmpty();
+            assertThat(problems).singleElement().asString().contains(Catalog.nameOf(ORDERS));
+        }
+        new Cluster(1).withOrders(0);
+        settle();
+        assertThat(topics()).hasSize(1);
+    }
+}

@@ -1,0 +1,65 @@
+package io.tidemark.replication.tier;
+
+import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Creates the local files for what comes from the store. They have no names, so that their space is free as soon as they
+ * are closed, also after a crash. Thread-safe; blocks.
+ */
+public final class CacheFiles {
+    /** The size of a reused buffer: a chunk that ends with a batch of the usual greatest size. */
+    private static final int BUFFER_BYTES = SegmentIndex.CHUNK_BYTES + (1100 << 10);
+
+    /** Smaller chunks get new memory, which is too little to keep the garbage collector busy. */
+    private static final int SMALL_BYTES = 128 << 10;
+
+    /** The buffers that are not in use; there are never more than threads that download. */
+    private final Queue<ByteBuffer> buffers = new ConcurrentLinkedQueue<>();
+    private final Disk disk;
+    private final Path directory;
+    private final AtomicLong files = new AtomicLong();
+
+    public CacheFiles(Disk disk, Path directory) {
+        this.disk = disk;
+        this.directory = directory;
+    }
+
+    /** Returns an empty file, open for appending and reading. */
+    DiskFile create() throws IOException {
+        Path path = directory.resolve(Long.toString(files.incrementAndGet()));
+        disk.delete(path); // a crash may have left it
+        DiskFile file = disk.open(path, Disk.Mode.APPEND);
+        try {
+            disk.delete(path);
+            return file;
+        } catch (IOException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    /** Returns memory for a chunk on its way into a file; the collections for new arrays would pause all shards. */
+    ByteBuffer borrowBuffer(int bytes) {
+        if (bytes < SMALL_BYTES || bytes > BUFFER_BYTES)
+            return ByteBuffer.allocate(bytes);
+        ByteBuffer free = buffers.poll();
+        return free == null ? ByteBuffer.allocateDirect(BUFFER_BYTES) : free;
+    }
+
+    void giveBack(ByteBuffer buffer) {
+        if (buffer.isDirect())
+            buffers.add(buffer);
+    }
+
+    /** The free space for them in bytes. */
+    long usableBytes() throws IOException {
+        return disk.usableBytes(directory);
+    }
+}

@@ -1,0 +1,57 @@
+package io.tidemark.replication.tier;
+
+import io.tidemark.replication.producer.ProducerSnapshot;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.TopicIdPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where the log of a replica begins that lacks the records in the store. The methods that find it block.
+ *
+ * @param producers the snapshot of the producers' states at {@code offset}; null if there are none
+ */
+public record RestartPoint(long offset, @Nullable ByteBuffer producers) {
+    /**
+     * Finds where a follower begins: at the first end of a remote segment that is not before the leader's own log, since
+     * the store has the producers' states there. Without them it would take their retries for new records as a leader.
+     *
+     * @param localStartOffset the first offset on the leader's disk
+     * @return empty until the leader has compared the store with its log
+     */
+    public static Optional<RestartPoint> ofFollower(ObjectStore store, TopicIdPartition partition,
+            int leaderEpoch,
+            long localStartOffset) throws IOException {
+        PartitionFolder folder = PartitionFolder.manifests(store, ObjectNames.folderOf(partition));
+        if (!folder.names().isEmpty() && folder.leaderEpoch() != leaderEpoch)
+            return Optional.empty();
+        RemoteLog log = folder.log();
+        List<RemoteSegment> before = log.between(localStartOffset - 1, localStartOffset);
+        if (before.isEmpty() || localStartOffset <= log.startOffset())
+            return Optional.of(new RestartPoint(localStartOffset, null));
+        RemoteSegment last = before.getFirst();
+        return Optional.of(new RestartPoint(last.endOffset(), producersAfter(store, folder.folder(), last)));
+    }
+
+    /**
+     * Finds where a leader begins whose log was lost, or is being restored into a new cluster: at the end of what is in
+     * the store. The snapshots of producers are dropped: the ends of their transactions are lost, and another cluster gives
+     * the same ids to other producers.
+     */
+    public static RestartPoint ofLeader(ObjectStore store, TopicIdPartition partition, int leaderEpoch)
+            throws IOException {
+        RemoteLog log = new RemotePartition(store, partition, leaderEpoch).load(RemoteLog::withoutProducers);
+        return new RestartPoint(log.endOffset(), null);
+    }
+
+    /** Downloads the snapshot at the end of a segment; returns null if it has none. */
+    static @Nullable ByteBuffer producersAfter(ObjectStore store, String folder, RemoteSegment segment)
+            throws IOException {
+        return segment.hasProducers()
+                ? store.read(folder + segment.name() + ObjectNames.PRODUCERS, 0, ProducerSnapshot.MAX_BYTES)
+                        .slice()
+                : null;
+    }
+}

@@ -1,0 +1,65 @@
+package io.tidemark.replication.tier;
+
+import io.tidemark.replication.producer.AbortedTransaction;
+import io.tidemark.replication.tier.SegmentIndex.Chunk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.apache.kafka.common.record.internal.RecordBatch;
+
+/** Reads a remote segment chunk by chunk; a download that fails can be repeated. Used by one thread at a time; blocks. */
+final class SegmentDownload {
+    private final ObjectStore store;
+    private final String folder;
+    private final RemoteSegment segment;
+    private final SegmentIndex index;
+
+    /** For each producer, the offsets of the markers of its aborted transactions by their first offsets. */
+    private final Map<Long, NavigableMap<Long, Long>> aborted = new HashMap<>();
+    private int next;
+
+    SegmentDownload(ObjectStore store, String folder, RemoteSegment segment) throws IOException {
+        this.store = store;
+        this.folder = folder;
+        this.segment = segment;
+        this.index = SegmentIndex.read(store, folder, segment);
+        for (AbortedTransaction each : index.aborted())
+            aborted.computeIfAbsent(each.producerId(), _ -> new TreeMap<>()).put(each.firstOffset(),
+                    each.lastOffset());
+    }
+
+    RemoteSegment segment() {
+        return segment;
+    }
+
+    /** Skips the chunks without records from an offset on. */
+    void skipTo(long offset) {
+        next = index.chunkWith(offset);
+    }
+
+    boolean isAtEnd() {
+        return next == index.chunks().size();
+    }
+
+    /** Downloads the next chunk; returns no batches at the end. */
+    DownloadedBatches next() throws IOException {
+        if (isAtEnd())
+            return new DownloadedBatches(ByteBuffer.allocate(0));
+        Chunk chunk = index.chunks().get(next);
+        DownloadedBatches batches = DownloadedBatches.read(store, folder, segment, chunk,
+                ByteBuffer.allocate(chunk.size()));
+        next++;
+        return batches;
+    }
+
+    /** Returns whether a batch of this segment has records of an aborted transaction. */
+    boolean isAborted(RecordBatch batch) {
+        NavigableMap<Long, Long> ofProducer = batch.isTransactional() ? aborted.get(batch.producerId())
+                : null;
+        Map.Entry<Long, Long> last = ofProducer == null ? null : ofProducer.floorEntry(batch.baseOffset());
+        return last != null && batch.baseOffset() < last.getValue();
+    }
+}

@@ -1,0 +1,46 @@
+package io.tidemark.replication.tier;
+
+import static io.tidemark.replication.tier.TieredReplica.CONFIG;
+import static io.tidemark.replication.tier.TieredReplica.range;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.replication.log.Batches;
+import io.tidemark.replication.log.LogConfig.Rolling;
+import java.io.IOException;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** What is downloaded for consumers. */
+class RemoteReadsTest {
+    private final TieredReplica replica = new TieredReplica(CONFIG);
+
+    private long fetchedBytes() {
+        return Objects.requireNonNull(replica.it.context().tier()).health().fetchedBytes();
+    }
+
+    @Test
+    void oneDownloadServesAllReadersAndTheNextSegmentsComeAhead() throws IOException {
+        replica.lead(1);
+        replica.write(100);
+        replica.settle();
+        for (int round = 0; round < 20; round++) {
+            for (int reader = 0; reader < 5; reader++)
+                replica.it.consumerFetches(reader, false);
+            replica.it.passMs(20);
+        }
+        assertThat(fetchedBytes()).isEqualTo(5L * replica.remote().segments().getFirst().size());
+    }
+
+    @Test
+    void aSegmentOfSeveralChunksIsReadThroughACacheThatHoldsOne() throws IOException {
+        replica.reconfigure(CONFIG.with(new Rolling(10 << 20, Long.MAX_VALUE, 0, 10 << 20, 4_096)));
+        replica.lead(1);
+        for (int i = 0; i < 25; i++)
+            replica.it.produce(1, Batches.of(replica.nowMs() + i, new byte[500_000]));
+        replica.settle();
+        assertThat(replica.it.log.logStartOffset()).isEqualTo(20);
+        assertThat(replica.offsetsFrom(0)).isEqualTo(range(0, 25));
+        assertThat(fetchedBytes()).isEqualTo(replica.remote().sizeInBytes());
+        assertThat(replica.offsetsFrom(17)).isEqualTo(range(17, 25));
+    }
+}

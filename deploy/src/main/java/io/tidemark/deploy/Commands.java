@@ -26,6 +26,7 @@ import io.tidemark.deploy.metadata.MetadataCommand;
 import io.tidemark.deploy.node.NodeCommand;
 import io.tidemark.deploy.quickstart.QuickstartCommand;
 import io.tidemark.deploy.security.SecurityCommand;
+import io.tidemark.deploy.tier.TierCommand;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import picocli.CommandLine;
@@ -50,6 +51,7 @@ final class Commands {
         commands.put("explain", ExplainCommand.class);
         commands.put("topics", TopicsCommand.class);
         commands.put("records", RecordsCommand.class);
+        commands.put("tier", TierCommand.class);
         commands.put("produce", ProduceCommand.class);
         commands.put("consume", ConsumeCommand.class);
         commands.put("groups", GroupsCommand.class);

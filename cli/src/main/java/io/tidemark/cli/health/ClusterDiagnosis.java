@@ -40,6 +40,7 @@ public final class ClusterDiagnosis {
         List<HealthFinding> findings = new ArrayList<>(QuorumFindings.of(cluster.quorum(), brokers));
         findings.addAll(new BrokerFindings(cluster, brokers).of(partitions));
         findings.addAll(DiskFindings.of(cluster));
+        findings.addAll(RemoteStorageFindings.of(cluster));
         findings.addAll(DamageFindings.of(cluster));
         findings.addAll(
                 partitionFindings(partitions.stream().filter(each -> !isExplainedByBroker(each)).toList()));
@@ -55,6 +56,7 @@ public final class ClusterDiagnosis {
         if (cluster.isMetadataOld())
             findings.addAll(QuorumFindings.of(cluster.quorum(), brokers));
         findings.addAll(partitionFindings(partitions));
+        findings.addAll(RemoteStorageFindings.ofPartitions(cluster));
         findings.addAll(DamageFindings.of(cluster));
         return findings.size() <= MAX_FINDINGS ? findings : findings.subList(0, MAX_FINDINGS);
     }

@@ -8,6 +8,7 @@ import io.tidemark.common.status.DamagedReplica;
 import io.tidemark.common.status.LogDirectoryDisk;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.OutOfSyncReplica;
+import io.tidemark.common.status.TieredPartition;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
@@ -171,6 +172,26 @@ class ClusterDiagnosisTest {
         assertThat(fixture.findings()).extracting(HealthFinding::code).containsExactly("damagedLeader",
                 "damagedReplica");
         assertThat(ClusterDiagnosis.of(fixture.build()).outages()).hasSize(1);
+    }
+
+    @Test
+    void aStoreThatFailsIsNamedWithThePartitionsThatUseIt() {
+        ClusterFixture fixture = new ClusterFixture().topic("orders", 2, 1, 1, 2, 3);
+        fixture.status(2).getRemoteStorageBuilder().setProblem("No connection to the store.")
+                .setProblemSinceMs(9_000);
+        assertThat(only(fixture.findings()).text())
+                .startsWith(
+                        "The remote storage fails for broker 2: No connection to the store. Consumers of old");
+        assertThat(ClusterDiagnosis.of(fixture.build()).partitionFindings()).isEmpty();
+        TieredPartition.Builder tiered = fixture.status(1).getRemoteStorageBuilder().addPartitionsBuilder()
+                .setTopic("orders").setPartition(1).setProblem("access is denied");
+        assertThat(only(ClusterDiagnosis.of(fixture.build()).partitionFindings()))
+                .matches(each -> each.severity() == Severity.DEGRADED
+                        && each.text().contains("access is denied."))
+                .matches(each -> each.partitions().examples().equals(List.of("orders-1")));
+        tiered.setRefusesRecords(true);
+        assertThat(only(ClusterDiagnosis.of(fixture.build()).outages()).code())
+                .isEqualTo("remoteBacklogFull");
     }
 
     @Test

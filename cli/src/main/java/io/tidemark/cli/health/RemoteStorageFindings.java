@@ -1,0 +1,82 @@
+package io.tidemark.cli.health;
+
+import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.RemoteStorageStatus;
+import io.tidemark.common.status.TieredPartition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.apache.kafka.common.TopicPartition;
+
+/** Names the brokers whose remote storage fails, with the partitions that they lead there. */
+final class RemoteStorageFindings {
+    private static final String REMEDY = "Check the store, the network and the node's credentials; the broker tries again "
+            + "by itself, and 'tidemark tier status' shows how far it is behind.";
+
+    private RemoteStorageFindings() {}
+
+    /** The findings about the brokers, and the partitions that were read. */
+    static List<HealthFinding> of(ObservedCluster cluster) {
+        Map<TopicPartition, ObservedPartition> read = new HashMap<>();
+        cluster.partitions()
+                .forEach(each -> read.put(new TopicPartition(each.topic(), each.partition()), each));
+        Function<List<TieredPartition>, PartitionNames> names = tiered -> PartitionNames
+                .of(tiered.stream().map(each -> read.get(partitionOf(each))).toList());
+        List<HealthFinding> findings = new ArrayList<>();
+        for (ObservedNode node : cluster.nodes()) {
+            NodeStatusResponse status = node.status();
+            if (status == null)
+                continue;
+            RemoteStorageStatus store = status.getRemoteStorage();
+            List<TieredPartition> affected = store.getPartitionsList().stream()
+                    .filter(each -> read.containsKey(partitionOf(each))).toList();
+            List<TieredPartition> refusing = affected.stream().filter(TieredPartition::getRefusesRecords)
+                    .toList();
+            if (!refusing.isEmpty())
+                findings.add(refusing(node.id(), names.apply(refusing)));
+            String problem = problemOf(store, affected);
+            if (!problem.isEmpty())
+                findings.add(failing(node.id(), store, problem, affected).affecting(names.apply(affected)));
+        }
+        return findings;
+    }
+
+    /** The findings that concern a partition that was read. */
+    static List<HealthFinding> ofPartitions(ObservedCluster cluster) {
+        return of(cluster).stream().filter(each -> each.partitions().count() > 0).toList();
+    }
+
+    private static TopicPartition partitionOf(TieredPartition tiered) {
+        return new TopicPartition(tiered.getTopic(), tiered.getPartition());
+    }
+
+    private static String problemOf(RemoteStorageStatus store, List<TieredPartition> affected) {
+        return !store.getProblem().isEmpty() ? store.getProblem()
+                : affected.stream().map(TieredPartition::getProblem).filter(each -> !each.isEmpty())
+                        .findFirst()
+                        .orElse("");
+    }
+
+    private static HealthFinding failing(int broker, RemoteStorageStatus store, String problem,
+            List<TieredPartition> affected) {
+        long pendingBytes = affected.stream().mapToLong(TieredPartition::getPendingBytes).sum();
+        return new HealthFinding("remoteStorageFails", Severity.DEGRADED, Subject.broker(broker),
+                store.getProblem().isEmpty() ? null : store.getProblemSinceMs(),
+                "The remote storage fails for broker " + broker + ": " + problem
+                        + (problem.endsWith(".") ? "" : "."),
+                "Consumers of old records wait, and " + Wording.bytes(pendingBytes)
+                        + " stay on the disks until they are uploaded.",
+                REMEDY).about(List.of(broker));
+    }
+
+    private static HealthFinding refusing(int broker, PartitionNames names) {
+        return new HealthFinding("remoteBacklogFull", Severity.OUTAGE, Subject.broker(broker), null,
+                "Broker " + broker + " refuses new records for " + names.counted("partition") + ".",
+                "The segments that wait for their upload take more than remote.log.backlog.max.disk.percent of its disk.",
+                "It accepts records again when they are uploaded; until then raise that share, or set "
+                        + "remote.log.backlog.policy to delete, which loses those segments.")
+                .about(List.of(broker)).affecting(names);
+    }
+}

@@ -1,0 +1,148 @@
+package io.tidemark.deploy.tier;
+
+import io.tidemark.broker.catalog.Catalog;
+import io.tidemark.cli.CommandException;
+import io.tidemark.replication.tier.DamagedObjectException;
+import io.tidemark.replication.tier.ObjectNames;
+import io.tidemark.replication.tier.ObjectStore.StoredObject;
+import io.tidemark.replication.tier.PartitionFolder;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
+
+/** Finds the objects that no cluster will read again. Objects with names that no node writes are left alone. */
+final class OrphanSearch {
+    private static final Pattern PARTITION = Pattern
+            .compile(Pattern.quote(ObjectNames.TOPICS) + "[^/]+/([A-Za-z0-9_-]{22})/\\d+/");
+
+    /** How often the folder of a partition is listed. */
+    private static final int MAX_ATTEMPTS = 5;
+
+    /** Objects in one folder, and why they can go. */
+    record Orphans(String folder, String reason, List<StoredObject> objects) {
+        long bytes() {
+            return objects.stream().mapToLong(StoredObject::size).sum();
+        }
+    }
+
+    /**
+     * What counts as an orphan.
+     *
+     * @param writtenBeforeMs objects of unknown topics count only if they are older: a new topic is described later
+     * @param withDiverged whether segments count whose history an unclean election has ended
+     * @param abandoned topics that could be restored, but are not wanted any more
+     */
+    record Criteria(long writtenBeforeMs, boolean withDiverged, Set<Uuid> abandoned) {}
+
+    private final Catalog catalog;
+    private final StoredTopics topics;
+    private final Criteria criteria;
+    private final Consumer<String> problems;
+    private final List<Orphans> found = new ArrayList<>();
+
+    OrphanSearch(Catalog catalog, StoredTopics topics, Criteria criteria, Consumer<String> problems) {
+        this.catalog = catalog;
+        this.topics = topics;
+        this.criteria = criteria;
+        this.problems = problems;
+    }
+
+    /** Returns the orphans in the order in which they can be deleted. */
+    List<Orphans> run() throws IOException, CommandException {
+        Map<String, List<StoredObject>> folders = byFolder(catalog.list(ObjectNames.TOPICS));
+        Map<String, StoredObject> described = catalog.list(Catalog.TOPICS).stream()
+                .collect(Collectors.toMap(StoredObject::name, each -> each));
+        for (Uuid each : criteria.abandoned) {
+            StoredObject description = described.remove(Catalog.nameOf(each));
+            if (description != null)
+                add(Catalog.TOPICS, "abandoned topic", List.of(description));
+        }
+        for (Map.Entry<String, List<StoredObject>> each : folders.entrySet()) {
+            Matcher parts = PARTITION.matcher(each.getKey());
+            if (parts.matches())
+                examine(Uuid.fromString(parts.group(1)), each.getKey(), each.getValue(), described.keySet());
+        }
+        examineCatalog(described.keySet());
+        return found;
+    }
+
+    private static Map<String, List<StoredObject>> byFolder(List<StoredObject> objects) {
+        return objects.stream().collect(Collectors.groupingBy(
+                each -> each.name().substring(0, each.name().lastIndexOf('/') + 1), LinkedHashMap::new,
+                Collectors.toList()));
+    }
+
+    private void examine(Uuid topicId, String folder, List<StoredObject> objects, Set<String> described)
+            throws IOException, CommandException {
+        if (criteria.abandoned.contains(topicId))
+            add(folder, "abandoned topic", objects);
+        else if (described.contains(Catalog.nameOf(topicId)) || topics.isInCluster(topicId))
+            examinePartition(folder, objects);
+        else if (objects.stream().allMatch(this::isOld))
+            add(folder, "deleted topic", objects);
+    }
+
+    private void examinePartition(String folder, List<StoredObject> objects) throws IOException {
+        PartitionFolder listing = new PartitionFolder(catalog.store(), folder,
+                objects.stream().map(each -> each.name().substring(folder.length())).toList());
+        try {
+            Set<String> orphans = new HashSet<>(orphansOf(listing));
+            add(folder, "in no manifest",
+                    objects.stream().filter(each -> orphans.contains(each.name().substring(folder.length())))
+                            .toList());
+        } catch (DamagedObjectException e) {
+            problems.accept("Left out " + folder + ": " + e.getMessage());
+        } catch (NoSuchFileException replaced) {
+            problems.accept(
+                    "Left out " + folder + ": its leader is changing it all the time; try again later");
+        }
+    }
+
+    /** A busy leader has replaced its manifest since the whole store was listed. */
+    private List<String> orphansOf(PartitionFolder listing) throws IOException {
+        PartitionFolder current = listing;
+        for (int attempt = 1; attempt < MAX_ATTEMPTS; attempt++) {
+            try {
+                return current.orphans(criteria.withDiverged);
+            } catch (NoSuchFileException replaced) {
+                current = PartitionFolder.list(catalog.store(), listing.folder(), "");
+            }
+        }
+        return current.orphans(criteria.withDiverged);
+    }
+
+    /** Finds the offsets and heartbeats of clusters none of whose topics is described any more. */
+    private void examineCatalog(Set<String> described) throws IOException {
+        Set<String> obsolete = new HashSet<>();
+        catalog.offsets(_ -> {}).forEach((name, offsets) -> {
+            if (offsets.offsets().stream()
+                    .noneMatch(each -> described.contains(Catalog.TOPICS + each.topicId())))
+                obsolete.add(name);
+        });
+        catalog.heartbeats(_ -> {}).forEach((name, heartbeat) -> {
+            if (heartbeat.topicIds().stream().noneMatch(each -> described.contains(Catalog.TOPICS + each)))
+                obsolete.add(name);
+        });
+        add(Catalog.FOLDER, "only of deleted topics", catalog.list(Catalog.FOLDER).stream()
+                .filter(each -> obsolete.contains(each.name()) && isOld(each)).toList());
+    }
+
+    private boolean isOld(StoredObject object) {
+        return object.modifiedMs() <= criteria.writtenBeforeMs;
+    }
+
+    private void add(String folder, String reason, List<StoredObject> objects) {
+        if (!objects.isEmpty())
+            found.add(new Orphans(folder, reason, objects));
+    }
+}

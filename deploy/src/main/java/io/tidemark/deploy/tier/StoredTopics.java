@@ -1,0 +1,84 @@
+package io.tidemark.deploy.tier;
+
+import io.tidemark.broker.catalog.Catalog;
+import io.tidemark.broker.catalog.CatalogHeartbeat;
+import io.tidemark.broker.catalog.CatalogTopic;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.health.Wording;
+import io.tidemark.common.port.SystemClock;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.kafka.common.TopicCollection;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.UnknownTopicIdException;
+
+/** The topics that the store describes, and which cluster has each of them now. */
+final class StoredTopics {
+    private final ClusterClient cluster;
+    private final List<CatalogTopic> topics;
+    private final Collection<CatalogHeartbeat> heartbeats;
+    private final Map<Uuid, Boolean> inCluster = new HashMap<>();
+
+    /** @param problems gets a sentence for each object that cannot be used */
+    StoredTopics(ClusterClient cluster, Catalog catalog, Consumer<String> problems) throws IOException {
+        this.cluster = cluster;
+        this.topics = catalog.topics(damage -> problems.accept("Left out: " + damage.getMessage()));
+        this.heartbeats = catalog.heartbeats(damage -> problems.accept("Left out: " + damage.getMessage()))
+                .values();
+    }
+
+    List<CatalogTopic> all() {
+        return topics;
+    }
+
+    /** Returns the topic with a name or an id. */
+    CatalogTopic named(String nameOrId) throws CommandException {
+        List<CatalogTopic> found = topics.stream()
+                .filter(each -> each.name().equals(nameOrId) || each.id().equals(nameOrId)).toList();
+        if (found.isEmpty())
+            throw new CommandException("The remote storage has no topic '" + nameOrId
+                    + "'; 'tidemark tier restore --dry-run' shows what it has");
+        if (found.size() > 1)
+            throw new CommandException(
+                    "The remote storage has several topics '%s'; name the id of one: %s".formatted(
+                            nameOrId, found.stream()
+                                    .map(each -> each.id() + " of cluster " + each.clusterId()).toList()));
+        return found.getFirst();
+    }
+
+    /** Returns whether the cluster has a topic. Fails if it does not say so, for example for lack of a right. */
+    boolean isInCluster(Uuid topicId) throws CommandException {
+        Boolean known = inCluster.get(topicId);
+        if (known != null)
+            return known;
+        try {
+            cluster.await(cluster.admin().describeTopics(TopicCollection.ofTopicIds(List.of(topicId)))
+                    .allTopicIds());
+            inCluster.put(topicId, true);
+        } catch (CommandException e) {
+            if (!(e.getCause() instanceof UnknownTopicIdException))
+                throw e;
+            inCluster.put(topicId, false);
+        }
+        return isInCluster(topicId);
+    }
+
+    /** Says in a sentence which running cluster uses a topic, if one does. */
+    Optional<String> userOf(CatalogTopic topic) {
+        long nowMs = SystemClock.INSTANCE.wallMs();
+        return heartbeats.stream()
+                .filter(each -> each.remainingMs(nowMs) > 0 && each.topicIds().contains(topic.id()))
+                .findFirst()
+                .map(each -> "The cluster %s used '%s' %s ago, and counts as running for another %s"
+                        .formatted(
+                                each.clusterId(), topic.name(),
+                                Wording.duration(Math.max(0, nowMs - each.writtenMs())),
+                                Wording.duration(each.remainingMs(nowMs))));
+    }
+}

@@ -1,0 +1,146 @@
+package io.tidemark.deploy.tier;
+
+import io.tidemark.broker.catalog.Catalog;
+import io.tidemark.broker.catalog.CatalogTopic;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.Durations;
+import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.cli.show.DataSize;
+import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.Table;
+import io.tidemark.common.port.SystemClock;
+import io.tidemark.deploy.tier.OrphanSearch.Orphans;
+import io.tidemark.replication.tier.ObjectStore;
+import io.tidemark.replication.tier.ObjectStore.StoredObject;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.apache.kafka.common.Uuid;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Finds and deletes the objects in remote storage that nothing refers to. */
+@Command(name = "sweep", description = "Deletes the objects in remote storage that no cluster will read again: remains of "
+        + "interrupted uploads and of deleted topics. Without --yes it deletes nothing and shows what would go.", footer = {
+            "", "Examples:", "  tidemark tier sweep --dry-run", "  tidemark tier sweep --yes",
+            "  tidemark tier sweep --abandon old-orders --yes"})
+final class SweepCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterOptions options;
+
+    @Mixin
+    private StoreOptions storeOptions;
+
+    @Option(names = "--min-age", paramLabel = "DURATION", defaultValue = "1h", converter = Durations.class, description = "Leave "
+            + "younger objects of unknown topics: they may be of another cluster that has just begun. Default: ${DEFAULT-VALUE}.")
+    private Duration minAge;
+
+    @Option(names = "--diverged", description = "Also delete the segments whose history an unclean election has ended.")
+    private boolean withDiverged;
+
+    @Option(names = "--abandon", paramLabel = "TOPIC", description = "Also delete a topic that no cluster has, and that "
+            + "could be restored; its name or id. May be repeated.")
+    private List<String> abandoned = List.of();
+
+    @Option(names = "--dry-run", description = "Show what would go, but delete nothing.")
+    private boolean dryRun;
+
+    @Option(names = "--yes", description = "Yes, they are to be gone for good.")
+    private boolean isSure;
+
+    @Option(names = "--json", description = "One JSON object a line, for each object in the store.")
+    private boolean json;
+
+    private final List<String> problems = new ArrayList<>();
+
+    @Override
+    public Integer call() throws CommandException {
+        try (ClusterClient cluster = options.connect(); ObjectStore store = storeOptions.open(cluster)) {
+            Catalog catalog = new Catalog(store);
+            StoredTopics topics = new StoredTopics(cluster, catalog, problems::add);
+            OrphanSearch.Criteria criteria = new OrphanSearch.Criteria(
+                    SystemClock.INSTANCE.wallMs() - minAge.toMillis(),
+                    withDiverged, abandonedIds(topics));
+            List<Orphans> orphans = new OrphanSearch(catalog, topics, criteria, problems::add).run();
+            for (Orphans each : deletes() ? orphans : List.<Orphans>of())
+                store.delete(each.objects().stream().map(StoredObject::name).toList());
+            print(orphans);
+            nameRestorable(topics, criteria.abandoned());
+            problems.forEach(each -> spec.commandLine().getErr().println(ConsoleText.sanitize(each)));
+            if (!dryRun && !isSure && !orphans.isEmpty())
+                throw new CommandException("Nothing is deleted yet; --yes does it");
+        } catch (IOException e) {
+            throw StoreOptions.failure(e);
+        }
+        return problems.isEmpty() ? 0 : TierCommand.INCOMPLETE;
+    }
+
+    private boolean deletes() {
+        return isSure && !dryRun;
+    }
+
+    private Set<Uuid> abandonedIds(StoredTopics topics) throws CommandException {
+        Set<Uuid> ids = new HashSet<>();
+        for (String each : abandoned) {
+            CatalogTopic topic = topics.named(each);
+            if (topics.isInCluster(topic.topicId()))
+                throw new CommandException(
+                        "This cluster has the topic '%s'; 'tidemark topics delete %s' deletes it"
+                                .formatted(topic.name(), topic.name()));
+            Optional<String> user = topics.userOf(topic);
+            if (user.isPresent())
+                throw new CommandException(user.get() + "; delete the topic there");
+            ids.add(topic.topicId());
+        }
+        return ids;
+    }
+
+    private void nameRestorable(StoredTopics topics, Set<Uuid> gone) throws CommandException {
+        for (CatalogTopic each : topics.all()) {
+            if (!gone.contains(each.topicId()) && topics.userOf(each).isEmpty()
+                    && !topics.isInCluster(each.topicId()))
+                spec.commandLine().getErr()
+                        .printf("Kept the topic '%s', which this cluster lacks: 'tidemark tier restore'"
+                                + " brings it back, and --abandon %s deletes it%n", each.name(), each.id());
+        }
+    }
+
+    private void print(List<Orphans> orphans) {
+        PrintWriter out = spec.commandLine().getOut();
+        if (json) {
+            JsonLines lines = new JsonLines(out);
+            orphans.forEach(each -> each.objects().forEach(object -> lines.line(line -> {
+                line.writeStringField("object", object.name());
+                line.writeNumberField("bytes", object.size());
+                line.writeStringField("reason", each.reason());
+                line.writeBooleanField("dryRun", !deletes());
+            })));
+        } else if (orphans.isEmpty()) {
+            out.println("The remote storage has no orphans");
+        } else {
+            out.println("%s %s with %s:".formatted(deletes() ? "Deleted" : "This would delete",
+                    ConsoleText.count(orphans.stream().mapToLong(each -> each.objects().size()).sum(),
+                            "object"),
+                    DataSize.format(orphans.stream().mapToLong(Orphans::bytes).sum())));
+            Table table = new Table("FOLDER", "OBJECTS", "SIZE", "WHY");
+            orphans.forEach(
+                    each -> table.row(each.folder(), each.objects().size(), DataSize.format(each.bytes()),
+                            each.reason()));
+            table.print(out, "  ");
+        }
+    }
+}

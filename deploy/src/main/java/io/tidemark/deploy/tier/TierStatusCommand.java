@@ -1,0 +1,166 @@
+package io.tidemark.deploy.tier;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.NodeStatusResult;
+import io.tidemark.cli.health.Wording;
+import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.cli.show.DataSize;
+import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.Table;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.RemoteStorageStatus;
+import io.tidemark.common.status.TieredPartition;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.apache.kafka.common.Node;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Shows for each partition what its leader has in remote storage and on its disk. */
+@Command(name = "status", description = "Shows which offsets of each partition are in remote storage and on its leader's "
+        + "disk, and how much waits for its upload. Exits with 2 if the store fails or a broker does not answer.", footer = {
+            "", "Examples:", "  tidemark tier status", "  tidemark tier status orders --json"})
+final class TierStatusCommand implements Callable<Integer> {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private record Led(int leader, TieredPartition partition) {}
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterOptions options;
+
+    @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "Only these topics.")
+    List<String> topics = List.of();
+
+    @Option(names = "--json", description = "One JSON object a line, for each partition.")
+    private boolean json;
+
+    private final List<Led> partitions = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
+
+    @Override
+    public Integer call() throws CommandException {
+        try (ClusterClient cluster = options.connect()) {
+            for (String topic : topics)
+                cluster.topic(topic);
+            Map<Node, NodeStatusResult> results = cluster.nodeStatusClient().ask(
+                    cluster.await(cluster.admin().describeCluster().nodes()),
+                    NodeStatusRequest.newBuilder().setIncludeTiers(true).addAllTopics(topics).build(),
+                    TIMEOUT);
+            results.forEach((node, result) -> add(node.id(), result));
+        }
+        partitions.sort(Comparator.comparing((Led each) -> each.partition.getTopic())
+                .thenComparingInt(each -> each.partition.getPartition()));
+        PrintWriter out = spec.commandLine().getOut();
+        if (json) {
+            JsonLines lines = new JsonLines(out);
+            partitions.forEach(each -> lines.line(line -> write(each, line)));
+        } else {
+            print(out);
+        }
+        problems.forEach(each -> spec.commandLine().getErr().println(ConsoleText.sanitize(each)));
+        return problems.isEmpty() ? 0 : TierCommand.INCOMPLETE;
+    }
+
+    private void add(int broker, NodeStatusResult result) {
+        switch (result) {
+            case NodeStatusResult.Answered answer when answer.status().hasRemoteStorage() ->
+                add(broker, answer.status().getRemoteStorage());
+            case NodeStatusResult.Answered _ -> problems.add(withoutStore(broker));
+            case NodeStatusResult.NotSupported _ -> problems.add(withoutStore(broker));
+            case NodeStatusResult.NotAnswered silent ->
+                problems.add("Broker " + broker + " does not answer: " + silent.detail());
+        }
+    }
+
+    private static String withoutStore(int broker) {
+        return "Broker " + broker
+                + " has no remote storage: it needs remote.log.storage.system.enable and remote.log.storage.url";
+    }
+
+    private void add(int broker, RemoteStorageStatus store) {
+        store.getPartitionsList().forEach(each -> partitions.add(new Led(broker, each)));
+        if (!store.getProblem().isEmpty())
+            problems.add("The remote storage has failed for broker %d for %s: %s".formatted(broker,
+                    Wording.duration(store.getProblemSinceMs()), store.getProblem()));
+        else
+            store.getPartitionsList().stream().filter(each -> !each.getProblem().isEmpty()).findFirst()
+                    .ifPresent(each -> problems.add("%s-%d on broker %d: %s".formatted(each.getTopic(),
+                            each.getPartition(), broker, each.getProblem())));
+        if (store.getPartitionCount() > store.getPartitionsCount())
+            problems.add("Broker %d leads %d more partitions; name the topics that you want to see".formatted(
+                    broker,
+                    store.getPartitionCount() - store.getPartitionsCount()));
+    }
+
+    private void print(PrintWriter out) {
+        if (partitions.isEmpty()) {
+            out.println(
+                    "No partition that has a leader uses remote storage; remote.storage.enable switches it on");
+            return;
+        }
+        Table table = new Table("TOPIC", "PARTITION", "LEADER", "REMOTE OFFSETS", "REMOTE", "LOCAL OFFSETS",
+                "LOCAL",
+                "TO UPLOAD", "STATE");
+        for (Led led : partitions) {
+            TieredPartition each = led.partition;
+            table.row(each.getTopic(), each.getPartition(), led.leader,
+                    range(each.getRemoteStartOffset(), each.getRemoteEndOffset()),
+                    each.hasRemoteStartOffset() ? DataSize.format(each.getRemoteBytes()) : null,
+                    range(each.getLocalStartOffset(), each.getLocalEndOffset()),
+                    DataSize.format(each.getLocalBytes()), DataSize.format(each.getPendingBytes()),
+                    stateOf(each));
+        }
+        table.print(out, "");
+    }
+
+    private static @Nullable String range(long start, long end) {
+        return start < end ? start + "-" + (end - 1) : null;
+    }
+
+    private static String stateOf(TieredPartition partition) {
+        if (partition.getRefusesRecords())
+            return "refusing";
+        if (!partition.getProblem().isEmpty())
+            return "failing";
+        if (!partition.hasRemoteStartOffset())
+            return "loading";
+        return partition.getPendingBytes() > 0 ? "behind" : "current";
+    }
+
+    private static void write(Led led, JsonGenerator line) throws IOException {
+        TieredPartition partition = led.partition;
+        line.writeStringField("topic", partition.getTopic());
+        line.writeNumberField("partition", partition.getPartition());
+        line.writeNumberField("leader", led.leader);
+        line.writeStringField("state", stateOf(partition));
+        if (partition.hasRemoteStartOffset()) {
+            line.writeNumberField("remoteStartOffset", partition.getRemoteStartOffset());
+            line.writeNumberField("remoteEndOffset", partition.getRemoteEndOffset());
+            line.writeNumberField("remoteBytes", partition.getRemoteBytes());
+            line.writeNumberField("remoteSegments", partition.getRemoteSegments());
+        }
+        line.writeNumberField("localStartOffset", partition.getLocalStartOffset());
+        line.writeNumberField("localEndOffset", partition.getLocalEndOffset());
+        line.writeNumberField("localBytes", partition.getLocalBytes());
+        line.writeNumberField("pendingBytes", partition.getPendingBytes());
+        if (!partition.getProblem().isEmpty())
+            line.writeStringField("problem", partition.getProblem());
+    }
+}

@@ -53,6 +53,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.gaul</groupId>
+      <artifactId>s3proxy</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-pkitesting</artifactId>
       <scope>test</scope>
@@ -244,6 +249,7 @@
             <tidemark.version>${project.version}</tidemark.version>
             <!-- Where AotCache keeps what makes the nodes start sooner. -->
             <tidemark.aot>${project.build.directory}/aot</tidemark.aot>
+            <tidemark.compiler>${surefire.compiler}</tidemark.compiler>
           </systemPropertyVariables>
         </configuration>
       </plugin>

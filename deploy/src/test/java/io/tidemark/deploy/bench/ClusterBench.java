@@ -6,6 +6,7 @@ import static io.tidemark.deploy.bench.Targets.atMost;
 import io.tidemark.deploy.bench.balance.JoiningBrokerPart;
 import io.tidemark.deploy.bench.scrape.ScrapePart;
 import io.tidemark.deploy.bench.scrape.ScrapedWritesPart;
+import io.tidemark.deploy.bench.tier.RemoteReadPart;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,8 @@ final class ClusterBench {
         PARTS.put("partitions", new ManyInOneTopicPart());
         PARTS.put("partitions-5000", new FiveThousandPart());
         PARTS.put("joined", new JoiningBrokerPart());
+        PARTS.put("tier", new RemoteReadPart("tier", false));
+        PARTS.put("tier-s3", new RemoteReadPart("tier_s3", true));
         PARTS.put("metrics", new ScrapePart());
         PARTS.put("scraped", new ScrapedWritesPart());
     }
@@ -47,7 +50,9 @@ final class ClusterBench {
             atMost("partitions_5000_restart_s", 10), atMost("partitions_5000_restart_wrong", 0),
             atMost("partitions_5000_wrong_after_restart", 0), atMost("scrape_median_ms", 200),
             atMost("joined_leaders_off_pct", 10), atMost("joined_replicas_off_pct", 10),
-            atMost("joined_bytes_off_pct", 10), atMost("joined_ack_p99_ratio", 2)));
+            atMost("joined_bytes_off_pct", 10), atMost("joined_ack_p99_ratio", 2),
+            atLeast("tier_read_ratio", 0.5), atMost("tier_remote_read_p99_ratio", 1.5),
+            atLeast("tier_s3_read_ratio", 0.5), atMost("tier_s3_remote_read_p99_ratio", 1.5)));
 
     private ClusterBench() {}
 

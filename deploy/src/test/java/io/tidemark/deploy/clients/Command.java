@@ -18,11 +18,11 @@ import java.util.concurrent.TimeUnit;
  * @param environment variables in addition to those of this process
  * @param directory the working directory, which also holds the output while the command runs
  */
-record Command(List<String> words, Map<String, String> environment, Path directory) {
+public record Command(List<String> words, Map<String, String> environment, Path directory) {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     /** The output and the exit code. */
-    record Ended(int exitCode, String out, String err) {
+    public record Ended(int exitCode, String out, String err) {
         boolean isGood() {
             return exitCode == 0;
         }
@@ -33,7 +33,7 @@ record Command(List<String> words, Map<String, String> environment, Path directo
         }
     }
 
-    Command {
+    public Command {
         words = List.copyOf(words);
         environment = Map.copyOf(environment);
     }
@@ -62,7 +62,7 @@ record Command(List<String> words, Map<String, String> environment, Path directo
      * Runs the command with the timeout of a client, and returns its output; fails with an assertion error that
      * contains the output.
      */
-    String output() throws IOException, InterruptedException {
+    public String output() throws IOException, InterruptedException {
         return output("");
     }
 
@@ -76,7 +76,7 @@ record Command(List<String> words, Map<String, String> environment, Path directo
     }
 
     /** Runs the command with a timeout; a program that does not exist counts as a failure. */
-    Ended run(Duration patience) throws IOException, InterruptedException {
+    public Ended run(Duration patience) throws IOException, InterruptedException {
         return run(patience, "");
     }
 

@@ -30,6 +30,10 @@ public final class AotCache {
     /** A cache that does not fit is no news for a node's log. */
     private static final String QUIET = " -Xlog:aot*=off -Xlog:cds*=off";
 
+    /** As the JVMs of the tests: in a node that runs for a minute, C2 takes more processor time than it saves. */
+    private static final String COMPILER = " -XX:TieredStopAtLevel="
+            + Integer.getInteger("tidemark.compiler", 4);
+
     private AotCache() {}
 
     /** What a process of the distribution has to find in its environment to use the cache. */
@@ -38,7 +42,8 @@ public final class AotCache {
         if (DIRECTORY.isEmpty() || !Files.exists(launcher))
             return Map.of();
         Path cache = recorded(launcher);
-        return Files.size(cache) == 0 ? Map.of() : Map.of(OPTIONS, "-XX:AOTCache=" + cache + QUIET);
+        return Files.size(cache) == 0 ? Map.of()
+                : Map.of(OPTIONS, "-XX:AOTCache=" + cache + QUIET + COMPILER);
     }
 
     /** The cache of this distribution; an empty file where none could be recorded. */

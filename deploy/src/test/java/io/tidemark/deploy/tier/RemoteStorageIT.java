@@ -1,130 +1,161 @@
 package io.tidemark.deploy.tier;
 
+import static io.tidemark.deploy.tier.TieredCluster.await;
+import static io.tidemark.deploy.tier.TieredCluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.deploy.cluster.Pause;
 import io.tidemark.deploy.cluster.TidemarkCluster;
-import java.io.File;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
+import io.tidemark.deploy.tier.NumberedRecords.Numbered;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Writes more than the nodes keep on their disks, kills the leader with SIGKILL, and reads everything with Kafka's
- * consumer.
- */
+/** The life of topics in a bucket: a cluster fills it and is destroyed, and another one continues from it. */
 class RemoteStorageIT {
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");
-    private static final TopicPartition PARTITION = new TopicPartition("archive", 0);
-    private static final int NODES = 3;
     private static final int SEGMENT_BYTES = 1 << 20;
-    private static final int RECORD_BYTES = 10_000;
-    private static final int RECORDS = 3_000;
-    private static final int PATIENCE_S = 60;
+    private static final int RECORDS = 1_500;
+    private static final int KEYS = 20;
+    private static final NumberedRecords EVENTS = new NumberedRecords(new TopicPartition("events", 0),
+            RECORDS);
+    private static final NumberedRecords STATES = new NumberedRecords(new TopicPartition(".uploads", 0),
+            KEYS);
+    private static final Map<TopicPartition, OffsetAndMetadata> COMMITTED = Map.of(EVENTS.partition(),
+            new OffsetAndMetadata(700, "a note"), STATES.partition(), new OffsetAndMetadata(5));
+    private static final String QUICK = """
+            remote.log.manager.task.interval.ms=300
+            log.retention.check.interval.ms=500
+            offsets.topic.num.partitions=3
+            share.coordinator.state.topic.num.partitions=1
+            """;
 
     @TempDir
     Path directory;
 
+    private List<Numbered> events = List.of();
+    private List<Numbered> states = List.of();
+
     @Test
-    void everythingIsReadThoughTheDisksHoldOnlyTheNewestRecords() throws Exception {
-        Path store = Files.createDirectory(directory.resolve("store"));
-        try (TidemarkCluster cluster = TidemarkCluster.create(directory, LAUNCHER, NODES, """
-                remote.log.storage.system.enable=true
-                remote.log.storage.url=%s
-                remote.log.manager.task.interval.ms=200
-                log.retention.check.interval.ms=500
-                """.formatted(store.toUri()))) {
-            cluster.startAll();
-            Map<String, Object> servers = Map.of("bootstrap.servers", cluster.bootstrapServers());
-            try (Admin admin = Admin.create(servers)) {
-                admin.createTopics(List.of(new NewTopic(PARTITION.topic(), Map.of(0, List.of(1, 2, 3)))
-                        .configs(Map.of("remote.storage.enable", "true", "segment.bytes", "" + SEGMENT_BYTES,
-                                "local.retention.bytes", "" + SEGMENT_BYTES, "file.delete.delay.ms", "100"))))
-                        .all().get(PATIENCE_S, TimeUnit.SECONDS);
-                write(servers, 0, RECORDS / 2);
-                cluster.process(1).kill();
-                write(servers, RECORDS / 2, RECORDS);
-                cluster.start(1);
-                for (int node : cluster.nodes())
-                    await("little is left on node " + node,
-                            () -> size(cluster.logDirectory(node).resolve(PARTITION.toString())) < 4
-                                    * SEGMENT_BYTES);
-                readAll(servers);
-                admin.deleteTopics(List.of(PARTITION.topic())).all().get(PATIENCE_S, TimeUnit.SECONDS);
-                await("nothing is left in the store", () -> size(store) == 0);
+    void aDestroyedClusterIsRestoredFromItsBucket() throws Exception {
+        try (S3Bucket bucket = new S3Bucket(directory.resolve("s3"));
+                TieredCluster second = cluster("second", bucket.settings() + TidemarkCluster.PATIENT)) {
+            try (TieredCluster first = cluster("first", bucket.settings() + "log.retention.ms=-1")) {
+                fill(first);
+                aShareGroupBeginsInTheBucket(first);
+                assertThat(first.output("tier", "status", "events"))
+                        .containsPattern("events +0 +\\d +0-1499 .* current");
+                assertThat(second.run("tier", "restore").err()).contains("Two clusters cannot share a topic");
             }
+            await("the first cluster counts as gone",
+                    () -> second.run("tier", "restore", "--dry-run").exitCode() == 0);
+            assertThat(get(second.admin().listTopics().names())).isEmpty();
+            assertThat(second.output("tier", "restore"))
+                    .contains("Restored 2 topics and the offsets of 1 group");
+            compare(second);
+            sweep(second, bucket);
+            get(second.admin().deleteTopics(List.of("events", ".uploads")).all());
+            await("only the offsets of the first cluster are left", () -> bucket.names().stream()
+                    .allMatch(each -> each.startsWith("catalog/offsets/")
+                            || each.startsWith("catalog/clusters/")));
+            second.output("tier", "sweep", "--min-age", "0s", "--yes");
+            await("nothing is left in the bucket", () -> bucket.names().isEmpty());
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // The callback handles the result.
-    private static void write(Map<String, Object> servers, int from, int to) {
-        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(servers, new ByteArraySerializer(),
-                new ByteArraySerializer())) {
-            for (int i = from; i < to; i++) {
-                int number = i;
-                producer.send(new ProducerRecord<>(PARTITION.topic(), value(i)),
-                        (_, failure) -> assertThat(failure).as("record %d", number).isNull());
-            }
-        }
+    private TieredCluster cluster(String name, String settings) throws Exception {
+        return new TieredCluster(directory.resolve(name), LAUNCHER, QUICK + settings);
     }
 
-    private static byte[] value(int number) {
-        return ByteBuffer.allocate(RECORD_BYTES).putInt(number).array();
+    private static NewTopic topic(NumberedRecords records, String cleanupPolicy) {
+        return new NewTopic(records.partition().topic(), Map.of(0, List.of(1, 2, 3))).configs(Map.of(
+                "remote.storage.enable", "true", "segment.bytes", "" + SEGMENT_BYTES, "segment.ms", "2000",
+                "local.retention.bytes", "" + SEGMENT_BYTES, "file.delete.delay.ms", "100", "cleanup.policy",
+                cleanupPolicy, "min.cleanable.dirty.ratio", "0.01"));
     }
 
-    private static void readAll(Map<String, Object> servers) {
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(servers,
+    /** Writes more than the nodes keep on their disks, and kills the leader meanwhile. */
+    private void fill(TieredCluster cluster) throws Exception {
+        get(cluster.admin().createTopics(List.of(topic(EVENTS, "delete"), topic(STATES, "compact"))).all());
+        get(cluster.admin().alterConsumerGroupOffsets("billing", COMMITTED).all());
+        EVENTS.write(cluster, 0, RECORDS / 3);
+        cluster.nodes().process(1).kill();
+        EVENTS.write(cluster, RECORDS / 3, RECORDS);
+        STATES.write(cluster, 0, RECORDS / 3);
+        cluster.nodes().start(1);
+        await("all is stored",
+                () -> cluster.isAllStored(EVENTS.partition()) && cluster.isAllStored(STATES.partition()));
+        for (int node : cluster.nodes().nodes())
+            await("little is left on node " + node,
+                    () -> cluster.bytesOnDisk(node, EVENTS.partition()) < 4 * SEGMENT_BYTES);
+        events = EVENTS.readAll(cluster, RECORDS);
+        states = STATES.read(cluster);
+    }
+
+    private static void aShareGroupBeginsInTheBucket(TieredCluster cluster) throws Exception {
+        get(cluster
+                .admin().incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.GROUP, "queue"),
+                                List.of(new AlterConfigOp(
+                                        new ConfigEntry("share.auto.offset.reset", "earliest"), OpType.SET))))
+                .all());
+        Map<String, Object> settings = new HashMap<>(cluster.servers());
+        settings.put("group.id", "queue");
+        try (KafkaShareConsumer<byte[], byte[]> consumer = new KafkaShareConsumer<>(settings,
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer())) {
-            consumer.assign(List.of(PARTITION));
-            consumer.seekToBeginning(List.of(PARTITION));
-            long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
-            int next = 0;
-            while (next < RECORDS) {
-                for (ConsumerRecord<byte[], byte[]> each : consumer.poll(Duration.ofMillis(200))) {
-                    assertThat(each.offset()).isEqualTo(next);
-                    assertThat(each.value()).isEqualTo(value(next));
-                    next++;
-                }
-                assertThat(System.nanoTime()).as("read up to %d", next).isLessThan(end);
-            }
+            consumer.subscribe(List.of("events"));
+            List<Long> offsets = new ArrayList<>();
+            await("the share group gets records", () -> {
+                consumer.poll(Duration.ofMillis(200)).forEach(each -> offsets.add(each.offset()));
+                return !offsets.isEmpty();
+            });
+            assertThat(offsets).startsWith(0L);
         }
     }
 
-    /** Returns the size of all files below a directory, some of which may be deleted meanwhile. */
-    private static long size(Path directory) {
-        long bytes = 0;
-        File[] files = directory.toFile().listFiles();
-        for (File each : files == null ? new File[0] : files)
-            bytes += each.isDirectory() ? size(each.toPath()) : each.length();
-        return bytes;
+    private void compare(TieredCluster cluster) throws Exception {
+        assertThat(EVENTS.read(cluster)).isEqualTo(events);
+        await("the bucket has one record of each key", () -> STATES.read(cluster).size() == KEYS);
+        assertThat(STATES.read(cluster)).isEqualTo(states.subList(states.size() - KEYS, states.size()));
+        assertThat(get(cluster.admin().listConsumerGroupOffsets("billing").partitionsToOffsetAndMetadata()))
+                .isEqualTo(COMMITTED);
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "events");
+        assertThat(get(cluster.admin().describeConfigs(List.of(topic)).all())).extractingByKey(topic)
+                .satisfies(config -> {
+                    assertThat(config.get("segment.ms").value()).isEqualTo("2000");
+                    assertThat(config.get("retention.ms").value()).as("a default of the first cluster")
+                            .isEqualTo("-1");
+                });
+        EVENTS.write(cluster, RECORDS, RECORDS + 200);
+        EVENTS.readAll(cluster, RECORDS + 200);
     }
 
-    /** What a test waits for. */
-    private interface Condition {
-        boolean isMet();
-    }
-
-    private static void await(String what, Condition condition) throws Exception {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
-        while (!condition.isMet()) {
-            assertThat(System.nanoTime()).as(what).isLessThan(end);
-            Pause.ms(100);
-        }
+    private static void sweep(TieredCluster cluster, S3Bucket bucket) throws Exception {
+        String stored = bucket.names().stream().filter(each -> each.startsWith("topics/events/")).findFirst()
+                .orElseThrow();
+        List<String> orphans = List.of(
+                stored.substring(0, stored.lastIndexOf('/')) + "/00000000000000000007-0-0000002a.log",
+                "topics/gone/AQAAAAAAAAAAAAAAAAAAAQ/0/00000000000000000000-0-0000002a.log");
+        orphans.forEach(bucket::put);
+        assertThat(cluster.output("tier", "sweep", "--dry-run")).contains("This would delete 1 object",
+                "in no manifest");
+        assertThat(bucket.names()).containsAll(orphans);
+        assertThat(cluster.output("tier", "sweep", "--min-age", "0s", "--yes")).contains("Deleted 2 objects");
+        assertThat(bucket.names()).doesNotContainAnyElementsOf(orphans);
+        EVENTS.readAll(cluster, RECORDS + 200);
     }
 }

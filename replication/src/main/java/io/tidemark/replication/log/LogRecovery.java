@@ -303,6 +303,8 @@ public final class LogRecovery {
         ProducerReplay.replay(segments, state.producers, Math.max(snapshot, segments.first().baseOffset()),
                 start);
         long end = start;
+        // A broker recovers its logs before it knows their settings, so the gaps themselves are evidence too.
+        boolean isCompacted = state.config.compaction().isOn() || checkpointedOffsets.cleanedUpTo() > 0;
         for (int i = from; i < segments.count(); i++) {
             Segment segment = segments.get(i);
             if (segment.baseOffset() > end && end >= flushedUpTo) {
@@ -310,8 +312,9 @@ public final class LogRecovery {
                 break;
             }
             SegmentRecovery recovery = new SegmentRecovery(segment, state, flushedUpTo, isEverythingWritten,
-                    stop);
+                    isCompacted, stop);
             recovery.run();
+            isCompacted = recovery.isCompacted();
             end = recovery.nextOffset();
             rot.addAll(recovery.bitRot());
             cutBytes += recovery.truncatedBytes();

@@ -41,17 +41,20 @@ final class SegmentRecovery {
     private long next;
     private int cutBytes;
     private boolean isAfterDamage;
+    private boolean isCompacted;
 
     /**
      * Prepares the recovery of a segment.
      *
      * @param flushedUpTo the offset below which a crash cannot have torn anything
      * @param isEverythingWritten whether a crash can have torn only the last batch
+     * @param isCompacted whether the log is known to have gaps between its offsets
      * @param stop checked before each batch
      */
     SegmentRecovery(Segment segment, LogState state, long flushedUpTo, boolean isEverythingWritten,
-            StopRequest stop) {
+            boolean isCompacted, StopRequest stop) {
         this.isEverythingWritten = isEverythingWritten;
+        this.isCompacted = isCompacted;
         this.segment = segment;
         this.state = state;
         this.flushedUpTo = flushedUpTo;
@@ -67,6 +70,11 @@ final class SegmentRecovery {
     /** The number of bytes that were truncated. */
     int truncatedBytes() {
         return cutBytes;
+    }
+
+    /** Whether the log was known to have gaps, or this segment has one. */
+    boolean isCompacted() {
+        return isCompacted;
     }
 
     /** The damage among flushed bytes. */
@@ -117,6 +125,7 @@ final class SegmentRecovery {
         CompletedTransaction completed = state.updateProducers(batch);
         if (completed != null && completed.isAborted())
             AbortedTransactions.add(state, segment, completed);
+        isCompacted |= batch.baseOffset() > next && !isAfterDamage;
         next = batch.nextOffset();
         isAfterDamage = false;
     }
@@ -140,9 +149,15 @@ final class SegmentRecovery {
         if (epochAfter >= state.epochs.latestEpoch() && epochAfter >= 0 && epochAfter < batch.leaderEpoch()) {
             return "its leader epoch " + batch.leaderEpoch() + " is more than the next one's " + epochAfter;
         }
-        if (base > next && base >= offsetAfter(scanner))
+        if (base > next && !endsAtNextSegment(batch) && base >= offsetAfter(scanner))
             return "its base offset " + base + " should be " + next;
         return "";
+    }
+
+    private boolean endsAtNextSegment(RecordBatch batch) {
+        int following = state.segments.floor(segment.baseOffset()) + 1;
+        return following < state.segments.count()
+                && state.segments.get(following).baseOffset() == batch.nextOffset();
     }
 
     /**
@@ -152,7 +167,7 @@ final class SegmentRecovery {
     private long offsetAfter(BatchScanner scanner) throws IOException {
         int here = scanner.position();
         scanner.advance();
-        long atEnd = state.config.compaction().isOn() ? Long.MAX_VALUE
+        long atEnd = isCompacted ? Long.MAX_VALUE
                 : Math.max(flushedUpTo, isAfterDamage ? next + MAX_DAMAGED_RECORDS : 0);
         long after = scanner.peek() == Found.BATCH ? scanner.batch().baseOffset() : atEnd;
         scanner.seek(here).peek();

@@ -64,7 +64,11 @@ final class CompactedLog {
 
     /** Kills the process and starts it again. */
     void restart() throws LogDirectoryRefusedException {
-        LogConfig config = log.config();
+        restart(log.config());
+    }
+
+    /** @param config the one with which the log is recovered; a broker does not know its topics' yet */
+    void restart(LogConfig config) throws LogDirectoryRefusedException {
         disk.processCrash();
         disk.restart();
         store = open(config);
@@ -116,6 +120,16 @@ final class CompactedLog {
             log.write();
         }
         return next;
+    }
+
+    /** Appends a batch of one record at an offset, as from a leader. */
+    CompactedLog replicate(long offset, String entry) {
+        ByteBuffer batch = Batches.keyed(Compression.NONE, RecordBatch.NO_PRODUCER_ID, 0, false,
+                records(entry));
+        batch.putLong(batch.position(), offset);
+        assertThat(log.appendAsFollower(batch)).isInstanceOf(Appended.class);
+        log.write();
+        return this;
     }
 
     /** Rolls the active segment by large records, then flushes and replicates everything. */

@@ -289,6 +289,21 @@ class LogCleaningTest {
     }
 
     @Test
+    void aGapAtTheEndOfASegmentIsRecoveredWithoutTheTopicsSettings() throws Exception {
+        String large = "x".repeat(1_800);
+        it.replicate(0, "a=1").replicate(5, "b=1").replicate(6, "c=" + large).replicate(7, "d=" + large);
+        it.log.flush();
+        it.restart(LogConfig.DEFAULT);
+        assertThat(it.log.logEndOffset()).isEqualTo(8);
+    }
+
+    @Test
+    void aGapBeforeTheLastBatchIsRecoveredIfTheLogHasAnother() throws Exception {
+        it.replicate(0, "a=1").replicate(5, "b=1").replicate(9, "c=1").restart(LogConfig.DEFAULT);
+        assertThat(it.records()).containsExactly("0:a=1", "5:b=1", "9:c=1");
+    }
+
+    @Test
     void epochsOutliveTheirFirstBatches() throws Exception {
         it.log.beginEpoch(1);
         it.put("a=1").put("a=2");

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An idempotent producer with acks=all that sends to one partition, with the rules of Kafka's: it has several batches
  * in flight. Once one has failed, it sends no new ones, and retries the failed ones one after the other, in their
- * order. It never gives up a batch.
+ * order. It never gives up a batch, unless its retries have outlived the records.
  */
 final class ClusterProducer {
     private static final int FIRST_PRODUCER_ID = 100;
@@ -57,6 +57,16 @@ final class ClusterProducer {
     /** The number of first values that are all acknowledged. */
     private int acknowledged;
     private boolean isStopped;
+
+    /**
+     * Whether batches were deleted while it still retried them, and one was stored again by a replica that began after
+     * them. That sets the sequence number back, as in Kafka.
+     */
+    private boolean hasOutlivedItsRecords;
+    private boolean hasGivenUp;
+
+    /** The greatest offset at which a batch was acknowledged. */
+    private long newestOffset;
 
     ClusterProducer(ClusterWorld world, int id, SimulatedPartition partition) {
         this.world = world;
@@ -161,7 +171,8 @@ final class ClusterProducer {
     /** Returns whether a producer cannot repair an error by retrying in order. */
     private boolean isFatal(Batch batch, Errors error) {
         return switch (error) {
-            case OUT_OF_ORDER_SEQUENCE_NUMBER -> batch.equals(unacknowledged.peekFirst());
+            case OUT_OF_ORDER_SEQUENCE_NUMBER ->
+                batch.equals(unacknowledged.peekFirst()) && !hasOutlivedItsRecords;
             case INVALID_PRODUCER_EPOCH, CORRUPT_MESSAGE, INVALID_RECORD -> true;
             default -> false;
         };
@@ -169,6 +180,12 @@ final class ClusterProducer {
 
     private void completed(Batch batch, ProduceResult result) {
         batch.isInFlight = false;
+        if (result.error() == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER && hasOutlivedItsRecords
+                && batch.equals(unacknowledged.peekFirst())) {
+            hasGivenUp = true;
+            isStopped = true;
+            unacknowledged.clear();
+        }
         if (result.error() != Errors.NONE && result.error() != Errors.DUPLICATE_SEQUENCE_NUMBER) {
             shard.schedule(random.nextInt(MAX_BACKOFF_MS), this::send);
             return;
@@ -176,6 +193,9 @@ final class ClusterProducer {
         // The offset of an old duplicate is unknown.
         for (int i = 0; i < batch.values.length && result.baseOffset() >= 0; i++)
             partition.history().acknowledged(result.baseOffset() + i, batch.values[i]);
+        hasOutlivedItsRecords |= result.baseOffset() >= 0 && result.baseOffset() < result.logStartOffset()
+                && result.baseOffset() < newestOffset;
+        newestOffset = Math.max(newestOffset, result.baseOffset());
         unacknowledged.remove(batch);
         acknowledged = Math.max(acknowledged, batch.sequence + batch.values.length);
         send();
@@ -188,6 +208,8 @@ final class ClusterProducer {
      * first ones may have been deleted.
      */
     void requireAllInOrder(List<History.ObservedRecord> log) {
+        if (hasGivenUp)
+            return;
         List<Integer> found = log.stream().filter(each -> each.producerId() == producerId())
                 .map(History.ObservedRecord::value).toList();
         int from = found.isEmpty() ? acknowledged : values.indexOf(found.getFirst());

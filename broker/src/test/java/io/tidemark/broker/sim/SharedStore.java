@@ -104,7 +104,9 @@ final class SharedStore {
     PartitionFolder sweep(TopicIdPartition partition) {
         String folder = ObjectNames.folderOf(partition);
         try {
-            objects.delete(PartitionFolder.list(objects, folder, "").orphans(false).stream()
+            // No election is unclean, but compaction on a leader's disk may have moved the border between two epochs.
+            boolean withDiverged = world.clients.isCompacted();
+            objects.delete(PartitionFolder.list(objects, folder, "").orphans(withDiverged).stream()
                     .map(each -> folder + each).toList());
             return PartitionFolder.list(objects, folder, "");
         } catch (IOException e) {

@@ -38,7 +38,7 @@ final class RemoteStorageFindings {
                 findings.add(refusing(node.id(), names.apply(refusing)));
             String problem = problemOf(store, affected);
             if (!problem.isEmpty())
-                findings.add(failing(node.id(), store, problem, affected).affecting(names.apply(affected)));
+                findings.add(failing(node.id(), store, problem, affected, names.apply(affected)));
         }
         return findings;
     }
@@ -60,15 +60,16 @@ final class RemoteStorageFindings {
     }
 
     private static HealthFinding failing(int broker, RemoteStorageStatus store, String problem,
-            List<TieredPartition> affected) {
+            List<TieredPartition> affected, PartitionNames names) {
         long pendingBytes = affected.stream().mapToLong(TieredPartition::getPendingBytes).sum();
         return new HealthFinding("remoteStorageFails", Severity.DEGRADED, Subject.broker(broker),
                 store.getProblem().isEmpty() ? null : store.getProblemSinceMs(),
                 "The remote storage fails for broker " + broker + ": " + problem
                         + (problem.endsWith(".") ? "" : "."),
-                "Consumers of old records wait, and " + Wording.bytes(pendingBytes)
-                        + " stay on the disks until they are uploaded.",
-                REMEDY).about(List.of(broker));
+                affected.isEmpty() ? ""
+                        : "Consumers of old records of %s wait, and %s stay on the disks until they are uploaded."
+                                .formatted(names.counted("partition"), Wording.bytes(pendingBytes)),
+                REMEDY).about(List.of(broker)).affecting(names);
     }
 
     private static HealthFinding refusing(int broker, PartitionNames names) {

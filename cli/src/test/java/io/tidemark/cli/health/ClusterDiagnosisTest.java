@@ -181,14 +181,14 @@ class ClusterDiagnosisTest {
                 .setProblemSinceMs(9_000);
         assertThat(only(fixture.findings()).text())
                 .startsWith(
-                        "The remote storage fails for broker 2: No connection to the store. Consumers of old");
+                        "The remote storage fails for broker 2: No connection to the store. Check the store");
         assertThat(ClusterDiagnosis.of(fixture.build()).partitionFindings()).isEmpty();
         TieredPartition.Builder tiered = fixture.status(1).getRemoteStorageBuilder().addPartitionsBuilder()
                 .setTopic("orders").setPartition(1).setProblem("access is denied");
         assertThat(only(ClusterDiagnosis.of(fixture.build()).partitionFindings()))
                 .matches(each -> each.severity() == Severity.DEGRADED
                         && each.text().contains("access is denied."))
-                .matches(each -> each.partitions().examples().equals(List.of("orders-1")));
+                .matches(each -> each.text().contains("Consumers of old records of orders-1 wait"));
         tiered.setRefusesRecords(true);
         assertThat(only(ClusterDiagnosis.of(fixture.build()).outages()).code())
                 .isEqualTo("remoteBacklogFull");

@@ -415,6 +415,10 @@ public final class PartitionLog {
         state.held = true;
     }
 
+    public boolean isHeld() {
+        return state.held;
+    }
+
     /** Allows reads again after {@link #hold}. */
     public void release() {
         state.held = false;

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class LeaderTier {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderTier.class);
 
-    /** How long a segment waits for its turn or for the limit of uploads, in milliseconds. */
+    /** How long a step waits for its turn, for the limit of uploads, or for the end of a move, in milliseconds. */
     private static final long TURN_MS = 500;
 
     /** The replica that leads. Called on the shard. */
@@ -129,7 +129,9 @@ public final class LeaderTier {
             return;
         cancelTimer();
         try {
-            if (!replica.log().config().tiering().isOn())
+            if (replica.log().isHeld())
+                stepIn(TURN_MS);
+            else if (!replica.log().config().tiering().isOn())
                 stepWhileOff();
             else if (remote == null)
                 load();
@@ -317,16 +319,17 @@ public final class LeaderTier {
         shared.copies().copied(segment.size());
         long nowMs = shared.clock().agreedMs();
         int unique = shared.randomness().nextInt(Integer.MAX_VALUE);
-        transfer(
-                () -> objects
-                        .save(known.with(objects.upload(segment.read(nowMs), unique), segment.baseOffset())),
-                () -> {
-                    shared.health().copied(segment.size());
-                    replica.applyRetention();
-                }, () -> {
-                    shared.copies().release();
-                    segment.release();
-                });
+        Work<RemoteLog> work = () -> {
+            RemoteSegment uploaded = objects.upload(segment.read(nowMs), unique);
+            return objects.save(known.with(uploaded, segment.baseOffset()));
+        };
+        transfer(work, () -> {
+            shared.health().copied(segment.size());
+            replica.applyRetention();
+        }, () -> {
+            shared.copies().release();
+            segment.release();
+        });
     }
 
     /** Takes the next step of a compaction or waits for the limit of its rate; returns false if none is due. */

@@ -117,6 +117,19 @@ class TieredRestartTest {
         assertRetryIsRecognised(it);
     }
 
+    /** The old directory is renamed at the end of a move; a file that is missing then would count as a failed disk. */
+    @Test
+    void nothingIsUploadedWhileTheLogIsHeld() throws IOException {
+        first.lead(1);
+        first.write(20);
+        first.it.run(first.it.log::hold);
+        first.settle();
+        assertThat(first.remote().isEmpty()).isTrue();
+        first.it.run(first.it.log::release);
+        first.settle();
+        assertThat(first.remote().isEmpty()).isFalse();
+    }
+
     @Test
     void anEmptyLeaderContinuesAfterTheRecordsInTheStore() throws IOException {
         fillStore();

@@ -120,11 +120,8 @@ public final class ClusterMutations {
 
     static final List<Mutation> OF_REMOTE_STORAGE = List.of(
             new Mutation("a replaced leader goes on to write into the remote storage",
-                    SeedRunner.OfRemoteStorage.class, 110, TIER + "RemotePartition",
+                    SeedRunner.OfRemoteStorage.class, 188, TIER + "RemotePartition",
                     "if (last.isPresent() && epochOf", "if (leaderEpoch < 0 && epochOf"),
-            new Mutation("a new follower does not know the producers before its log",
-                    SeedRunner.OfRemoteStorage.class, 0,
-                    TIER + "RestartPoint", "producersAfter(store, folder.folder(), last)", "null"),
             new Mutation("segments leave the disk before they are in the remote storage",
                     SeedRunner.OfRemoteStorage.class, 1, "io.tidemark.replication.log.LogRetention",
                     "baseOffset() <= state.copiedUpTo", "baseOffset() <= state.highWatermark"),

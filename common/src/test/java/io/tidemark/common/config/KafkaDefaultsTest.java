@@ -62,7 +62,8 @@ class KafkaDefaultsTest {
     private static final List<String> OWN = List.of("allow.everyone.if.no.acl.found",
             "auto.replica.rebalance.enable", "controller.listener.tls", "health.listener",
             "initial.scram.credentials", "leader.imbalance.per.broker.percentage", "log.dir.reserve.bytes",
-            "log.scrub.bytes.per.second", "metrics.listener", "remote.log.storage.s3.endpoint",
+            "log.scrub.bytes.per.second", "metrics.listener", "remote.log.backlog.max.disk.percent",
+            "remote.log.backlog.policy", "remote.log.storage.s3.endpoint",
             "remote.log.storage.s3.path.style.access", "remote.log.storage.s3.region",
             "remote.log.storage.url", "replica.imbalance.check.interval.seconds",
             "replica.rebalance.drained.brokers", "replica.rebalance.max.bytes.per.second", "super.users");

@@ -35,8 +35,7 @@ final class LogMutations {
                     LOG + "LogRetention", "excess >= state.segments.get(n).size()", "excess > 0"),
             new Mutation("retention removes records that are not replicated", LogSeedRunners.Crashes.class,
                     15,
-                    LOG + "LogRetention", "Math.min(state.highWatermark, state.recoveryPoint)",
-                    "state.recoveryPoint"),
+                    LOG + "LogRetention", "Math.min(state.highWatermark, durableUpTo())", "durableUpTo()"),
             new Mutation("a removed segment's file is renamed without a sync before the next one",
                     LogSeedRunners.Crashes.class, 107, LOG + "SegmentDeletion",
                     "            disk.syncDirectory(files.directory());\n", ""));

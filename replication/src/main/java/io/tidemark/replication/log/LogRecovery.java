@@ -302,7 +302,15 @@ public final class LogRecovery {
         long snapshot = ProducerReplay.load(files, state.producers, start);
         ProducerReplay.replay(segments, state.producers, Math.max(snapshot, segments.first().baseOffset()),
                 start);
-        long end = start;
+        long end = recoverSegments(state, from, flushedUpTo);
+        state.epochs.prepend(flushed); // compaction may have taken the batches that an epoch began with
+        return end;
+    }
+
+    /** Recovers the segments from an index on, and returns the end offset. */
+    private long recoverSegments(LogState state, int from, long flushedUpTo) throws IOException {
+        SegmentList segments = state.segments;
+        long end = segments.get(from).baseOffset();
         // A broker recovers its logs before it knows their settings, so the gaps themselves are evidence too.
         boolean isCompacted = state.config.compaction().isOn() || checkpointedOffsets.cleanedUpTo() > 0;
         for (int i = from; i < segments.count(); i++) {
@@ -323,7 +331,6 @@ public final class LogRecovery {
             if (i < segments.count() - 1)
                 close(state, segments.get(i), segments.get(i + 1).baseOffset());
         }
-        state.epochs.prepend(flushed); // compaction may have taken the batches that an epoch began with
         return end;
     }
 

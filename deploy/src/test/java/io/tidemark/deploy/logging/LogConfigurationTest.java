@@ -92,11 +92,15 @@ class LogConfigurationTest {
     @Test
     void theFilesTogetherHaveABound() throws Exception {
         int fileBytes = 2_000;
-        int totalBytes = 5_000;
+        int totalBytes = 20_000;
         String small = Files.readString(CONFIGURATION).replace(">50MB<", ">" + fileBytes + "<")
                 .replace(">1GB<", ">" + totalBytes + "<");
         Logger logger = logger("text", small);
-        for (int i = 0; i < 2_000; i++) logger.info("Event {} of many", i);
+        for (int i = 0; i < 5_000; i++) {
+            logger.info("Event {} of many", i);
+            if (i % 20 == 0)
+                awaitCompression();
+        }
         context.stop();
         List<Long> sizes = new ArrayList<>();
         try (Stream<Path> files = Files.list(directory)) {
@@ -104,6 +108,20 @@ class LogConfigurationTest {
         }
         assertThat(sizes).hasSizeGreaterThan(2);
         assertThat(sizes.stream().mapToLong(Long::longValue).sum()).isLessThan(totalBytes + 2 * fileBytes);
-        assertThat(lines().getLast()).endsWith("Event 1999 of many");
+        assertThat(lines().getLast()).endsWith("Event 4999 of many");
+    }
+
+    /**
+     * Logback counts a file that waits for its compression at its full size. Files as small as the test's would queue up,
+     * and displace all compressed ones.
+     */
+    private void awaitCompression() throws IOException, InterruptedException {
+        while (true) {
+            try (Stream<Path> files = Files.list(directory)) {
+                if (files.filter(file -> !file.toString().endsWith(".gz")).count() <= 1)
+                    return;
+            }
+            Thread.sleep(1);
+        }
     }
 }

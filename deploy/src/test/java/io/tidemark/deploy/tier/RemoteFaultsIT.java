@@ -55,6 +55,8 @@ class RemoteFaultsIT {
             bucket.failEvery(0);
             writeThroughAnOutage(cluster, bucket);
             await("all is stored", () -> cluster.isAllStored(EVENTS.partition()));
+            await("each broker has tried the store again",
+                    () -> cluster.run("tier", "status").exitCode() == 0);
             String swept = cluster.output("tier", "sweep", "--yes");
             EVENTS.readAll(cluster, written);
             requireOnlyListedObjects(cluster, bucket);

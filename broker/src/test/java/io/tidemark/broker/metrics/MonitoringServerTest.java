@@ -13,6 +13,7 @@ import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -154,9 +155,24 @@ class MonitoringServerTest {
             connect("GET /metr");
 
         assertThatThrownBy(() -> {
-            if (connect("GET /health/live HTTP/1.1\r\n\r\n").getInputStream().read() < 0)
+            if (firstByteOfAFurtherConnection() < 0)
                 throw new IOException("closed");
-        }).isInstanceOf(IOException.class);
+        }).isInstanceOf(IOException.class).isNotInstanceOf(SocketTimeoutException.class);
+    }
+
+    /** Connects a second time if the first connection stays silent, as it rarely does on a busy machine. */
+    private int firstByteOfAFurtherConnection() throws IOException {
+        try {
+            return firstByteOfHealth();
+        } catch (SocketTimeoutException silent) {
+            return firstByteOfHealth();
+        }
+    }
+
+    private int firstByteOfHealth() throws IOException {
+        Socket socket = connect("GET /health/live HTTP/1.1\r\n\r\n");
+        socket.setSoTimeout(3_000);
+        return socket.getInputStream().read();
     }
 
     @Test

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.tidemark.deploy.cluster.Pause;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -121,7 +122,7 @@ class LogConfigurationTest {
                 if (files.filter(file -> !file.toString().endsWith(".gz")).count() <= 1)
                     return;
             }
-            Thread.sleep(1);
+            Pause.ms(1);
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.tidemark.broker.metrics;
 
+import static io.tidemark.broker.metrics.BoundedHttpServers.MAX_CONNECTIONS;
+import static io.tidemark.broker.metrics.BoundedHttpServers.REQUEST_SECONDS;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.tidemark.common.metrics.MetricPage;
@@ -11,7 +14,6 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -24,26 +26,11 @@ import org.slf4j.LoggerFactory;
  * until it has its response or is too slow; further connections are closed. Safe on any thread.
  */
 public final class MonitoringServer {
-    /** The maximum number of connections. */
-    static final int MAX_CONNECTIONS = 32;
-
     /** The maximum number of responses with metrics at a time, since each may need some megabytes. */
     static final int MAX_PAGES = 4;
 
-    /** The time in which a request must have arrived, and the response must have been read. */
-    static final int REQUEST_SECONDS = 10;
-
-    private static final int MAX_HEADER_BYTES = 16_384;
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final Logger LOG = LoggerFactory.getLogger(MonitoringServer.class);
-
-    /** The JDK's server has these bounds from the process. Those that the operator has set count. */
-    private static final Map<String, Integer> BOUNDS = Map.of( //
-            "jdk.httpserver.maxConnections", MAX_CONNECTIONS, //
-            "sun.net.httpserver.maxReqTime", REQUEST_SECONDS, //
-            "sun.net.httpserver.maxRspTime", REQUEST_SECONDS, //
-            "sun.net.httpserver.maxReqHeaderSize", MAX_HEADER_BYTES, //
-            "sun.net.httpserver.drainAmount", 0);
 
     private final MonitoredNode node;
     private final HttpServer server;
@@ -70,15 +57,7 @@ public final class MonitoringServer {
      */
     public static MonitoringServer start(InetSocketAddress address, MonitoredNode node, Clock clock)
             throws IOException {
-        BOUNDS.forEach((name, value) -> {
-            if (System.getProperty(name) == null)
-                System.setProperty(name, String.valueOf(value));
-        });
-        // Otherwise the end of a response waits for the acknowledgement of its head.
-        System.setProperty("sun.net.httpserver.nodelay", "true");
-        if (address.isUnresolved())
-            throw new IOException("the host is unknown");
-        HttpServer server = HttpServer.create(address, MAX_CONNECTIONS);
+        HttpServer server = BoundedHttpServers.create(address);
         MonitoringServer created = new MonitoringServer(server, node, clock);
         server.setExecutor(created.threads);
         server.createContext("/", created::handle);

@@ -143,7 +143,7 @@ class MonitoringServerTest {
 
     @Test
     void silentAndSlowClientsDelayNoOther() throws IOException {
-        for (int i = 0; i < MonitoringServer.MAX_CONNECTIONS / 2; i++)
+        for (int i = 0; i < BoundedHttpServers.MAX_CONNECTIONS / 2; i++)
             connect(i % 2 == 0 ? "" : "GET /metr");
 
         assertThat(get("/metrics").status()).isEqualTo(200);
@@ -151,7 +151,7 @@ class MonitoringServerTest {
 
     @Test
     void furtherConnectionsAreClosed() throws IOException {
-        for (int i = 0; i < MonitoringServer.MAX_CONNECTIONS; i++)
+        for (int i = 0; i < BoundedHttpServers.MAX_CONNECTIONS; i++)
             connect("GET /metr");
 
         assertThatThrownBy(() -> {
@@ -160,18 +160,9 @@ class MonitoringServerTest {
         }).isInstanceOf(IOException.class).isNotInstanceOf(SocketTimeoutException.class);
     }
 
-    /** Connects a second time if the first connection stays silent, as it rarely does on a busy machine. */
     private int firstByteOfAFurtherConnection() throws IOException {
-        try {
-            return firstByteOfHealth();
-        } catch (SocketTimeoutException silent) {
-            return firstByteOfHealth();
-        }
-    }
-
-    private int firstByteOfHealth() throws IOException {
         Socket socket = connect("GET /health/live HTTP/1.1\r\n\r\n");
-        socket.setSoTimeout(3_000);
+        socket.setSoTimeout(BoundedHttpServers.REQUEST_SECONDS * 1_000);
         return socket.getInputStream().read();
     }
 

@@ -2,6 +2,7 @@ package io.tidemark.broker.tier;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.tidemark.broker.metrics.BoundedHttpServers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -44,7 +45,7 @@ final class ScriptedServer implements AutoCloseable {
 
     ScriptedServer(Response... responses) throws IOException {
         this.responses = List.of(responses);
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server = BoundedHttpServers.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         server.createContext("/", this::respond);
         server.start();
     }

@@ -202,6 +202,11 @@ public final class BallastDisk implements Disk {
     }
 
     @Override
+    public DiskFile createUncached(Path file) throws IOException {
+        return disk.createUncached(file);
+    }
+
+    @Override
     public List<Entry> list(Path directory) throws IOException {
         return disk.list(directory);
     }

@@ -34,6 +34,14 @@ public interface Disk {
         return open(file, Mode.READ);
     }
 
+    /**
+     * Creates a file that is appended to and read past the system's page cache, where the system can do that; elsewhere
+     * as {@link Mode#APPEND}. It must not exist. Each append waits for the disk, so it should be large.
+     */
+    default DiskFile createUncached(Path file) throws IOException {
+        return open(file, Mode.APPEND);
+    }
+
     /** Lists a directory, in no particular order. The directory must exist. */
     List<Entry> list(Path directory) throws IOException;
 

@@ -47,8 +47,15 @@ public final class OsDisk implements Disk {
 
     @Override
     public DiskFile openUncached(Path file) throws IOException {
-        DiskFile direct = DirectDiskFile.open(file);
+        DiskFile direct = DirectDiskFile.open(file, StandardOpenOption.READ);
         return direct == null ? open(file, Mode.READ) : direct;
+    }
+
+    @Override
+    public DiskFile createUncached(Path file) throws IOException {
+        DiskFile direct = DirectDiskFile.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE,
+                StandardOpenOption.CREATE);
+        return direct == null ? open(file, Mode.APPEND) : direct;
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
@@ -46,6 +47,22 @@ final class OsDiskTest {
                 }
             }
         }
+    }
+
+    @Test
+    void appendsPastThePageCacheMayHaveAnySize() throws IOException {
+        Path file = directory.resolve("file");
+        int[] sizes = {0, 1, 4_094, 1, 4_096, 7, 3_000_000, 5};
+        byte[] content = new byte[Arrays.stream(sizes).sum()];
+        new Random(1).nextBytes(content);
+        try (DiskFile written = OsDisk.INSTANCE.createUncached(file)) {
+            for (int size : sizes)
+                written.append(ByteBuffer.wrap(content, (int) written.size(), size));
+            ByteBuffer read = ByteBuffer.allocate(content.length);
+            written.read(read, 0);
+            assertThat(read.array()).isEqualTo(content);
+        }
+        assertThat(Files.readAllBytes(file)).isEqualTo(content);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.tidemark.replication.tier;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
+import io.tidemark.replication.record.SharedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -33,15 +34,45 @@ public final class CacheFiles {
 
     /** Returns an empty file, open for appending and reading. */
     DiskFile create() throws IOException {
+        Path path = nextPath();
+        return withoutName(disk.open(path, Disk.Mode.APPEND), path);
+    }
+
+    /** Returns a file with these bytes in the page cache, from where a shard can send them. */
+    SharedFile inMemory(ByteBuffer bytes) throws IOException {
+        return fill(create(), bytes);
+    }
+
+    /** Returns a file with these bytes that takes no room in the page cache. */
+    SharedFile onDisk(ByteBuffer bytes) throws IOException {
+        Path path = nextPath();
+        return fill(withoutName(disk.createUncached(path), path), bytes);
+    }
+
+    private Path nextPath() throws IOException {
         Path path = directory.resolve(Long.toString(files.incrementAndGet()));
         disk.delete(path); // a crash may have left it
-        DiskFile file = disk.open(path, Disk.Mode.APPEND);
+        return path;
+    }
+
+    private DiskFile withoutName(DiskFile file, Path path) throws IOException {
         try {
             disk.delete(path);
             return file;
         } catch (IOException e) {
             file.close();
             throw e;
+        }
+    }
+
+    private SharedFile fill(DiskFile file, ByteBuffer bytes) throws IOException {
+        SharedFile shared = new SharedFile(file);
+        try {
+            file.append(bytes.duplicate());
+            return shared;
+        } catch (IOException e) {
+            shared.release();
+            throw new IOException("the cache in " + directory + " cannot be written: " + e.getMessage(), e);
         }
     }
 

@@ -25,7 +25,7 @@ import java.util.zip.CRC32C;
  * directories, so an object cannot have a name that another one's name continues after a slash.
  *
  * <p>An upload writes to a file in {@code .uploads}, which gets the object's name when it is complete and synced. What
- * a process that died has left there is deleted after a day. Reads go past the page cache, which is left to the logs.
+ * a process that died has left there is deleted after a day. Objects go past the page cache, which is left to the logs.
  */
 public final class DirectoryStore implements ObjectStore {
     static final String UPLOADS = ".uploads";
@@ -108,7 +108,7 @@ public final class DirectoryStore implements ObjectStore {
         CRC32C checksum = new CRC32C();
         long size = content.size();
         ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(COPY_BYTES, size));
-        try (DiskFile file = disk.open(upload, Disk.Mode.APPEND)) {
+        try (DiskFile file = disk.createUncached(upload)) {
             for (long position = 0; position < size;) {
                 buffer.clear().limit((int) Math.min(buffer.capacity(), size - position));
                 content.read(buffer, position);

@@ -9,28 +9,81 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.zip.CRC32C;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.jspecify.annotations.Nullable;
 
-/** A downloaded chunk of a segment, in a file of the cache. Owned by the shard. */
+/**
+ * A downloaded chunk of a segment. It is in a file on the local disk, and while it is loaded also in one in the page
+ * cache, which is the one that a shard reads. Owned by the shard.
+ */
 final class RemoteChunk {
     /** About so many bytes lie between two known batches: a reader searches through no more. */
     private static final int INDEX_INTERVAL_BYTES = 64 << 10;
 
-    private final SharedFile file;
+    /** The chunk on the disk, which any thread may read that has retained the file. */
+    record Copy(SharedFile file, int size, long checksum) {
+        /** Returns a file in the page cache with the same bytes, and releases this one. Blocks. */
+        SharedFile load(CacheFiles files) throws IOException {
+            ByteBuffer memory = files.borrowBuffer(size);
+            try {
+                ByteBuffer bytes = memory.slice(0, size);
+                file.file().read(bytes, 0);
+                if (checksumOf(bytes.flip()) != checksum)
+                    throw new IOException("its bytes have changed on the disk");
+                return files.inMemory(bytes);
+            } finally {
+                files.giveBack(memory);
+                file.release();
+            }
+        }
+    }
+
+    private final Copy copy;
     private final int size;
     private final long endOffset;
 
     /** The positions of some of its batches by their base offsets. */
     private final NavigableMap<Long, Integer> positions;
+    private @Nullable SharedFile loaded;
 
-    private RemoteChunk(SharedFile file, int size, long endOffset, NavigableMap<Long, Integer> positions) {
-        this.file = file;
-        this.size = size;
+    private RemoteChunk(Copy copy, long endOffset, NavigableMap<Long, Integer> positions) {
+        this.copy = copy;
+        this.size = copy.size;
         this.endOffset = endOffset;
         this.positions = positions;
+    }
+
+    /** Writes a downloaded chunk to both files. Blocks. */
+    static RemoteChunk write(CacheFiles files, DownloadedBatches batches) throws IOException {
+        NavigableMap<Long, Integer> positions = new TreeMap<>();
+        long[] endOffset = {0};
+        batches.forEach(batch -> {
+            if (positions.isEmpty()
+                    || batch.position() - positions.lastEntry().getValue() >= INDEX_INTERVAL_BYTES)
+                positions.put(batch.baseOffset(), batch.position());
+            if (!batch.isEmptied())
+                endOffset[0] = batch.nextOffset();
+        });
+        ByteBuffer bytes = batches.bytes();
+        Copy copy = new Copy(files.onDisk(bytes), bytes.limit(), checksumOf(bytes));
+        RemoteChunk chunk = new RemoteChunk(copy, endOffset[0], positions);
+        try {
+            chunk.load(files.inMemory(bytes));
+            return chunk;
+        } catch (IOException e) {
+            copy.file.release();
+            throw e;
+        }
+    }
+
+    private static long checksumOf(ByteBuffer bytes) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes.duplicate());
+        return checksum.getValue();
     }
 
     /** Its size in bytes. */
@@ -43,30 +96,33 @@ final class RemoteChunk {
         return endOffset;
     }
 
-    /** Closes the file once the last reader has released it, too. */
-    void release() {
-        file.release();
+    Copy copy() {
+        return copy;
     }
 
-    /** Writes a downloaded chunk to the disk. Blocks. */
-    static RemoteChunk write(CacheFiles files, DownloadedBatches batches) throws IOException {
-        NavigableMap<Long, Integer> positions = new TreeMap<>();
-        long[] endOffset = {0};
-        batches.forEach(batch -> {
-            if (positions.isEmpty()
-                    || batch.position() - positions.lastEntry().getValue() >= INDEX_INTERVAL_BYTES)
-                positions.put(batch.baseOffset(), batch.position());
-            if (!batch.isEmptied())
-                endOffset[0] = batch.nextOffset();
-        });
-        SharedFile file = new SharedFile(files.create());
-        try {
-            file.file().append(batches.bytes().duplicate());
-            return new RemoteChunk(file, batches.bytes().limit(), endOffset[0], positions);
-        } catch (IOException e) {
-            file.release();
-            throw e;
-        }
+    boolean isLoaded() {
+        return loaded != null;
+    }
+
+    /** Takes the result of {@link Copy#load}. */
+    void load(SharedFile inMemory) {
+        loaded = inMemory;
+    }
+
+    /** Returns the file in the page cache, which the caller releases. */
+    SharedFile unload() {
+        SharedFile was = file();
+        loaded = null;
+        return was;
+    }
+
+    private SharedFile file() {
+        return Objects.requireNonNull(loaded, "the chunk is not loaded");
+    }
+
+    /** Returns whether a region that was found here reaches its end. */
+    boolean endsWith(LogRegion region) {
+        return region.position() + region.bytes() == size;
     }
 
     /**
@@ -80,7 +136,7 @@ final class RemoteChunk {
     LogRegion find(long offset, int maxBytes, boolean atLeastOneBatch, ByteBuffer scratch)
             throws IOException {
         Map.Entry<Long, Integer> known = positions.floorEntry(offset);
-        BatchScanner scanner = BatchScanner.ofHeaders(file.file(), size, scratch)
+        BatchScanner scanner = BatchScanner.ofHeaders(file().file(), size, scratch)
                 .seek(known == null ? 0 : known.getValue());
         for (; scanner.peek() == Found.BATCH; scanner.advance()) {
             if (scanner.batch().lastOffset() >= offset && !scanner.batch().isEmptied())
@@ -94,19 +150,19 @@ final class RemoteChunk {
         if (first > maxBytes && !atLeastOneBatch)
             return null;
         int bytes = Math.min(size - scanner.position(), Math.max(first, maxBytes));
-        return new LogRegion(file.retain(), scanner.position(), bytes, endOffset);
+        return new LogRegion(file().retain(), scanner.position(), bytes, endOffset);
     }
 
     /** Returns the first record from {@code offset} on that has this timestamp or a later one, or null. */
     @Nullable
     TimestampedOffset find(long offset, long timestampMs) throws IOException {
-        BatchScanner scanner = BatchScanner.ofHeaders(file.file(), size,
+        BatchScanner scanner = BatchScanner.ofHeaders(file().file(), size,
                 ByteBuffer.allocate(BatchScanner.WHOLE_WINDOW_BYTES));
         for (; scanner.peek() == Found.BATCH; scanner.advance()) {
             if (scanner.batch().lastOffset() < offset || scanner.batch().maxOrBaseTimestamp() < timestampMs)
                 continue;
             ByteBuffer batch = ByteBuffer.allocate(scanner.batch().sizeInBytes());
-            file.file().read(batch, scanner.position());
+            file().file().read(batch, scanner.position());
             for (Record each : MemoryRecords.readableRecords(batch.flip()).records()) {
                 if (each.offset() >= offset && each.timestamp() >= timestampMs)
                     return new TimestampedOffset(each.timestamp(), each.offset(),

@@ -4,6 +4,7 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.LogRegion;
+import io.tidemark.replication.record.SharedFile;
 import io.tidemark.replication.record.TimestampedOffset;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
@@ -13,7 +14,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,9 +43,9 @@ public final class RemoteReads {
 
     /** How long nobody tries to download an object again after a failure, in milliseconds. */
     private static final long RETRY_MS = 1_000;
-    /** How many chunks are downloaded ahead of a reader, as far as they fit into a quarter of the cache. */
+
+    /** How many chunks are downloaded ahead of a reader, as far as they can be loaded together with its present one. */
     private static final int READ_AHEAD = 4;
-    private static final int CACHE_PARTS = 4;
     private static final int SCRATCH_BYTES = 6 << 10;
     private static final int INDEX = -1;
     private static final int LOAD_FACTOR_ENTRIES = 16;
@@ -84,7 +84,7 @@ public final class RemoteReads {
     /** A chunk of a segment, or with the number {@link #INDEX} its index. */
     private record Source(String folder, RemoteSegment segment, int chunk) {}
 
-    /** A download that runs; afterwards all its readers are called. */
+    /** A download that runs, or a load from the local disk; afterwards all its readers are called. */
     private static final class Download {
         private final Set<Runnable> readers = new LinkedHashSet<>();
     }
@@ -96,13 +96,11 @@ public final class RemoteReads {
     private final ByteBuffer scratch = ByteBuffer.allocateDirect(SCRATCH_BYTES);
     private final Map<Source, SegmentIndex> indexes = new LinkedHashMap<>(LOAD_FACTOR_ENTRIES, LOAD_FACTOR,
             true);
-    private final Map<Source, RemoteChunk> chunks = new LinkedHashMap<>(LOAD_FACTOR_ENTRIES, LOAD_FACTOR,
-            true);
+    private final ChunkCache<Source> chunks;
     private final Map<Source, Download> downloads = new HashMap<>();
 
     /** Readers that are called again after a pause. */
     private final Set<Runnable> waiting = new LinkedHashSet<>();
-    private long cachedBytes;
     private @Nullable Source lastMissing;
 
     public RemoteReads(Shard shard, Clock clock, Settings settings) {
@@ -110,6 +108,7 @@ public final class RemoteReads {
         this.clock = clock;
         this.settings = settings;
         this.transfers = new Transfers(shard, settings.executor, settings.health);
+        this.chunks = new ChunkCache<>(transfers, settings.cacheBytes);
     }
 
     CacheFiles files() {
@@ -136,11 +135,13 @@ public final class RemoteReads {
             if (source.chunk == index.chunks().size())
                 continue;
             RemoteChunk chunk = chunk(source, index, reader);
-            readAhead(folder, segments.subList(i, segments.size()), source.chunk + 1);
+            readAhead(folder, segments.subList(i, segments.size()), source.chunk + 1,
+                    chunks.maxLoadedBytes() - index.chunks().get(source.chunk).size());
             if (chunk == null)
                 return null;
             if (chunk.endOffset() > offset)
-                return read(source, index, chunk, fetch, atLeastOneBatch, reader);
+                return isLoaded(source, chunk, reader)
+                        ? read(source, index, chunk, fetch, atLeastOneBatch, reader) : null;
         }
         return Found.AT_END;
     }
@@ -150,7 +151,11 @@ public final class RemoteReads {
         long offset = fetch.fetchOffset();
         try {
             LogRegion region = chunk.find(offset, fetch.maxBytes(), atLeastOneBatch, scratch.clear());
-            return region == null ? Found.TOO_LARGE : new Found(region, index.aborted().stream()
+            if (region == null)
+                return Found.TOO_LARGE;
+            if (chunk.endsWith(region))
+                chunks.passed(chunk);
+            return new Found(region, index.aborted().stream()
                     .filter(each -> each.lastOffset() >= offset && each.firstOffset() < region.endOffset())
                     .toList());
         } catch (IOException e) {
@@ -160,9 +165,9 @@ public final class RemoteReads {
         }
     }
 
-    /** Begins to download what follows, from a chunk of the first of these segments on. */
-    private void readAhead(String folder, List<RemoteSegment> segments, int firstChunk) {
-        long room = settings.cacheBytes.getAsLong() / CACHE_PARTS;
+    /** Begins to download what follows, from a chunk of the first of these segments on, and up to a size. */
+    private void readAhead(String folder, List<RemoteSegment> segments, int firstChunk, long maxBytes) {
+        long room = maxBytes;
         int left = READ_AHEAD;
         for (int i = 0; i < Math.min(segments.size(), READ_AHEAD + 1) && left > 0; i++) {
             SegmentIndex index = index(folder, segments.get(i), null);
@@ -173,7 +178,9 @@ public final class RemoteReads {
                 room -= index.chunks().get(number).size();
                 if (room < 0)
                     return;
-                chunk(new Source(folder, segments.get(i), number), index, null);
+                Source source = new Source(folder, segments.get(i), number);
+                if (!chunks.expect(source))
+                    download(source, index, null);
             }
         }
     }
@@ -183,11 +190,7 @@ public final class RemoteReads {
         LOG.warn("{}{} cannot be read from the cache for remote storage: {}", source.folder,
                 source.segment.name(),
                 cause.toString());
-        RemoteChunk unreadable = chunks.remove(source);
-        if (unreadable == null)
-            return;
-        cachedBytes -= unreadable.size();
-        unreadable.release();
+        chunks.remove(source);
     }
 
     /**
@@ -219,7 +222,7 @@ public final class RemoteReads {
                 continue;
             Source source = new Source(folder, segment, i);
             RemoteChunk chunk = chunk(source, index, null);
-            if (chunk == null)
+            if (chunk == null || !isLoaded(source, chunk, null))
                 return null;
             try {
                 TimestampedOffset found = chunk.find(offset, timestampMs);
@@ -255,9 +258,13 @@ public final class RemoteReads {
     private @Nullable RemoteChunk chunk(Source source, SegmentIndex index, @Nullable Runnable reader) {
         RemoteChunk known = chunks.get(source);
         if (known == null)
-            download(source, reader, () -> download(source, index.chunks().get(source.chunk)),
-                    read -> add(source, read));
+            download(source, index, reader);
         return known;
+    }
+
+    private void download(Source source, SegmentIndex index, @Nullable Runnable reader) {
+        download(source, reader, () -> download(source, index.chunks().get(source.chunk)),
+                read -> chunks.add(source, read));
     }
 
     private RemoteChunk download(Source source, Chunk part) throws IOException {
@@ -273,16 +280,25 @@ public final class RemoteReads {
         }
     }
 
-    private void add(Source source, RemoteChunk chunk) {
-        chunks.put(source, chunk);
-        cachedBytes += chunk.size();
-        long limit = settings.cacheBytes.getAsLong();
-        Iterator<RemoteChunk> oldest = chunks.values().iterator();
-        while (cachedBytes > limit && chunks.size() > 1) {
-            RemoteChunk removed = oldest.next();
-            oldest.remove();
-            cachedBytes -= removed.size();
-            removed.release();
+    /** Returns whether the shard can read a chunk; if not, it is loaded from the local disk. */
+    private boolean isLoaded(Source source, RemoteChunk chunk, @Nullable Runnable reader) {
+        if (chunk.isLoaded())
+            return true;
+        if (mayStart(source, reader, false)) {
+            RemoteChunk.Copy copy = chunk.copy();
+            copy.file().retain();
+            transfers.execute(() -> load(source, copy));
+        }
+        return false;
+    }
+
+    /** Blocks. What happens here says nothing about the health of the store. */
+    private void load(Source source, RemoteChunk.Copy copy) {
+        try {
+            SharedFile inMemory = copy.load(settings.files);
+            shard.execute(() -> ended(source, () -> chunks.load(source, inMemory)));
+        } catch (IOException e) {
+            shard.execute(() -> ended(source, () -> drop(source, e)));
         }
     }
 
@@ -290,20 +306,23 @@ public final class RemoteReads {
 
     private <T> void download(Source source, @Nullable Runnable reader, Transfers.Work<T> work,
             Consumer<T> keep) {
-        Download running = downloads.get(source);
-        if (running == null && mustWait()) {
-            if (reader != null)
-                retry(reader);
-            return;
-        }
-        if (running == null) {
-            running = new Download();
-            downloads.put(source, running);
+        if (mayStart(source, reader, settings.limit.waitMs(clock.monotonicNanos()) > 0))
             transfers.run(work, result -> ended(source, () -> keep.accept(result)),
                     failure -> failed(source, failure));
+    }
+
+    /** Makes a reader wait for a download, and returns whether the caller must start that. */
+    private boolean mayStart(Source source, @Nullable Runnable reader, boolean isThrottled) {
+        boolean isNew = !downloads.containsKey(source);
+        if (isNew && (isThrottled || downloads.size() >= MAX_DOWNLOADS)) {
+            if (reader != null)
+                retry(reader);
+            return false;
         }
+        Download running = downloads.computeIfAbsent(source, _ -> new Download());
         if (reader != null)
             running.readers.add(reader);
+        return isNew;
     }
 
     /** Calls a reader again later, once however often it has asked meanwhile. */
@@ -315,10 +334,6 @@ public final class RemoteReads {
                 all.forEach(Runnable::run);
             });
         waiting.add(reader);
-    }
-
-    private boolean mustWait() {
-        return downloads.size() >= MAX_DOWNLOADS || settings.limit.waitMs(clock.monotonicNanos()) > 0;
     }
 
     /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig.Rolling;
+import io.tidemark.sim.DiskOperation;
 import java.io.IOException;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -14,8 +15,12 @@ import org.junit.jupiter.api.Test;
 class RemoteReadsTest {
     private final TieredReplica replica = new TieredReplica(CONFIG);
 
+    private StoreHealth health() {
+        return Objects.requireNonNull(replica.it.context().tier()).health();
+    }
+
     private long fetchedBytes() {
-        return Objects.requireNonNull(replica.it.context().tier()).health().fetchedBytes();
+        return health().fetchedBytes();
     }
 
     @Test
@@ -32,7 +37,38 @@ class RemoteReadsTest {
     }
 
     @Test
-    void aSegmentOfSeveralChunksIsReadThroughACacheThatHoldsOne() throws IOException {
+    void aLaterReaderGetsItsRecordsFromTheLocalDiskWithoutTheStore() throws IOException {
+        readOnceAndPause();
+        replica.faulty.takeDown();
+        assertThat(replica.offsetsFrom(0)).isEqualTo(range(0, 100));
+        assertThat(fetchedBytes()).isEqualTo(onlyRemoteBytes());
+    }
+
+    @Test
+    void aChunkThatTheLocalDiskCannotReadIsDownloadedAgain() throws IOException {
+        readOnceAndPause();
+        replica.it.disk.faults().failNext(DiskOperation.READ, TieredReplica.CACHE);
+        assertThat(replica.offsetsFrom(0)).isEqualTo(range(0, 100));
+        assertThat(fetchedBytes())
+                .isEqualTo(onlyRemoteBytes() + replica.remote().segments().getFirst().size());
+        assertThat(health().failures()).as("failures of the store").isZero();
+    }
+
+    private void readOnceAndPause() {
+        replica.lead(1);
+        replica.write(100);
+        replica.settle();
+        replica.offsetsFrom(0);
+        replica.it.passMs(3 * ChunkCache.IDLE_MS);
+    }
+
+    private long onlyRemoteBytes() throws IOException {
+        return replica.remote().between(0, replica.it.log.logStartOffset()).stream()
+                .mapToLong(RemoteSegment::size).sum();
+    }
+
+    @Test
+    void aSegmentOfSeveralChunksIsReadThroughASmallerCache() throws IOException {
         replica.reconfigure(CONFIG.with(new Rolling(10 << 20, Long.MAX_VALUE, 0, 10 << 20, 4_096)));
         replica.lead(1);
         for (int i = 0; i < 25; i++)

@@ -45,10 +45,10 @@ final class TieredReplica {
             .with(new Rolling(1_000, Long.MAX_VALUE, 0, 10 << 20, 4_096))
             .with(Retention.FOR_EVER).with(new Tiering(true, LOCAL, true, false));
     static final List<Path> DIRECTORIES = List.of(Path.of("/data"), Path.of("/other"));
+    static final Path CACHE = Path.of("/cache");
     static final String FOLDER = ObjectNames.folderOf(OneReplica.id());
 
     private static final Path REMOTE = Path.of("/remote");
-    private static final Path CACHE = Path.of("/cache");
     private static final int MAX_FETCHES = 20_000;
 
     /** The store without faults, and as the replica has it. */

@@ -1,0 +1,161 @@
+package io.tidemark.replication.tier;
+
+import io.tidemark.replication.record.SharedFile;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The downloaded chunks of one shard. The last used ones stay on the local disk. Only those that readers are at, or will
+ * soon be at, are loaded into the page cache, so that a reader of a long history displaces nothing there. Owned by the
+ * shard.
+ *
+ * @param <K> the name of a chunk
+ */
+final class ChunkCache<K> {
+    /** How many chunks are kept, however small they are: each has one or two open files. */
+    static final int MAX_CHUNKS = 500;
+
+    /** How many chunks are kept however large they are: a search by time may need two. */
+    private static final int MIN_CHUNKS = 2;
+
+    /** How many chunks stay loaded after they were read to their ends, for readers that follow closely. */
+    static final int MAX_PASSED = 2;
+
+    /**
+     * A chunk that nobody has used for so long is unloaded, at the latest after twice that. Otherwise the system might
+     * evict it, and its next reader would make the shard wait for the disk.
+     */
+    static final long IDLE_MS = 5_000;
+
+    /** While more than one of so many bytes are loaded, only the chunks that readers are at stay so. */
+    private static final int BYTES_PER_LOADED_BYTE = 4;
+
+    private final Transfers transfers;
+    private final LongSupplier maxBytes;
+
+    /** The least recently used one first. */
+    private final SequencedMap<K, RemoteChunk> chunks = new LinkedHashMap<>();
+    private final Set<RemoteChunk> loaded = new LinkedHashSet<>();
+
+    /** The loaded chunks that a reader will come to, and those that it has left, in that order of time. */
+    private final SequencedSet<RemoteChunk> ahead = new LinkedHashSet<>();
+    private final SequencedSet<RemoteChunk> passed = new LinkedHashSet<>();
+
+    /** The loaded chunks that nobody has used since the last look for idle ones. */
+    private final Set<RemoteChunk> unused = new LinkedHashSet<>();
+    private boolean isLookScheduled;
+    private long bytes;
+    private long loadedBytes;
+
+    /** @param transfers closes files, which may have to wait for the disk */
+    ChunkCache(Transfers transfers, LongSupplier maxBytes) {
+        this.transfers = transfers;
+        this.maxBytes = maxBytes;
+    }
+
+    long maxLoadedBytes() {
+        return maxBytes.getAsLong() / BYTES_PER_LOADED_BYTE;
+    }
+
+    /** Returns a chunk that a reader is at, loaded or not; or null if it is not here. */
+    @Nullable
+    RemoteChunk get(K name) {
+        RemoteChunk chunk = touch(name);
+        ahead.remove(chunk);
+        passed.remove(chunk);
+        return chunk;
+    }
+
+    /** Notes that a reader will come to a chunk, and returns whether that is here. */
+    boolean expect(K name) {
+        RemoteChunk chunk = touch(name);
+        if (chunk != null && passed.remove(chunk))
+            ahead.add(chunk);
+        return chunk != null;
+    }
+
+    private @Nullable RemoteChunk touch(K name) {
+        RemoteChunk chunk = chunks.get(name);
+        if (chunk != null) {
+            chunks.putLast(name, chunk);
+            unused.remove(chunk);
+        }
+        return chunk;
+    }
+
+    /** Adds a chunk that has just been downloaded. */
+    void add(K name, RemoteChunk chunk) {
+        chunks.putLast(name, chunk);
+        bytes += chunk.size();
+        while (chunks.size() > MAX_CHUNKS || (chunks.size() > MIN_CHUNKS && bytes > maxBytes.getAsLong()))
+            remove(chunks.firstEntry().getKey());
+        admit(chunk);
+        ahead.add(chunk);
+    }
+
+    /** Takes the file that a chunk was loaded into for a reader, unless the chunk has been removed meanwhile. */
+    void load(K name, SharedFile inMemory) {
+        RemoteChunk chunk = touch(name);
+        if (chunk == null) {
+            transfers.execute(inMemory::release);
+            return;
+        }
+        chunk.load(inMemory);
+        admit(chunk);
+    }
+
+    /** Never unloads a chunk that a reader is at: many readers would take turns in loading theirs, and none might read. */
+    private void admit(RemoteChunk chunk) {
+        loaded.add(chunk);
+        loadedBytes += chunk.size();
+        while (loadedBytes > maxLoadedBytes() && !(passed.isEmpty() && ahead.isEmpty()))
+            unload(passed.isEmpty() ? ahead.getLast() : passed.getFirst());
+        scheduleLook();
+    }
+
+    /** Notes that a reader has reached the end of a loaded chunk. */
+    void passed(RemoteChunk chunk) {
+        passed.addLast(chunk);
+        if (passed.size() > MAX_PASSED)
+            unload(passed.getFirst());
+    }
+
+    void remove(K name) {
+        RemoteChunk chunk = chunks.remove(name);
+        if (chunk == null)
+            return;
+        if (chunk.isLoaded())
+            unload(chunk);
+        bytes -= chunk.size();
+        transfers.execute(chunk.copy().file()::release);
+    }
+
+    private void unload(RemoteChunk chunk) {
+        loaded.remove(chunk);
+        ahead.remove(chunk);
+        passed.remove(chunk);
+        unused.remove(chunk);
+        loadedBytes -= chunk.size();
+        transfers.execute(chunk.unload()::release);
+    }
+
+    private void scheduleLook() {
+        if (isLookScheduled || loaded.isEmpty())
+            return;
+        isLookScheduled = true;
+        transfers.shard().schedule(IDLE_MS, this::unloadIdle);
+    }
+
+    private void unloadIdle() {
+        List.copyOf(unused).forEach(this::unload);
+        unused.addAll(loaded);
+        isLookScheduled = false;
+        scheduleLook();
+    }
+}

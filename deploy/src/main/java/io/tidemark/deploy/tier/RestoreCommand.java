@@ -4,8 +4,6 @@ import io.tidemark.broker.catalog.Catalog;
 import io.tidemark.broker.catalog.CatalogTopic;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
-import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.replication.tier.DamagedObjectException;
 import io.tidemark.replication.tier.ObjectStore;
 import java.io.IOException;
@@ -16,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
@@ -25,11 +22,8 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Creates the topics that the remote storage describes, so that they continue after their records there. */
 @Command(name = "restore", description = "Brings topics back from remote storage, with their configs, records and the "
@@ -37,18 +31,9 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  tidemark tier restore --dry-run", "  tidemark tier restore",
             "  tidemark tier restore orders payments"})
-final class RestoreCommand implements Callable<Integer> {
+final class RestoreCommand extends StoreCommand {
     /** How long the leaders of a topic may take to read what is in the store. */
     private static final int LOAD_TIMEOUT_MS = 300_000;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
-    @Mixin
-    private StoreOptions storeOptions;
 
     @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "Only these topics, by name or id. Default: all that "
             + "the cluster lacks.")
@@ -67,29 +52,21 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--json", description = "One JSON object a line, for each topic and each group.")
     private boolean json;
 
-    private final List<String> problems = new ArrayList<>();
-
     @Override
-    public Integer call() throws CommandException {
-        try (ClusterClient cluster = options.connect(); ObjectStore store = storeOptions.open(cluster)) {
-            Catalog catalog = new Catalog(store);
-            List<TopicRestore> topics = new ArrayList<>();
-            StoredTopics stored = new StoredTopics(cluster, catalog, problems::add);
-            for (CatalogTopic each : chosen(stored))
-                read(store, stored, each).filter(topic -> create(cluster, topic)).ifPresent(topics::add);
-            List<GroupRestore> groups = new ArrayList<>(GroupRestore
-                    .of(catalog.offsets(damage -> problems.add("Left out: " + damage.getMessage())).values(),
-                            topics));
-            if (!dryRun) {
-                topics.forEach(each -> awaitLeaders(cluster, each.topic()));
-                groups.removeIf(each -> !commit(cluster, each));
-            }
-            new RestoreReport(topics, groups, dryRun).print(spec.commandLine().getOut(), json);
-        } catch (IOException e) {
-            throw StoreOptions.failure(e);
+    void run(ClusterClient cluster, ObjectStore store) throws CommandException, IOException {
+        Catalog catalog = new Catalog(store);
+        List<TopicRestore> topics = new ArrayList<>();
+        StoredTopics stored = new StoredTopics(cluster, catalog, problems::add);
+        for (CatalogTopic each : chosen(stored))
+            read(store, stored, each).filter(topic -> create(cluster, topic)).ifPresent(topics::add);
+        List<GroupRestore> groups = new ArrayList<>(GroupRestore
+                .of(catalog.offsets(damage -> problems.add("Left out: " + damage.getMessage())).values(),
+                        topics));
+        if (!dryRun) {
+            topics.forEach(each -> awaitLeaders(cluster, each.topic()));
+            groups.removeIf(each -> !commit(cluster, each));
         }
-        problems.forEach(each -> spec.commandLine().getErr().println(ConsoleText.sanitize(each)));
-        return problems.isEmpty() ? 0 : TierCommand.INCOMPLETE;
+        new RestoreReport(topics, groups, dryRun).print(spec.commandLine().getOut(), json);
     }
 
     private Set<CatalogTopic> chosen(StoredTopics stored) throws CommandException {

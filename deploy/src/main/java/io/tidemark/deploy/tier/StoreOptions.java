@@ -12,7 +12,6 @@ import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.replication.tier.ObjectStore;
-import io.tidemark.replication.tier.StoreHealth;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -61,9 +60,5 @@ final class StoreOptions {
             case Parsed.Good<T>(T value) -> Optional.of(value);
             case Parsed.Bad<T>(String problem, String _) -> throw new CommandException(problem);
         };
-    }
-
-    static CommandException failure(IOException cause) {
-        return new CommandException("The remote storage fails: " + StoreHealth.describe(cause), cause);
     }
 }

@@ -4,7 +4,6 @@ import io.tidemark.broker.catalog.Catalog;
 import io.tidemark.broker.catalog.CatalogTopic;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
 import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.DataSize;
@@ -17,34 +16,20 @@ import io.tidemark.replication.tier.ObjectStore.StoredObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.Uuid;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Finds and deletes the objects in remote storage that nothing refers to. */
 @Command(name = "sweep", description = "Deletes the objects in remote storage that no cluster will read again: remains of "
         + "interrupted uploads and of deleted topics. Without --yes it deletes nothing and shows what would go.", footer = {
             "", "Examples:", "  tidemark tier sweep --dry-run", "  tidemark tier sweep --yes",
             "  tidemark tier sweep --abandon old-orders --yes"})
-final class SweepCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
-    @Mixin
-    private StoreOptions storeOptions;
-
+final class SweepCommand extends StoreCommand {
     @Option(names = "--min-age", paramLabel = "DURATION", defaultValue = "1h", converter = Durations.class, description = "Leave "
             + "younger objects of unknown topics: they may be of another cluster that has just begun. Default: ${DEFAULT-VALUE}.")
     private Duration minAge;
@@ -65,28 +50,20 @@ final class SweepCommand implements Callable<Integer> {
     @Option(names = "--json", description = "One JSON object a line, for each object in the store.")
     private boolean json;
 
-    private final List<String> problems = new ArrayList<>();
-
     @Override
-    public Integer call() throws CommandException {
-        try (ClusterClient cluster = options.connect(); ObjectStore store = storeOptions.open(cluster)) {
-            Catalog catalog = new Catalog(store);
-            StoredTopics topics = new StoredTopics(cluster, catalog, problems::add);
-            OrphanSearch.Criteria criteria = new OrphanSearch.Criteria(
-                    SystemClock.INSTANCE.wallMs() - minAge.toMillis(),
-                    withDiverged, abandonedIds(topics));
-            List<Orphans> orphans = new OrphanSearch(catalog, topics, criteria, problems::add).run();
-            for (Orphans each : deletes() ? orphans : List.<Orphans>of())
-                store.delete(each.objects().stream().map(StoredObject::name).toList());
-            print(orphans);
-            nameRestorable(topics, criteria.abandoned());
-            problems.forEach(each -> spec.commandLine().getErr().println(ConsoleText.sanitize(each)));
-            if (!dryRun && !isSure && !orphans.isEmpty())
-                throw new CommandException("Nothing is deleted yet; --yes does it");
-        } catch (IOException e) {
-            throw StoreOptions.failure(e);
-        }
-        return problems.isEmpty() ? 0 : TierCommand.INCOMPLETE;
+    void run(ClusterClient cluster, ObjectStore store) throws CommandException, IOException {
+        Catalog catalog = new Catalog(store);
+        StoredTopics topics = new StoredTopics(cluster, catalog, problems::add);
+        OrphanSearch.Criteria criteria = new OrphanSearch.Criteria(
+                SystemClock.INSTANCE.wallMs() - minAge.toMillis(),
+                withDiverged, abandonedIds(topics));
+        List<Orphans> orphans = new OrphanSearch(catalog, topics, criteria, problems::add).run();
+        for (Orphans each : deletes() ? orphans : List.<Orphans>of())
+            store.delete(each.objects().stream().map(StoredObject::name).toList());
+        print(orphans);
+        nameRestorable(topics, criteria.abandoned());
+        if (!dryRun && !isSure && !orphans.isEmpty())
+            throw new CommandException("Nothing is deleted yet; --yes does it");
     }
 
     private boolean deletes() {

@@ -1,0 +1,44 @@
+package io.tidemark.deploy.tier;
+
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.replication.tier.ObjectStore;
+import io.tidemark.replication.tier.StoreHealth;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** A command that works on the remote storage of a cluster, and goes on after a problem with one of its topics. */
+abstract class StoreCommand implements Callable<Integer> {
+    @Spec
+    CommandSpec spec;
+
+    @Mixin
+    private ClusterOptions options;
+
+    @Mixin
+    private StoreOptions storeOptions;
+
+    /** Sentences for the operator about what was left out. */
+    final List<String> problems = new ArrayList<>();
+
+    abstract void run(ClusterClient cluster, ObjectStore store) throws CommandException, IOException;
+
+    @Override
+    public final Integer call() throws CommandException {
+        try (ClusterClient cluster = options.connect(); ObjectStore store = storeOptions.open(cluster)) {
+            run(cluster, store);
+        } catch (IOException e) {
+            throw new CommandException("The remote storage fails: " + StoreHealth.describe(e), e);
+        } finally {
+            problems.forEach(each -> spec.commandLine().getErr().println(ConsoleText.sanitize(each)));
+        }
+        return problems.isEmpty() ? 0 : TierCommand.INCOMPLETE;
+    }
+}

@@ -121,6 +121,16 @@ groups:
           summary: "{{ $value }} log directories of {{ $labels.instance }} have failed"
           description: "The log of the node names them. 'tidemark explain cluster' shows which partitions that concerns."
 
+      # A broker tries again at least once a minute, and a request ends after three.
+      - alert: TidemarkRemoteStorageFails
+        expr: increase(tidemark_remote_storage_failures_total{job="tidemark"}[5m]) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Requests of {{ $labels.instance }} to the remote storage keep failing"
+          description: "Consumers of old records wait, and segments pile up on the disk. 'tidemark tier status' shows the cause, and how far the uploads are behind."
+
       - alert: TidemarkFewFilesLeft
         expr: process_open_fds{job="tidemark"} / process_max_fds{job="tidemark"} > 0.8
         for: 5m

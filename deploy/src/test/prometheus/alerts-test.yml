@@ -145,3 +145,19 @@ tests:
             value: 1
       - expr: ALERTS{alertstate="firing"}
         eval_time: 35m
+
+  # A remote storage that fails for long, and one that fails for a moment.
+  - interval: 1m
+    input_series:
+      - series: 'tidemark_remote_storage_failures_total{job="tidemark", instance="a"}'
+        values: 0+1x20 20x10
+      - series: 'tidemark_remote_storage_failures_total{job="tidemark", instance="b"}'
+        values: 0 5 9x28
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="TidemarkRemoteStorageFails", alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - labels: '{instance="a"}'
+            value: 1
+      - expr: ALERTS{alertname="TidemarkRemoteStorageFails"}
+        eval_time: 28m

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -21,7 +22,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /**
  * The JVM's cache of loaded classes for the nodes that tests start, like the one that {@code scripts/build} adds to a
  * distribution: a node's start then takes less than half of the processor time. The first test that starts a node
- * records it; tests in other processes wait for that. The JVM ignores a cache that does not fit.
+ * records it, and adds the cache for commands to the distribution; tests in other processes wait for that. The JVM
+ * ignores a cache that does not fit.
  */
 public final class AotCache {
     /** Where the caches are kept. The build sets it for tests; benchmarks measure the distribution as it is. */
@@ -33,6 +35,19 @@ public final class AotCache {
     /** As the JVMs of the tests: in a node that runs for a minute, C2 takes more processor time than it saves. */
     private static final String COMPILER = " -XX:TieredStopAtLevel="
             + Integer.getInteger("tidemark.compiler", 4);
+
+    /** Gets the directory of the recording, and the address of a node. A distribution keeps a cache that it has. */
+    private static final String FOR_COMMANDS = """
+            [[ ! -e lib/commands.aot ]] || exit 0
+            export TIDEMARK_BOOTSTRAP=$1 TIDEMARK_OPTS="-Xlog:disable -XX:AOTConfiguration=$0/commands"
+            TIDEMARK_OPTS+=" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:AOTMode=record" \\
+              bin/tidemark training-run -- --help "produce recorded" "consume recorded --until-end --group recorded" \\
+              "topics describe recorded" "groups list" "cluster status"
+            TIDEMARK_OPTS+=" -XX:AOTMode=create -XX:AOTCacheOutput=$0/commands.aot" bin/tidemark --version
+            mv -- "$0/commands.aot" lib
+            """;
+
+    private static final String SIGN = "source bin/class-cache.sh && sign_class_cache lib";
 
     private AotCache() {}
 
@@ -51,16 +66,34 @@ public final class AotCache {
         Path all = Files.createDirectories(Path.of(DIRECTORY));
         Path home = all.resolve(Long.toHexString(checksum(launcher)));
         Path cache = home.resolve("node.aot");
-        if (Files.exists(cache))
+        if (isRecorded(launcher, cache))
             return cache;
         try (FileChannel channel = FileChannel.open(all.resolveSibling("aot.lock"), StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE); FileLock lock = channel.lock()) {
-            if (lock.isValid() && !Files.exists(cache)) {
+            if (lock.isValid() && !isRecorded(launcher, cache)) {
                 DirectoryTree.delete(all);
+                if (!isSigned(launcher))
+                    inDistribution(launcher, SIGN);
                 record(launcher, Files.createDirectories(home), cache);
             }
         }
         return cache;
+    }
+
+    /** A distribution that was packed again has lost its signature, and its jars have other times. */
+    private static boolean isRecorded(Path launcher, Path cache) {
+        return Files.exists(cache) && isSigned(launcher);
+    }
+
+    private static boolean isSigned(Path launcher) {
+        return Files.exists(launcher.resolveSibling("../lib/class-cache.sha256"));
+    }
+
+    private static void inDistribution(Path launcher, String script, String... arguments) {
+        List<String> command = new ArrayList<>(
+                List.of("env", "--chdir=" + launcher.resolveSibling(".."), "bash", "-euc", script));
+        command.addAll(List.of(arguments));
+        SystemCommand.run(command);
     }
 
     /** Of our own jars: the JVM compares only sizes and times, which a rebuilt jar may share with the old one. */
@@ -92,6 +125,8 @@ public final class AotCache {
                 home.resolve("node.out"))) {
             node.await("the recorded node serves", () -> serves(node));
             write("127.0.0.1:" + ports.getFirst());
+            inDistribution(launcher, FOR_COMMANDS, home.toAbsolutePath().toString(),
+                    "127.0.0.1:" + ports.getFirst());
             node.terminate();
         }
         try (ServerProcess maker = ServerProcess.start(List.of(launcher.toString(), "--version"),

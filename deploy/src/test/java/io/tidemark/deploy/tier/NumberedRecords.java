@@ -18,6 +18,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -39,6 +40,26 @@ record NumberedRecords(TopicPartition partition, int keys) {
         return ByteBuffer.wrap(value).putInt(number).array();
     }
 
+    private ProducerRecord<byte[], byte[]> record(int number) {
+        return new ProducerRecord<>(partition.topic(), partition.partition(),
+                ByteBuffer.allocate(Integer.BYTES).putInt(number % keys).array(), value(number));
+    }
+
+    /** Writes records one by one until the leader answers that it has no room; returns the number of the next one. */
+    int writeUntilRefused(TieredCluster cluster, int from, int to) throws InterruptedException {
+        Map<String, Object> settings = new HashMap<>(cluster.servers());
+        settings.putAll(Map.of("retries", 0, "linger.ms", 0));
+        int next = from;
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(settings, new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            for (; next < to; next++)
+                producer.send(record(next)).get();
+        } catch (ExecutionException refused) {
+            assertThat(refused).hasCauseInstanceOf(KafkaStorageException.class);
+        }
+        return next;
+    }
+
     /** Writes the records with these numbers; each must be acknowledged. */
     void write(TieredCluster cluster, int from, int to) throws ExecutionException, InterruptedException {
         List<Future<RecordMetadata>> results = new ArrayList<>();
@@ -46,8 +67,7 @@ record NumberedRecords(TopicPartition partition, int keys) {
                 new ByteArraySerializer(),
                 new ByteArraySerializer())) {
             for (int i = from; i < to; i++)
-                results.add(producer.send(new ProducerRecord<>(partition.topic(), partition.partition(),
-                        ByteBuffer.allocate(Integer.BYTES).putInt(i % keys).array(), value(i))));
+                results.add(producer.send(record(i)));
         }
         for (Future<RecordMetadata> each : results)
             each.get();

@@ -12,9 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -106,12 +103,7 @@ class RemoteStorageIT {
     }
 
     private static void aShareGroupBeginsInTheBucket(TieredCluster cluster) throws Exception {
-        get(cluster
-                .admin().incrementalAlterConfigs(
-                        Map.of(new ConfigResource(ConfigResource.Type.GROUP, "queue"),
-                                List.of(new AlterConfigOp(
-                                        new ConfigEntry("share.auto.offset.reset", "earliest"), OpType.SET))))
-                .all());
+        cluster.set(ConfigResource.Type.GROUP, "queue", "share.auto.offset.reset", "earliest");
         Map<String, Object> settings = new HashMap<>(cluster.servers());
         settings.put("group.id", "queue");
         try (KafkaShareConsumer<byte[], byte[]> consumer = new KafkaShareConsumer<>(settings,

@@ -1,6 +1,7 @@
 package io.tidemark.deploy.tier;
 
 import io.tidemark.deploy.cluster.FreePorts;
+import io.tidemark.deploy.cluster.Pause;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -52,6 +53,7 @@ public final class S3Bucket implements AutoCloseable {
     private final AtomicLong requests = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
     private volatile int failEvery;
+    private volatile int delayMs;
     private S3Proxy server;
     private final int port;
 
@@ -59,14 +61,14 @@ public final class S3Bucket implements AutoCloseable {
         blobs = new FilesystemNio2BlobStore(Files.createDirectories(directory).toString());
         blobs.createContainer(NAME);
         port = FreePorts.take(1).getFirst();
-        server = start();
+        server = start(PASSWORD);
     }
 
-    private S3Proxy start() throws Exception {
+    private S3Proxy start(String password) throws Exception {
         BlobStore faulty = (BlobStore) Proxy.newProxyInstance(BlobStore.class.getClassLoader(),
                 new Class<?>[] {BlobStore.class}, (_, method, arguments) -> call(method, arguments));
         S3Proxy started = S3Proxy.builder().blobStore(faulty).endpoint(endpoint())
-                .awsAuthentication(AuthenticationType.AWS_V4, USER, PASSWORD).stopTimeout(0).build();
+                .awsAuthentication(AuthenticationType.AWS_V4, USER, password).stopTimeout(0).build();
         started.start();
         return started;
     }
@@ -76,6 +78,8 @@ public final class S3Bucket implements AutoCloseable {
                 : null;
         if (due != null)
             due.run();
+        if (REQUESTS.contains(method.getName()))
+            Pause.ms(delayMs);
         int every = failEvery;
         if (every > 0 && REQUESTS.contains(method.getName()) && requests.incrementAndGet() % every == 0) {
             failures.incrementAndGet();
@@ -107,6 +111,11 @@ public final class S3Bucket implements AutoCloseable {
         failEvery = n;
     }
 
+    /** Answers each request so much later. */
+    void delay(int ms) {
+        delayMs = ms;
+    }
+
     /** Runs something once, when the next part of a large object arrives. */
     void beforeNextPart(Interruption interruption) {
         beforeNextPart.set(interruption);
@@ -121,8 +130,15 @@ public final class S3Bucket implements AutoCloseable {
         server.stop();
     }
 
+    /** Refuses the credentials of the nodes, until {@link #comeBack}. */
+    void changePassword() throws Exception {
+        server.stop();
+        server = start("another");
+    }
+
     void comeBack() throws Exception {
-        server = start();
+        server.stop();
+        server = start(PASSWORD);
     }
 
     /** Returns the names of all objects, without the prefix of the cluster. */

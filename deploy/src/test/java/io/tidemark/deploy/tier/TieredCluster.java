@@ -3,11 +3,15 @@ package io.tidemark.deploy.tier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.deploy.clients.Command;
+import io.tidemark.deploy.cluster.FreePorts;
 import io.tidemark.deploy.cluster.NodeHosts;
 import io.tidemark.deploy.cluster.Pause;
 import io.tidemark.deploy.cluster.TidemarkCluster;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,9 +20,13 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 
 /** Three running nodes with remote storage, and an admin client for them. */
 public final class TieredCluster implements AutoCloseable {
@@ -43,6 +51,7 @@ public final class TieredCluster implements AutoCloseable {
 
     private final Path home;
     private final Path launcher;
+    private final List<Integer> metricsPorts = FreePorts.take(NODES);
     private final TidemarkCluster nodes;
     private final Admin admin;
 
@@ -52,7 +61,9 @@ public final class TieredCluster implements AutoCloseable {
         this.launcher = launcher;
         nodes = TidemarkCluster.create(home, node -> home.resolve("node-" + node).resolve("data"), launcher,
                 NODES,
-                _ -> "remote.log.storage.system.enable=true\n" + settings, new WithCredentials());
+                node -> "remote.log.storage.system.enable=true\nmetrics.listener=" + metricsAddress(node)
+                        + "\n" + settings,
+                new WithCredentials());
         try {
             nodes.startAll();
         } catch (Exception | AssertionError e) {
@@ -74,6 +85,17 @@ public final class TieredCluster implements AutoCloseable {
         return Map.of("bootstrap.servers", nodes.bootstrapServers());
     }
 
+    private String metricsAddress(int node) {
+        return "127.0.0.1:" + metricsPorts.get(node - 1);
+    }
+
+    String metrics(int node) throws IOException {
+        try (InputStream page = URI.create("http://" + metricsAddress(node) + "/metrics").toURL()
+                .openStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
     public static <T> T get(KafkaFuture<T> result) throws Exception {
         return result.get(PATIENCE_S, TimeUnit.SECONDS);
     }
@@ -85,6 +107,12 @@ public final class TieredCluster implements AutoCloseable {
     /** Returns whether all records of a partition are in the store. */
     boolean isAllStored(TopicPartition partition) throws Exception {
         return offset(partition, OffsetSpec.latestTiered()) == offset(partition, OffsetSpec.latest()) - 1;
+    }
+
+    /** Changes a setting of a topic, or with an empty name of all brokers. */
+    void set(ConfigResource.Type type, String name, String key, Object value) throws Exception {
+        get(admin.incrementalAlterConfigs(Map.of(new ConfigResource(type, name),
+                List.of(new AlterConfigOp(new ConfigEntry(key, value.toString()), OpType.SET)))).all());
     }
 
     /** Returns the size of a replica's files, some of which may be deleted meanwhile. */

@@ -1,0 +1,37 @@
+package io.tidemark.deploy.tier;
+
+import io.tidemark.deploy.clients.Command;
+import io.tidemark.deploy.cluster.SystemCommand;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+/** Asks the system how much of the page cache a node's cache of remote records takes. */
+record CacheResidency(long pid, Path directory) {
+    /** The files have no names, and some are closed meanwhile. */
+    private static final String SIZES = "find /proc/%d/fd -lname '*/remote-log-index-cache/*'"
+            + " -exec fincore --bytes --noheadings --output RES {} +";
+
+    static boolean isSupported() {
+        return SystemCommand.failureOf(List.of("fincore", "--version")) == null;
+    }
+
+    long bytes() throws IOException, InterruptedException {
+        return new Command(List.of("sh", "-c", SIZES.formatted(pid)), Map.of(), directory)
+                .run(Duration.ofMinutes(1)).out().lines().mapToLong(each -> Long.parseLong(each.strip()))
+                .sum();
+    }
+
+    long mostBytesWhile(Runnable reader) throws IOException, InterruptedException, ExecutionException {
+        CompletableFuture<Void> read = CompletableFuture.runAsync(reader);
+        long most = 0;
+        while (!read.isDone())
+            most = Math.max(most, bytes());
+        read.get();
+        return most;
+    }
+}

@@ -12,16 +12,16 @@ import java.util.concurrent.ExecutionException;
 
 /** Asks the system how much of the page cache a node's cache of remote records takes. */
 record CacheResidency(long pid, Path directory) {
-    /** The files have no names, and some are closed meanwhile. */
-    private static final String SIZES = "find /proc/%d/fd -lname '*/remote-log-index-cache/*'"
-            + " -exec fincore --bytes --noheadings --output RES {} +";
-
     static boolean isSupported() {
         return SystemCommand.failureOf(List.of("fincore", "--version")) == null;
     }
 
     long bytes() throws IOException, InterruptedException {
-        return new Command(List.of("sh", "-c", SIZES.formatted(pid)), Map.of(), directory)
+        // The files have no names, and some are closed meanwhile.
+        List<String> sizes = List.of("find", "/proc/" + pid + "/fd", "-lname", "*/remote-log-index-cache/*",
+                "-exec",
+                "fincore", "--bytes", "--noheadings", "--output", "RES", "{}", "+");
+        return new Command(sizes, Map.of(), directory)
                 .run(Duration.ofMinutes(1)).out().lines().mapToLong(each -> Long.parseLong(each.strip()))
                 .sum();
     }

@@ -33,7 +33,7 @@ final class ChunkCache<K> {
      */
     static final long IDLE_MS = 5_000;
 
-    /** While more than one of so many bytes are loaded, only the chunks that readers are at stay so. */
+    /** Chunks are downloaded ahead of readers until one of so many bytes is loaded. */
     private static final int BYTES_PER_LOADED_BYTE = 4;
 
     private final Transfers transfers;
@@ -43,8 +43,7 @@ final class ChunkCache<K> {
     private final SequencedMap<K, RemoteChunk> chunks = new LinkedHashMap<>();
     private final Set<RemoteChunk> loaded = new LinkedHashSet<>();
 
-    /** The loaded chunks that a reader will come to, and those that it has left, in that order of time. */
-    private final SequencedSet<RemoteChunk> ahead = new LinkedHashSet<>();
+    /** The loaded chunks that were read to their ends, in that order. */
     private final SequencedSet<RemoteChunk> passed = new LinkedHashSet<>();
 
     /** The loaded chunks that nobody has used since the last look for idle ones. */
@@ -59,31 +58,22 @@ final class ChunkCache<K> {
         this.maxBytes = maxBytes;
     }
 
-    long maxLoadedBytes() {
-        return maxBytes.getAsLong() / BYTES_PER_LOADED_BYTE;
+    /**
+     * How many more bytes may be downloaded ahead of readers. Without this limit many readers would displace each other's
+     * chunks before they are read.
+     */
+    long roomAhead() {
+        return maxBytes.getAsLong() / BYTES_PER_LOADED_BYTE - loadedBytes
+                + passed.stream().mapToLong(RemoteChunk::size).sum();
     }
 
-    /** Returns a chunk that a reader is at, loaded or not; or null if it is not here. */
+    /** Returns a chunk that a reader is at or will come to, loaded or not; or null if it is not here. */
     @Nullable
     RemoteChunk get(K name) {
-        RemoteChunk chunk = touch(name);
-        ahead.remove(chunk);
-        passed.remove(chunk);
-        return chunk;
-    }
-
-    /** Notes that a reader will come to a chunk, and returns whether that is here. */
-    boolean expect(K name) {
-        RemoteChunk chunk = touch(name);
-        if (chunk != null && passed.remove(chunk))
-            ahead.add(chunk);
-        return chunk != null;
-    }
-
-    private @Nullable RemoteChunk touch(K name) {
         RemoteChunk chunk = chunks.get(name);
         if (chunk != null) {
             chunks.putLast(name, chunk);
+            passed.remove(chunk);
             unused.remove(chunk);
         }
         return chunk;
@@ -96,12 +86,11 @@ final class ChunkCache<K> {
         while (chunks.size() > MAX_CHUNKS || (chunks.size() > MIN_CHUNKS && bytes > maxBytes.getAsLong()))
             remove(chunks.firstEntry().getKey());
         admit(chunk);
-        ahead.add(chunk);
     }
 
     /** Takes the file that a chunk was loaded into for a reader, unless the chunk has been removed meanwhile. */
     void load(K name, SharedFile inMemory) {
-        RemoteChunk chunk = touch(name);
+        RemoteChunk chunk = get(name);
         if (chunk == null) {
             transfers.execute(inMemory::release);
             return;
@@ -110,12 +99,9 @@ final class ChunkCache<K> {
         admit(chunk);
     }
 
-    /** Never unloads a chunk that a reader is at: many readers would take turns in loading theirs, and none might read. */
     private void admit(RemoteChunk chunk) {
         loaded.add(chunk);
         loadedBytes += chunk.size();
-        while (loadedBytes > maxLoadedBytes() && !(passed.isEmpty() && ahead.isEmpty()))
-            unload(passed.isEmpty() ? ahead.getLast() : passed.getFirst());
         scheduleLook();
     }
 
@@ -138,7 +124,6 @@ final class ChunkCache<K> {
 
     private void unload(RemoteChunk chunk) {
         loaded.remove(chunk);
-        ahead.remove(chunk);
         passed.remove(chunk);
         unused.remove(chunk);
         loadedBytes -= chunk.size();

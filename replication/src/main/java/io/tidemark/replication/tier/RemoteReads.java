@@ -44,7 +44,7 @@ public final class RemoteReads {
     /** How long nobody tries to download an object again after a failure, in milliseconds. */
     private static final long RETRY_MS = 1_000;
 
-    /** How many chunks are downloaded ahead of a reader, as far as they can be loaded together with its present one. */
+    /** How many chunks are downloaded ahead of a reader, as far as the cache has room for that. */
     private static final int READ_AHEAD = 4;
     private static final int SCRATCH_BYTES = 6 << 10;
     private static final int INDEX = -1;
@@ -84,10 +84,13 @@ public final class RemoteReads {
     /** A chunk of a segment, or with the number {@link #INDEX} its index. */
     private record Source(String folder, RemoteSegment segment, int chunk) {}
 
-    /** A download that runs, or a load from the local disk; afterwards all its readers are called. */
-    private static final class Download {
-        private final Set<Runnable> readers = new LinkedHashSet<>();
-    }
+    /**
+     * A download that runs, or a load from the local disk.
+     *
+     * @param bytes how much it will add to the page cache
+     * @param readers who is called afterwards
+     */
+    private record Download(int bytes, Set<Runnable> readers) {}
 
     private final Shard shard;
     private final Clock clock;
@@ -135,8 +138,7 @@ public final class RemoteReads {
             if (source.chunk == index.chunks().size())
                 continue;
             RemoteChunk chunk = chunk(source, index, reader);
-            readAhead(folder, segments.subList(i, segments.size()), source.chunk + 1,
-                    chunks.maxLoadedBytes() - index.chunks().get(source.chunk).size());
+            readAhead(folder, segments.subList(i, segments.size()), source.chunk + 1);
             if (chunk == null)
                 return null;
             if (chunk.endOffset() > offset)
@@ -165,9 +167,8 @@ public final class RemoteReads {
         }
     }
 
-    /** Begins to download what follows, from a chunk of the first of these segments on, and up to a size. */
-    private void readAhead(String folder, List<RemoteSegment> segments, int firstChunk, long maxBytes) {
-        long room = maxBytes;
+    /** Begins to download what follows, from a chunk of the first of these segments on. */
+    private void readAhead(String folder, List<RemoteSegment> segments, int firstChunk) {
         int left = READ_AHEAD;
         for (int i = 0; i < Math.min(segments.size(), READ_AHEAD + 1) && left > 0; i++) {
             SegmentIndex index = index(folder, segments.get(i), null);
@@ -175,14 +176,18 @@ public final class RemoteReads {
                 return;
             for (int number = i == 0 ? firstChunk : 0; number < index.chunks().size()
                     && left > 0; number++, left--) {
-                room -= index.chunks().get(number).size();
-                if (room < 0)
-                    return;
                 Source source = new Source(folder, segments.get(i), number);
-                if (!chunks.expect(source))
-                    download(source, index, null);
+                if (chunks.get(source) != null || downloads.containsKey(source))
+                    continue;
+                if (index.chunks().get(number).size() > roomAhead())
+                    return;
+                download(source, index, null);
             }
         }
+    }
+
+    private long roomAhead() {
+        return chunks.roomAhead() - downloads.values().stream().mapToLong(Download::bytes).sum();
     }
 
     /** Removes a chunk that the local disk cannot read; it is downloaded again. */
@@ -243,7 +248,7 @@ public final class RemoteReads {
         Source source = new Source(folder, segment, INDEX);
         SegmentIndex known = indexes.get(source);
         if (known == null)
-            download(source, reader, () -> SegmentIndex.read(settings.store, folder, segment),
+            download(source, 0, reader, () -> SegmentIndex.read(settings.store, folder, segment),
                     read -> add(source, read));
         return known;
     }
@@ -263,7 +268,8 @@ public final class RemoteReads {
     }
 
     private void download(Source source, SegmentIndex index, @Nullable Runnable reader) {
-        download(source, reader, () -> download(source, index.chunks().get(source.chunk)),
+        Chunk part = index.chunks().get(source.chunk);
+        download(source, part.size(), reader, () -> download(source, part),
                 read -> chunks.add(source, read));
     }
 
@@ -284,7 +290,7 @@ public final class RemoteReads {
     private boolean isLoaded(Source source, RemoteChunk chunk, @Nullable Runnable reader) {
         if (chunk.isLoaded())
             return true;
-        if (mayStart(source, reader, false)) {
+        if (mayStart(source, chunk.size(), reader, false)) {
             RemoteChunk.Copy copy = chunk.copy();
             copy.file().retain();
             transfers.execute(() -> load(source, copy));
@@ -304,22 +310,22 @@ public final class RemoteReads {
 
     // ---- downloads
 
-    private <T> void download(Source source, @Nullable Runnable reader, Transfers.Work<T> work,
+    private <T> void download(Source source, int bytes, @Nullable Runnable reader, Transfers.Work<T> work,
             Consumer<T> keep) {
-        if (mayStart(source, reader, settings.limit.waitMs(clock.monotonicNanos()) > 0))
+        if (mayStart(source, bytes, reader, settings.limit.waitMs(clock.monotonicNanos()) > 0))
             transfers.run(work, result -> ended(source, () -> keep.accept(result)),
                     failure -> failed(source, failure));
     }
 
     /** Makes a reader wait for a download, and returns whether the caller must start that. */
-    private boolean mayStart(Source source, @Nullable Runnable reader, boolean isThrottled) {
+    private boolean mayStart(Source source, int bytes, @Nullable Runnable reader, boolean isThrottled) {
         boolean isNew = !downloads.containsKey(source);
         if (isNew && (isThrottled || downloads.size() >= MAX_DOWNLOADS)) {
             if (reader != null)
                 retry(reader);
             return false;
         }
-        Download running = downloads.computeIfAbsent(source, _ -> new Download());
+        Download running = downloads.computeIfAbsent(source, _ -> new Download(bytes, new LinkedHashSet<>()));
         if (reader != null)
             running.readers.add(reader);
         return isNew;

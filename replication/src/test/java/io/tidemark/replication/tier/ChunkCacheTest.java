@@ -45,7 +45,7 @@ class ChunkCacheTest {
     }
 
     private long kept() {
-        return IntStream.range(0, all.size()).filter(cache::expect).count();
+        return IntStream.range(0, all.size()).filter(each -> cache.get(each) != null).count();
     }
 
     @Test
@@ -59,13 +59,12 @@ class ChunkCacheTest {
     }
 
     @Test
-    void chunksAheadOfReadersTakeAQuarterOfTheCacheAndGiveWayToThoseThatAreRead() throws IOException {
-        for (int i = 0; i < 20; i++)
+    void aQuarterOfTheCacheIsForChunksThatWereNotReadYet() throws IOException {
+        for (int i = 0; i < 10; i++)
             download();
-        assertThat(loaded()).hasSize(10);
-        for (int i = 0; i < 15; i++)
-            cache.get(download());
-        assertThat(loaded()).isEqualTo(IntStream.range(20, 35).boxed().toList());
+        assertThat(cache.roomAhead()).isZero();
+        cache.passed(all.getFirst());
+        assertThat(cache.roomAhead()).isEqualTo(BATCH.remaining());
     }
 
     @Test

@@ -8,7 +8,9 @@ import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig.Rolling;
 import io.tidemark.sim.DiskOperation;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Objects;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** What is downloaded for consumers. */
@@ -34,6 +36,26 @@ class RemoteReadsTest {
             replica.it.passMs(20);
         }
         assertThat(fetchedBytes()).isEqualTo(5L * replica.remote().segments().getFirst().size());
+    }
+
+    @Test
+    void manyReadersDoNotDisplaceEachOthersChunksBeforeTheyAreRead() throws IOException {
+        int readers = 20;
+        int recordsOfEach = 100;
+        replica.lead(1);
+        replica.write(readers * recordsOfEach);
+        replica.it.passMs(100_000);
+        replica.cacheBytes = 3L * readers * replica.remote().segments().getFirst().size();
+        long[] offsets = LongStream.range(0, readers).map(each -> each * recordsOfEach).toArray();
+        for (int round = 0; round < 1_000; round++, replica.it.passMs(20)) {
+            for (int i = 0; i < readers; i++) {
+                if (offsets[i] < (i + 1L) * recordsOfEach)
+                    offsets[i] = replica.fetch(offsets[i], new ArrayList<>());
+            }
+        }
+        assertThat(offsets[0]).isEqualTo(recordsOfEach);
+        // Each reads ahead into what its neighbour has read long before.
+        assertThat(fetchedBytes()).isBetween(onlyRemoteBytes(), onlyRemoteBytes() * 5 / 4);
     }
 
     @Test

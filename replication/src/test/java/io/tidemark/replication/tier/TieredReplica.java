@@ -56,6 +56,7 @@ final class TieredReplica {
     final FaultyStore faulty;
     final OneReplica it;
     long keyTableBytes = 1 << 20;
+    long cacheBytes = 1 << 20;
     private int lives;
 
     TieredReplica(LogConfig config) {
@@ -90,7 +91,7 @@ final class TieredReplica {
         StoreHealth health = new StoreHealth(context.clock());
         RemoteReads.Settings reads = new RemoteReads.Settings(faulty, health, io,
                 new CacheFiles(replica.disk, CACHE),
-                () -> 1 << 20, unlimited());
+                () -> cacheBytes, unlimited());
         return context.with(new ShardTier(context.clock(), new SeededRandomness(++lives), faulty,
                 new Transfers(context.shard(), io, health), unlimited(), unlimited(), () -> keyTableBytes,
                 new RemoteReads(context.shard(), context.clock(), reads), INTERVAL_MS));

@@ -4,6 +4,7 @@ import io.tidemark.replication.tier.ObjectStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -56,6 +57,11 @@ final class LazyStore implements ObjectStore {
     @Override
     public void list(String prefix, Consumer<StoredObject> sink) throws IOException {
         store().list(prefix, sink);
+    }
+
+    @Override
+    public List<IncompleteUpload> incompleteUploads(String prefix) throws IOException {
+        return store().incompleteUploads(prefix);
     }
 
     @Override

@@ -8,13 +8,17 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
+import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.NoSuchUploadException;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
+import software.amazon.awssdk.services.s3.model.Part;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Keeps objects in a bucket of a store with S3's API. */
@@ -22,6 +26,7 @@ final class S3Store implements ObjectStore {
     /** The most names that a request to delete objects may have. */
     private static final int MAX_DELETIONS = 1000;
 
+    private static final int NOT_FOUND = 404;
     private static final int RANGE_NOT_SATISFIABLE = 416;
 
     private final S3Client client;
@@ -97,6 +102,51 @@ final class S3Store implements ObjectStore {
                     .forEach(each -> sink
                             .accept(new StoredObject(each.key().substring(prefixLength), each.size(),
                                     each.lastModified().toEpochMilli())));
+        } catch (SdkException e) {
+            throw failure.describe(e);
+        }
+    }
+
+    @Override
+    public List<IncompleteUpload> incompleteUploads(String prefix) throws IOException {
+        List<IncompleteUpload> found = new ArrayList<>();
+        try {
+            for (MultipartUpload each : client
+                    .listMultipartUploadsPaginator(
+                            request -> request.bucket(bucket.name()).prefix(key(prefix)))
+                    .uploads())
+                partsOf(each).ifPresent(parts -> found.add(new IncompleteUpload(parts, () -> abort(each))));
+        } catch (SdkException e) {
+            throw failure.describe(e);
+        }
+        return found;
+    }
+
+    /** Returns nothing if the upload has ended meanwhile. */
+    private Optional<StoredObject> partsOf(MultipartUpload upload) {
+        long size = 0;
+        long lastMs = upload.initiated().toEpochMilli();
+        try {
+            for (Part each : client.listPartsPaginator(
+                    request -> request.bucket(bucket.name()).key(upload.key()).uploadId(upload.uploadId()))
+                    .parts()) {
+                size += each.size();
+                lastMs = Math.max(lastMs, each.lastModified().toEpochMilli());
+            }
+        } catch (S3Exception e) {
+            if (e.statusCode() == NOT_FOUND)
+                return Optional.empty();
+            throw e;
+        }
+        return Optional.of(new StoredObject(upload.key().substring(bucket.prefix().length()), size, lastMs));
+    }
+
+    private void abort(MultipartUpload upload) throws IOException {
+        try {
+            client.abortMultipartUpload(
+                    request -> request.bucket(bucket.name()).key(upload.key()).uploadId(upload.uploadId()));
+        } catch (NoSuchUploadException ended) {
+            // Its own process has completed or aborted it.
         } catch (SdkException e) {
             throw failure.describe(e);
         }

@@ -13,7 +13,7 @@ import software.amazon.awssdk.utils.Md5Utils;
 
 /**
  * Uploads objects: small ones by one request, others in parts. What a process leaves that dies between two parts is not
- * visible, but occupies space until a lifecycle rule of the bucket aborts it.
+ * visible, but occupies space until a sweep or a lifecycle rule of the bucket aborts it.
  */
 final class S3Upload {
     /** A part that fails is sent again, so it should be small beside a segment; S3 wants at least 5 MiB. */

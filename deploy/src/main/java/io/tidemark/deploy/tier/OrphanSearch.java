@@ -4,8 +4,11 @@ import io.tidemark.broker.catalog.Catalog;
 import io.tidemark.cli.CommandException;
 import io.tidemark.replication.tier.DamagedObjectException;
 import io.tidemark.replication.tier.ObjectNames;
+import io.tidemark.replication.tier.ObjectStore.IncompleteUpload;
+import io.tidemark.replication.tier.ObjectStore.Removal;
 import io.tidemark.replication.tier.ObjectStore.StoredObject;
 import io.tidemark.replication.tier.PartitionFolder;
+import io.tidemark.replication.tier.StoreHealth;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
@@ -28,8 +31,8 @@ final class OrphanSearch {
     /** How often the folder of a partition is listed. */
     private static final int MAX_ATTEMPTS = 5;
 
-    /** Objects in one folder, and why they can go. */
-    record Orphans(String folder, String reason, List<StoredObject> objects) {
+    /** Objects in one folder, why they can go, and how. */
+    record Orphans(String folder, String reason, List<StoredObject> objects, Removal removal) {
         long bytes() {
             return objects.stream().mapToLong(StoredObject::size).sum();
         }
@@ -38,7 +41,7 @@ final class OrphanSearch {
     /**
      * What counts as an orphan.
      *
-     * @param writtenBeforeMs objects of unknown topics count only if they are older: a new topic is described later
+     * @param writtenBeforeMs objects of unknown topics, and incomplete uploads, count only if they are older: a new topic is described later
      * @param withDiverged whether segments count whose history an unclean election has ended
      * @param abandoned topics that could be restored, but are not wanted any more
      */
@@ -73,13 +76,18 @@ final class OrphanSearch {
                 examine(Uuid.fromString(parts.group(1)), each.getKey(), each.getValue(), described.keySet());
         }
         examineCatalog(described.keySet());
+        examineUploads();
         return found;
     }
 
     private static Map<String, List<StoredObject>> byFolder(List<StoredObject> objects) {
         return objects.stream().collect(Collectors.groupingBy(
-                each -> each.name().substring(0, each.name().lastIndexOf('/') + 1), LinkedHashMap::new,
+                OrphanSearch::folderOf, LinkedHashMap::new,
                 Collectors.toList()));
+    }
+
+    private static String folderOf(StoredObject object) {
+        return object.name().substring(0, object.name().lastIndexOf('/') + 1);
     }
 
     private void examine(Uuid topicId, String folder, List<StoredObject> objects, Set<String> described)
@@ -137,12 +145,27 @@ final class OrphanSearch {
                 .filter(each -> obsolete.contains(each.name()) && isOld(each)).toList());
     }
 
+    /** Finds the parts of segments whose brokers have died while they uploaded them. Listing these is a right of its own. */
+    private void examineUploads() {
+        try {
+            for (IncompleteUpload each : catalog.store().incompleteUploads(ObjectNames.TOPICS)) {
+                if (isOld(each.parts()))
+                    found.add(new Orphans(folderOf(each.parts()), "incomplete upload", List.of(each.parts()),
+                            each.abort()));
+            }
+        } catch (IOException e) {
+            problems.accept(
+                    "Left out incomplete uploads, which cannot be listed: " + StoreHealth.describe(e));
+        }
+    }
+
     private boolean isOld(StoredObject object) {
         return object.modifiedMs() <= criteria.writtenBeforeMs;
     }
 
     private void add(String folder, String reason, List<StoredObject> objects) {
         if (!objects.isEmpty())
-            found.add(new Orphans(folder, reason, objects));
+            found.add(new Orphans(folder, reason, objects,
+                    () -> catalog.store().delete(objects.stream().map(StoredObject::name).toList())));
     }
 }

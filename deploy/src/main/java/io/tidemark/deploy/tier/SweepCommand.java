@@ -12,7 +12,6 @@ import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.deploy.tier.OrphanSearch.Orphans;
 import io.tidemark.replication.tier.ObjectStore;
-import io.tidemark.replication.tier.ObjectStore.StoredObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -31,7 +30,7 @@ import picocli.CommandLine.Option;
             "  tidemark tier sweep --abandon old-orders --yes"})
 final class SweepCommand extends StoreCommand {
     @Option(names = "--min-age", paramLabel = "DURATION", defaultValue = "1h", converter = Durations.class, description = "Leave "
-            + "younger objects of unknown topics: they may be of another cluster that has just begun. Default: ${DEFAULT-VALUE}.")
+            + "younger objects of unknown topics, which may be of another cluster that has just begun, and younger incomplete uploads. Default: ${DEFAULT-VALUE}.")
     private Duration minAge;
 
     @Option(names = "--diverged", description = "Also delete the segments whose history an unclean election has ended.")
@@ -59,7 +58,7 @@ final class SweepCommand extends StoreCommand {
                 withDiverged, abandonedIds(topics));
         List<Orphans> orphans = new OrphanSearch(catalog, topics, criteria, problems::add).run();
         for (Orphans each : deletes() ? orphans : List.<Orphans>of())
-            store.delete(each.objects().stream().map(StoredObject::name).toList());
+            each.removal().run();
         print(orphans);
         nameRestorable(topics, criteria.abandoned());
         if (!dryRun && !isSure && !orphans.isEmpty())

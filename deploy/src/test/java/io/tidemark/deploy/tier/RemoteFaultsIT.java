@@ -57,7 +57,9 @@ class RemoteFaultsIT {
             await("all is stored", () -> cluster.isAllStored(EVENTS.partition()));
             await("each broker has tried the store again",
                     () -> cluster.run("tier", "status").exitCode() == 0);
-            String swept = cluster.output("tier", "sweep", "--yes");
+            assertThat(bucket.incompleteUploads()).as("uploads of killed nodes").isPositive();
+            String swept = cluster.output("tier", "sweep", "--min-age", "1m", "--yes");
+            assertThat(bucket.incompleteUploads()).isZero();
             EVENTS.readAll(cluster, written);
             requireOnlyListedObjects(cluster, bucket);
             reporter.publishEntry(

@@ -155,6 +155,11 @@ public final class S3Bucket implements AutoCloseable {
         return names;
     }
 
+    /** The number of uploads in parts that were neither completed nor aborted. */
+    int incompleteUploads() {
+        return blobs.listMultipartUploads(NAME).size();
+    }
+
     /** Stores an object with one byte. */
     void put(String name) {
         blobs.putBlob(

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -148,15 +149,20 @@ public final class DirectoryStore implements ObjectStore {
         long dueMs = nextCleanupMs.get();
         if (nowMs < dueMs || !nextCleanupMs.compareAndSet(dueMs, nowMs + CLEANUP_INTERVAL_MS))
             return;
-        Path directory = root.resolve(UPLOADS);
-        for (String name : disk.names(directory)) {
-            try {
-                if (disk.modifiedMs(directory.resolve(name)) < nowMs - ABANDONED_MS)
-                    disk.delete(directory.resolve(name));
-            } catch (NoSuchFileException completed) {
-                // Another broker has completed or deleted it.
-            }
+        for (IncompleteUpload each : incompleteUploads("")) {
+            if (each.parts().modifiedMs() < nowMs - ABANDONED_MS)
+                each.abort().run();
         }
+    }
+
+    /** The name of an upload's file does not tell that of its object. */
+    @Override
+    public List<IncompleteUpload> incompleteUploads(String prefix) throws IOException {
+        List<IncompleteUpload> found = new ArrayList<>();
+        for (String name : disk.names(root.resolve(UPLOADS)))
+            describe(UPLOADS + "/" + name, parts -> found
+                    .add(new IncompleteUpload(parts, () -> disk.delete(root.resolve(parts.name())))));
+        return found;
     }
 
     @Override

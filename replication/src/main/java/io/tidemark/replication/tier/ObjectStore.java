@@ -3,6 +3,7 @@ package io.tidemark.replication.tier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -26,6 +27,19 @@ public interface ObjectStore extends AutoCloseable {
      */
     record StoredObject(String name, long size, long modifiedMs) {}
 
+    /** Deletes something from the store. */
+    interface Removal {
+        void run() throws IOException;
+    }
+
+    /**
+     * An upload that still runs, or whose process has died. It is no object, but its parts take space.
+     *
+     * @param parts what has arrived of it, and when the last part did
+     * @param abort deletes the parts; if it still runs, it fails
+     */
+    record IncompleteUpload(StoredObject parts, Removal abort) {}
+
     /**
      * Stores an object, which is visible only when it is whole, and then to everybody. Replaces one of the same name.
      * Returns once a checksum has confirmed that the store has these bytes.
@@ -47,6 +61,9 @@ public interface ObjectStore extends AutoCloseable {
 
     /** Passes all objects whose names begin with {@code prefix} to {@code sink}, in the order of their names. */
     void list(String prefix, Consumer<StoredObject> sink) throws IOException;
+
+    /** Returns the incomplete uploads that may be of objects whose names begin with {@code prefix}. */
+    List<IncompleteUpload> incompleteUploads(String prefix) throws IOException;
 
     /** Deletes objects; ignores names that there are not. */
     void delete(Collection<String> names) throws IOException;

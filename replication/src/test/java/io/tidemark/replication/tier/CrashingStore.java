@@ -4,6 +4,7 @@ import io.tidemark.sim.SimulatedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -51,6 +52,12 @@ public final class CrashingStore implements ObjectStore {
     public void list(String prefix, Consumer<StoredObject> sink) throws IOException {
         requireAlive();
         store.list(prefix, sink);
+    }
+
+    @Override
+    public List<IncompleteUpload> incompleteUploads(String prefix) throws IOException {
+        requireAlive();
+        return store.incompleteUploads(prefix);
     }
 
     @Override

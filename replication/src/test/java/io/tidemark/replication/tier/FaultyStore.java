@@ -94,6 +94,12 @@ public final class FaultyStore implements ObjectStore {
     }
 
     @Override
+    public List<IncompleteUpload> incompleteUploads(String prefix) throws IOException {
+        next().raise("listing of uploads");
+        return store.incompleteUploads(prefix);
+    }
+
+    @Override
     public void delete(Collection<String> names) throws IOException {
         Fault fault = next();
         store.delete(List.copyOf(names).subList(0, fault.share(names.size())));

@@ -298,7 +298,7 @@ public final class RemoteReads {
         return false;
     }
 
-    /** Blocks. What happens here says nothing about the health of the store. */
+    /** Blocks. Its outcome does not count for the health of the store. */
     private void load(Source source, RemoteChunk.Copy copy) {
         try {
             SharedFile inMemory = copy.load(settings.files);

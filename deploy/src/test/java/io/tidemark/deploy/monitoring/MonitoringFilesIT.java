@@ -38,6 +38,7 @@ class MonitoringFilesIT {
     private static final String SETTINGS = """
             offsets.topic.replication.factor=1
             offsets.topic.num.partitions=1
+            remote.log.storage.system.enable=true
             """;
     private static final int PATIENCE_S = 30;
     private static final int POLL_MS = 100;
@@ -52,7 +53,8 @@ class MonitoringFilesIT {
         assertThat(used).hasSizeGreaterThan(20);
         int port = FreePorts.take(1).getFirst();
         try (TidemarkCluster cluster = TidemarkCluster.create(home, LAUNCHER, 1,
-                "metrics.listener=127.0.0.1:" + port + "\n" + SETTINGS)) {
+                "metrics.listener=127.0.0.1:" + port + "\nremote.log.storage.url=" + home.toUri() + "\n"
+                        + SETTINGS)) {
             cluster.startAll();
             commitOffset(cluster.bootstrapServers());
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);

@@ -169,15 +169,19 @@ class RemoteStorageTest {
                 .isPositive();
     }
 
-    @Test
-    void aFollowerKeepsWhatItsLeaderKeeps() {
+    private void followAndCopy(int records) {
         it.follow(2, 1);
         it.run(() -> {
-            for (int i = 0; i < 100; i++)
+            for (int i = 0; i < records; i++)
                 it.log.appendAsFollower(Batches.placed(i, 1, 1, new byte[100]));
             it.log.write();
-            it.log.advanceHighWatermark(100);
+            it.log.advanceHighWatermark(records);
         });
+    }
+
+    @Test
+    void aFollowerKeepsWhatItsLeaderKeeps() {
+        followAndCopy(100);
         it.run(() -> it.partition.applyRetention());
         replica.settle();
         assertThat(it.log.logStartOffset()).isZero();
@@ -233,14 +237,8 @@ class RemoteStorageTest {
 
     @Test
     void expiredSegmentsStayUntilTheStoreHasThem() {
-        it.follow(2, 1);
-        it.run(() -> {
-            for (int i = 0; i < 100; i++)
-                it.log.appendAsFollower(Batches.placed(i, 1, 1, new byte[100]));
-            it.log.write();
-            it.log.advanceHighWatermark(100);
-            it.partition.reconfigure(CONFIG.with(new Retention(-1, 3_000)), 1);
-        });
+        followAndCopy(100);
+        replica.reconfigure(CONFIG.with(new Retention(-1, 3_000)));
         for (int i = 0; i < 3; i++) {
             it.run(() -> it.partition.applyRetention());
             it.passMs(INTERVAL_MS);

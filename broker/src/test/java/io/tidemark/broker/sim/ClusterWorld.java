@@ -31,6 +31,9 @@ final class ClusterWorld {
     private static final long CHECK_INTERVAL_MS = 10;
     private static final long CONVERGE_MS = 40_000;
 
+    /** A reader may have to end its way through the store and go it once more, a few hundred records a second. */
+    private static final long CONVERGE_WITH_STORE_MS = 90_000;
+
     /** How often brokers look for segments to delete or compact. */
     private static final long CLEANUP_MS = 300;
 
@@ -255,7 +258,7 @@ final class ClusterWorld {
     }
 
     private void converge(String what, BooleanSupplier condition) {
-        long until = nowMs() + CONVERGE_MS;
+        long until = nowMs() + (clients.hasRemoteStorage() ? CONVERGE_WITH_STORE_MS : CONVERGE_MS);
         while (!condition.getAsBoolean()) {
             if (nowMs() > until)
                 throw new AssertionError("in vain until " + what + ": " + invariants.state());

@@ -41,7 +41,8 @@ final class OrphanSearch {
     /**
      * What counts as an orphan.
      *
-     * @param writtenBeforeMs objects of unknown topics, and incomplete uploads, count only if they are older: a new topic is described later
+     * @param writtenBeforeMs incomplete uploads and objects of unknown topics count only if they are older: an upload
+     *     may still run, and a new topic is described later
      * @param withDiverged whether segments count whose history an unclean election has ended
      * @param abandoned topics that could be restored, but are not wanted any more
      */

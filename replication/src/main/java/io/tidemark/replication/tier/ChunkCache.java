@@ -33,8 +33,8 @@ final class ChunkCache<K> {
      */
     static final long IDLE_MS = 5_000;
 
-    /** Chunks are downloaded ahead of readers until one of so many bytes is loaded. */
-    private static final int BYTES_PER_LOADED_BYTE = 4;
+    /** Nothing is downloaded ahead while the loaded chunks take more than the size of the cache divided by this. */
+    private static final int READ_AHEAD_DIVISOR = 4;
 
     private final Transfers transfers;
     private final LongSupplier maxBytes;
@@ -63,7 +63,7 @@ final class ChunkCache<K> {
      * chunks before they are read.
      */
     long roomAhead() {
-        return maxBytes.getAsLong() / BYTES_PER_LOADED_BYTE - loadedBytes
+        return maxBytes.getAsLong() / READ_AHEAD_DIVISOR - loadedBytes
                 + passed.stream().mapToLong(RemoteChunk::size).sum();
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.access.AccessDecision;
 import io.tidemark.broker.access.AccessRule;
+import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import java.util.List;
@@ -12,6 +14,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicConfigs;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
@@ -130,5 +133,25 @@ class TopicRulesTest {
         if (!(nothing instanceof AccessDecision.Refused<?, DescribeTopicPartitionsResponseData>(var response)))
             throw new AssertionError("it is " + nothing);
         assertThat(response.topics()).isEmpty();
+    }
+
+    @Test
+    void restoringATopicNeedsAlterOnTheCluster() {
+        CreatableTopic restored = new CreatableTopic().setName("restored");
+        restored.configs()
+                .add(new CreatableTopicConfig().setName(RestoredTopic.CONFIG).setValue(SECRET + ":5000"));
+        CreateTopicsRequestData request = new CreateTopicsRequestData();
+        request.topics().add(restored);
+        request.topics().add(new CreatableTopic().setName("plain"));
+        AccessRight create = AccessRight.onCluster(AclOperation.CREATE);
+        AccessDecision.Restricted<CreateTopicsRequestData, CreateTopicsResponseData> decision = restricted(
+                new CreateTopicsRule(), 7, request, GrantedRights.of(create));
+        assertThat(decision.permitted().topics()).extracting(CreatableTopic::name).containsExactly("plain");
+        assertThat(decision.completion().apply(new CreateTopicsResponseData()).topics())
+                .extracting(each -> Errors.forCode(each.errorCode()))
+                .containsExactly(Errors.CLUSTER_AUTHORIZATION_FAILED);
+        assertThat(restricted(new CreateTopicsRule(), 7, request,
+                GrantedRights.of(create, AccessRight.onCluster(AclOperation.ALTER))).permitted().topics())
+                .hasSize(2);
     }
 }

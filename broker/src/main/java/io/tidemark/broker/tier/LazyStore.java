@@ -45,6 +45,11 @@ final class LazyStore implements ObjectStore {
     }
 
     @Override
+    public void putIfAbsent(String name, Content content) throws IOException {
+        store().putIfAbsent(name, content);
+    }
+
+    @Override
     public ByteBuffer read(String name, long position, int length) throws IOException {
         return store().read(name, position, length);
     }

@@ -66,6 +66,13 @@ final class S3Store implements ObjectStore {
     }
 
     @Override
+    public void putIfAbsent(String name, Content content) throws IOException {
+        // Some stores ignore the condition, and others reject it.
+        if (!exists(name) && !new S3ConditionalPut(client, bucket.name(), failure).run(key(name), content))
+            put(name, content);
+    }
+
+    @Override
     public ByteBuffer read(String name, long position, int length) throws IOException {
         return read(name, position, length, ByteBuffer::allocate);
     }

@@ -130,6 +130,11 @@ public final class BallastDisk implements Disk {
     }
 
     @Override
+    public void renameIfAbsent(Path from, Path to) throws IOException {
+        completeStep(() -> disk.renameIfAbsent(from, to));
+    }
+
+    @Override
     public @Nullable Lock tryLock(Path lockFile) throws IOException {
         return this.<@Nullable Lock>complete(() -> disk.tryLock(lockFile));
     }

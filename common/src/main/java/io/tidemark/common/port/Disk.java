@@ -70,6 +70,15 @@ public interface Disk {
     /** Renames a file or a directory in one step; a file that has the new name already is replaced. */
     void rename(Path from, Path to) throws IOException;
 
+    /**
+     * Renames a file unless the new name exists; then it changes nothing. That is one step where the file system has hard
+     * links.
+     */
+    default void renameIfAbsent(Path from, Path to) throws IOException {
+        if (!exists(to))
+            rename(from, to);
+    }
+
     /** Deletes a file or an empty directory; does nothing where there is none. */
     void delete(Path path) throws IOException;
 

@@ -125,6 +125,17 @@ public final class OsDisk implements Disk {
     }
 
     @Override
+    public void renameIfAbsent(Path from, Path to) throws IOException {
+        try {
+            Files.createLink(to, from);
+        } catch (UnsupportedOperationException | FileSystemException existsOrHasNoLinks) {
+            Disk.super.renameIfAbsent(from, to);
+            return;
+        }
+        delete(from);
+    }
+
+    @Override
     public void delete(Path path) throws IOException {
         Files.deleteIfExists(path);
     }

@@ -71,6 +71,15 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public void put(String name, Content content) throws IOException {
+        put(name, content, true);
+    }
+
+    @Override
+    public void putIfAbsent(String name, Content content) throws IOException {
+        put(name, content, false);
+    }
+
+    private void put(String name, Content content, boolean replaces) throws IOException {
         Path file = path(name);
         Path directory = Objects.requireNonNull(file.getParent());
         requireMounted();
@@ -79,7 +88,12 @@ public final class DirectoryStore implements ObjectStore {
         try {
             verify(upload, name, write(upload, content));
             create(directory);
-            disk.rename(upload, file);
+            if (replaces) {
+                disk.rename(upload, file);
+            } else {
+                disk.renameIfAbsent(upload, file);
+                disk.delete(upload);
+            }
         } catch (IOException e) {
             discard(upload, e);
             throw e;

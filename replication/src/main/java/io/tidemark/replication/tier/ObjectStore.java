@@ -2,6 +2,7 @@ package io.tidemark.replication.tier;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
@@ -47,10 +48,29 @@ public interface ObjectStore extends AutoCloseable {
     void put(String name, Content content) throws IOException;
 
     /**
+     * Stores a small object unless there is one of that name. Of concurrent callers only one succeeds if the store has
+     * conditional writes; otherwise the last one does. So a caller reads the object afterwards to learn the outcome.
+     */
+    default void putIfAbsent(String name, Content content) throws IOException {
+        if (!exists(name))
+            put(name, content);
+    }
+
+    /** Returns whether there is an object, without relying on a listing. */
+    default boolean exists(String name) throws IOException {
+        try {
+            read(name, 0, 1);
+            return true;
+        } catch (NoSuchFileException absent) {
+            return false;
+        }
+    }
+
+    /**
      * Reads a part of an object.
      *
      * @return the bytes from {@code position} on; fewer than {@code length} only if the object ends there
-     * @throws java.nio.file.NoSuchFileException if there is no such object
+     * @throws NoSuchFileException if there is no such object
      */
     ByteBuffer read(String name, long position, int length) throws IOException;
 

@@ -32,6 +32,15 @@ public interface ObjectStoreContract {
     }
 
     @Test
+    default void aConditionalPutReplacesNothing() throws IOException {
+        assertThat(store().exists("a/b")).isFalse();
+        store().putIfAbsent("a/b", text("first"));
+        store().putIfAbsent("a/b", text("second"));
+        assertThat(read("a/b", 0, 10)).isEqualTo("first");
+        assertThat(store().exists("a/b")).isTrue();
+    }
+
+    @Test
     default void aReadEndsWhereTheObjectEnds() throws IOException {
         store().put("a", text("0123456789"));
         assertThat(read("a", 8, 100)).isEqualTo("89");

@@ -24,6 +24,12 @@
       <artifactId>url-connection-client</artifactId>
     </dependency>
     <dependency>
+      <!-- The SDK loads it by reflection, for web identity tokens and profiles with a role. -->
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sts</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-controller</artifactId>
     </dependency>

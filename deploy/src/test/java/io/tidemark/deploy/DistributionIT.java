@@ -89,6 +89,17 @@ class DistributionIT {
         }
     }
 
+    /** The SDK finds both by reflection: STS for roles, and one HTTP client. */
+    @Test
+    void itShipsTheModulesOfTheAwsSdkThatNoCodeNames() throws Exception {
+        try (Stream<Path> jars = Files.list(HOME.resolve("lib"))) {
+            assertThat(jars.map(jar -> jar.getFileName().toString()))
+                    .anyMatch(name -> name.startsWith("sts-"))
+                    .anyMatch(name -> name.startsWith("url-connection-client-"))
+                    .noneMatch(name -> name.matches("(netty-nio|apache5?)-client-.*"));
+        }
+    }
+
     private Path copyOfHome() throws IOException {
         Path copy = directory.resolve("copy of tidemark");
         try (Stream<Path> files = Files.walk(HOME)) {

@@ -34,7 +34,8 @@ final class S3ClientFactory {
                 .httpClientBuilder(UrlConnectionHttpClient.builder().connectionTimeout(CONNECT_TIMEOUT)
                         .socketTimeout(SOCKET_TIMEOUT))
                 .overrideConfiguration(each -> each.apiCallAttemptTimeout(ATTEMPT_TIMEOUT)
-                        .apiCallTimeout(CALL_TIMEOUT).retryStrategy(
+                        .addExecutionInterceptor(new ResponseValidator()).apiCallTimeout(CALL_TIMEOUT)
+                        .retryStrategy(
                                 AwsRetryStrategy.standardRetryStrategy().toBuilder().maxAttempts(MAX_ATTEMPTS)
                                         .build()))
                 .forcePathStyle(connection.usesPathStyle());

@@ -8,43 +8,44 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import software.amazon.awssdk.core.exception.SdkException;
+import java.util.function.Supplier;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
-import software.amazon.awssdk.services.s3.model.NoSuchUploadException;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
-import software.amazon.awssdk.services.s3.model.Part;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** Keeps objects in a bucket of a store with S3's API. */
+/**
+ * Keeps objects in a bucket of a store with S3's API. An operation succeeds only if the response confirms it: status 200
+ * alone may also come from a proxy, from another service at that address, or from a store that fails after it has sent it.
+ */
 final class S3Store implements ObjectStore {
     /** The most names that a request to delete objects may have. */
     private static final int MAX_DELETIONS = 1000;
 
-    private static final int NOT_FOUND = 404;
     private static final int RANGE_NOT_SATISFIABLE = 416;
 
     private final S3Client client;
     private final RemoteStorageUrl.Bucket bucket;
     private final S3Upload upload;
+    private final S3IncompleteUploads incomplete;
     private final S3Failure failure;
 
     private S3Store(S3Client client, RemoteStorageUrl.Bucket bucket, S3Upload upload, S3Failure failure) {
         this.client = client;
         this.bucket = bucket;
         this.upload = upload;
+        this.incomplete = new S3IncompleteUploads(client, bucket);
         this.failure = failure;
     }
 
     static S3Store open(RemoteStorageUrl.Bucket bucket, S3Connection connection) throws IOException {
         try {
             return of(S3ClientFactory.builder(connection).build(), bucket, connection, S3Upload.PART_BYTES);
-        } catch (SdkException e) {
+        } catch (RuntimeException e) {
             throw new S3Failure(connection, bucket.name()).describe(e);
         }
     }
@@ -58,11 +59,7 @@ final class S3Store implements ObjectStore {
 
     @Override
     public void put(String name, Content content) throws IOException {
-        try {
-            upload.run(key(name), content);
-        } catch (SdkException e) {
-            throw failure.describe(e);
-        }
+        run(() -> upload.run(key(name), content));
     }
 
     @Override
@@ -86,14 +83,14 @@ final class S3Store implements ObjectStore {
 
     private ByteBuffer read(String name, long position, int length, IntFunction<ByteBuffer> memory)
             throws IOException {
-        // A range has at least one byte.
-        String range = "bytes=" + position + "-" + (position + Math.max(1, length) - 1);
+        RangeReceiver receiver = new RangeReceiver(position, length, memory);
         try {
-            return client.getObject(request -> request.bucket(bucket.name()).key(key(name)).range(range),
-                    new RangeReceiver(position, length, memory));
+            return client.getObject(
+                    request -> request.bucket(bucket.name()).key(key(name)).range(receiver.range()),
+                    receiver);
         } catch (NoSuchKeyException e) {
             throw (IOException) new NoSuchFileException(name).initCause(e);
-        } catch (SdkException e) {
+        } catch (RuntimeException e) {
             if (e instanceof S3Exception response && response.statusCode() == RANGE_NOT_SATISFIABLE)
                 return ByteBuffer.allocate(0);
             throw failure.describe(e);
@@ -102,61 +99,18 @@ final class S3Store implements ObjectStore {
 
     @Override
     public void list(String prefix, Consumer<StoredObject> sink) throws IOException {
-        int prefixLength = bucket.prefix().length();
-        try {
-            client.listObjectsV2Paginator(request -> request.bucket(bucket.name()).prefix(key(prefix)))
-                    .contents()
-                    .forEach(each -> sink
-                            .accept(new StoredObject(each.key().substring(prefixLength), each.size(),
-                                    each.lastModified().toEpochMilli())));
-        } catch (SdkException e) {
-            throw failure.describe(e);
-        }
+        S3Listing listing = new S3Listing(client, bucket, prefix);
+        while (!listing.isComplete())
+            call(listing::nextPage).forEach(sink);
     }
 
     @Override
     public List<IncompleteUpload> incompleteUploads(String prefix) throws IOException {
         List<IncompleteUpload> found = new ArrayList<>();
-        try {
-            for (MultipartUpload each : client
-                    .listMultipartUploadsPaginator(
-                            request -> request.bucket(bucket.name()).prefix(key(prefix)))
-                    .uploads())
-                partsOf(each).ifPresent(parts -> found.add(new IncompleteUpload(parts, () -> abort(each))));
-        } catch (SdkException e) {
-            throw failure.describe(e);
-        }
+        for (MultipartUpload each : call(() -> incomplete.list(key(prefix))))
+            call(() -> incomplete.describe(each)).ifPresent(
+                    parts -> found.add(new IncompleteUpload(parts, () -> run(() -> incomplete.abort(each)))));
         return found;
-    }
-
-    /** Returns nothing if the upload has ended meanwhile. */
-    private Optional<StoredObject> partsOf(MultipartUpload upload) {
-        long size = 0;
-        long lastMs = upload.initiated().toEpochMilli();
-        try {
-            for (Part each : client.listPartsPaginator(
-                    request -> request.bucket(bucket.name()).key(upload.key()).uploadId(upload.uploadId()))
-                    .parts()) {
-                size += each.size();
-                lastMs = Math.max(lastMs, each.lastModified().toEpochMilli());
-            }
-        } catch (S3Exception e) {
-            if (e.statusCode() == NOT_FOUND)
-                return Optional.empty();
-            throw e;
-        }
-        return Optional.of(new StoredObject(upload.key().substring(bucket.prefix().length()), size, lastMs));
-    }
-
-    private void abort(MultipartUpload upload) throws IOException {
-        try {
-            client.abortMultipartUpload(
-                    request -> request.bucket(bucket.name()).key(upload.key()).uploadId(upload.uploadId()));
-        } catch (NoSuchUploadException ended) {
-            // Its own process has completed or aborted it.
-        } catch (SdkException e) {
-            throw failure.describe(e);
-        }
     }
 
     @Override
@@ -169,16 +123,31 @@ final class S3Store implements ObjectStore {
     }
 
     private void deleteBatch(List<ObjectIdentifier> keys) throws IOException {
-        DeleteObjectsResponse response;
-        try {
-            response = client.deleteObjects(
-                    request -> request.bucket(bucket.name())
-                            .delete(batch -> batch.objects(keys).quiet(true)));
-        } catch (SdkException e) {
-            throw failure.describe(e);
-        }
+        DeleteObjectsResponse response = call(() -> client.deleteObjects(
+                request -> request.bucket(bucket.name()).delete(batch -> batch.objects(keys).quiet(true))));
         if (response.hasErrors() && !response.errors().isEmpty())
             throw failure.ofDeletion(response.errors(), keys.size());
+    }
+
+    /**
+     * Sends requests. Amazon's client throws all kinds of unchecked exceptions for a response that it cannot parse, and
+     * one that escaped would halt the node.
+     */
+    private <T> T call(Supplier<T> requests) throws IOException {
+        try {
+            return requests.get();
+        } catch (UnreadableContentException e) {
+            throw e.getCause();
+        } catch (RuntimeException e) {
+            throw failure.describe(e);
+        }
+    }
+
+    private void run(Runnable requests) throws IOException {
+        call(() -> {
+            requests.run();
+            return true;
+        });
     }
 
     private String key(String name) {

@@ -126,7 +126,7 @@ class S3StoreFaultTest {
 
     @Test
     void aResponseThatBreaksOffIsRequestedAgain() throws Exception {
-        try (ScriptedServer server = new ScriptedServer(Response.part("01234").brokenOff(),
+        try (ScriptedServer server = new ScriptedServer(Response.part("0123456789").brokenOff(),
                 Response.part("0123456789"));
                 ObjectStore store = open(server.endpoint())) {
             assertThat(store.read("a", 0, 10))
@@ -137,7 +137,7 @@ class S3StoreFaultTest {
 
     @Test
     void responsesThatAlwaysBreakOffAreReported() throws Exception {
-        try (ScriptedServer server = new ScriptedServer(Response.part("01234").brokenOff());
+        try (ScriptedServer server = new ScriptedServer(Response.part("0123456789").brokenOff());
                 ObjectStore store = open(server.endpoint())) {
             assertThatThrownBy(() -> store.read("a", 0, 10)).isInstanceOf(IOException.class)
                     .hasMessageStartingWith("A request to the store at " + server.endpoint() + " failed (")
@@ -193,7 +193,7 @@ class S3StoreFaultTest {
 
     @Test
     void aStoreWithoutRangesDoesNotReturnOtherBytes() throws Exception {
-        Response whole = new Response(200, Map.of(), "0123456789", 0);
+        Response whole = Response.ok("0123456789").with("ETag", "a");
         try (ScriptedServer server = new ScriptedServer(whole); ObjectStore store = open(server.endpoint())) {
             assertThat(store.read("a", 0, 2)).isEqualTo(ByteBuffer.wrap(new byte[] {'0', '1'}));
             assertThatThrownBy(() -> store.read("a", 2, 2)).isInstanceOf(IOException.class)

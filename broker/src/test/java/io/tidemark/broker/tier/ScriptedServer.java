@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,6 +21,10 @@ final class ScriptedServer implements AutoCloseable {
      * @param missingBytes how many bytes are announced beyond the body, before the connection breaks
      */
     record Response(int status, Map<String, String> headers, String body, int missingBytes) {
+        static Response ok(String body) {
+            return new Response(200, Map.of(), body, 0);
+        }
+
         static Response error(int status, String code) {
             return new Response(status, Map.of("Content-Type", "application/xml"),
                     "<Error><Code>" + code + "</Code><Message>as the test wants</Message></Error>", 0);
@@ -31,17 +36,21 @@ final class ScriptedServer implements AutoCloseable {
         }
 
         Response with(String header, String value) {
-            return new Response(status, Map.of(header, value), body, missingBytes);
+            Map<String, String> all = new HashMap<>(headers);
+            all.put(header, value);
+            return new Response(status, all, body, missingBytes);
         }
 
         Response brokenOff() {
-            return new Response(status, headers, body, 100);
+            return new Response(status, headers, body.substring(0, body.length() / 2),
+                    body.length() - body.length() / 2);
         }
     }
 
     private final List<Response> responses;
     private final AtomicInteger requests = new AtomicInteger();
     private final HttpServer server;
+    private volatile String lastAuthorization = "";
 
     ScriptedServer(Response... responses) throws IOException {
         this.responses = List.of(responses);
@@ -52,6 +61,7 @@ final class ScriptedServer implements AutoCloseable {
 
     private void respond(HttpExchange exchange) throws IOException {
         Response response = responses.get(Math.min(requests.getAndIncrement(), responses.size() - 1));
+        lastAuthorization = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
         exchange.getRequestBody().readAllBytes();
         byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
         response.headers().forEach(exchange.getResponseHeaders()::set);
@@ -63,6 +73,10 @@ final class ScriptedServer implements AutoCloseable {
 
     URI endpoint() {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    }
+
+    String lastAuthorization() {
+        return lastAuthorization;
     }
 
     int requests() {

@@ -8,6 +8,7 @@ import io.tidemark.common.port.Randomness;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -172,8 +173,9 @@ public final class DirectoryStore implements ObjectStore {
     /** The name of an upload's file does not tell that of its object. */
     @Override
     public List<IncompleteUpload> incompleteUploads(String prefix) throws IOException {
+        requireMounted();
         List<IncompleteUpload> found = new ArrayList<>();
-        for (String name : disk.names(root.resolve(UPLOADS)))
+        for (String name : disk.names(root.resolve(UPLOADS)).stream().filter(this::isEncodable).toList())
             describe(UPLOADS + "/" + name, parts -> found
                     .add(new IncompleteUpload(parts, () -> disk.delete(root.resolve(parts.name())))));
         return found;
@@ -181,7 +183,7 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public ByteBuffer read(String name, long position, int length) throws IOException {
-        try (DiskFile file = disk.openUncached(path(name))) {
+        try (DiskFile file = openObject(name)) {
             long available = Math.max(0, file.size() - position);
             ByteBuffer target = ByteBuffer.allocate((int) Math.min(length, available));
             file.read(target, position);
@@ -191,8 +193,18 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public void read(String name, long position, ByteBuffer target) throws IOException {
-        try (DiskFile file = disk.openUncached(path(name))) {
+        try (DiskFile file = openObject(name)) {
             file.read(target, position);
+        }
+    }
+
+    /** Reports an object as missing only if the store itself is there. */
+    private DiskFile openObject(String name) throws IOException {
+        try {
+            return disk.openUncached(path(name));
+        } catch (NoSuchFileException e) {
+            requireMounted();
+            throw e;
         }
     }
 
@@ -201,6 +213,7 @@ public final class DirectoryStore implements ObjectStore {
         String directory = prefix.substring(0, prefix.lastIndexOf('/') + 1);
         if (!directory.isEmpty())
             path(directory + "x");
+        requireMounted();
         list(directory, prefix, sink);
         requireMounted();
     }
@@ -219,9 +232,19 @@ public final class DirectoryStore implements ObjectStore {
 
     private List<Entry> entries(String directory) throws IOException {
         try {
-            return disk.list(root.resolve(directory)).stream().sorted(ORDER_OF_NAMES).toList();
+            return disk.list(root.resolve(directory)).stream().filter(each -> isEncodable(each.name()))
+                    .sorted(ORDER_OF_NAMES).toList();
         } catch (NoSuchFileException noSuchObjects) {
             return List.of();
+        }
+    }
+
+    /** Somebody else's file may have a name that the locale of this process cannot encode; no node writes such names. */
+    private boolean isEncodable(String name) {
+        try {
+            return root.resolve(name).startsWith(root);
+        } catch (InvalidPathException foreign) {
+            return false;
         }
     }
 
@@ -244,6 +267,7 @@ public final class DirectoryStore implements ObjectStore {
             disk.delete(file);
             directories.add(Objects.requireNonNull(file.getParent()));
         }
+        requireMounted();
         for (Path directory : directories)
             syncOrRemove(directory);
     }

@@ -60,6 +60,20 @@ class DirectoryStoreTest {
         assertThatThrownBy(() -> store.list("a/", _ -> {}))
                 .hasMessageContaining("mount its file system again");
         assertThatThrownBy(() -> store.put("a", OLD)).hasMessageContaining("mount its file system again");
+        assertThatThrownBy(() -> store.read("a", 0, 1)).hasMessageContaining("mount its file system again");
+        assertThatThrownBy(() -> store.delete(List.of("a")))
+                .hasMessageContaining("mount its file system again");
+        assertThatThrownBy(() -> store.incompleteUploads(""))
+                .hasMessageContaining("mount its file system again");
+    }
+
+    @Test
+    void aFolderThatCannotBeReadIsNotAnEmptyOne() throws IOException {
+        SimulatedDisk disk = emptyDisk(1);
+        ObjectStore store = open(disk);
+        store.put("a/0/1", OLD);
+        disk.faults().failNext(DiskOperation.LIST, ROOT.resolve("a/0"));
+        assertThatThrownBy(() -> store.list("a/", _ -> {})).isInstanceOf(IOException.class);
     }
 
     @Test

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -24,6 +26,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -40,10 +43,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the migration from Apache Kafka: its MirrorMaker 2, which is a Kafka Connect cluster, copies topics with their
- * configs and the offsets of groups. docs/clients.md documents it for users, with the same settings.
+ * configs and the offsets of groups. Its settings are those in docs/clients.md.
  */
 class MirrorMakerIT {
     private static final String TOPIC = "orders";
+    private static final String TRANSACTIONAL = "orders-paid";
     private static final String GROUP = "billing";
     private static final int PARTITIONS = 3;
     private static final int RECORDS_AT_ONCE = 3_000;
@@ -51,9 +55,15 @@ class MirrorMakerIT {
     private static final int POLL_MS = 200;
     private static final String RETENTION_MS = "123456789";
 
+    private static final Path MANUAL = Path.of(System.getProperty("tidemark.root", ""), "docs", "clients.md");
+    private static final Pattern RECIPE = Pattern.compile("(?s)```properties\n(clusters = .*?)```");
+
     /** Settings for a cluster of a single Apache Kafka node. */
     private static final String ALONE = """
             offsets.topic.replication.factor=1
+            transaction.state.log.replication.factor=1
+            transaction.state.log.min.isr=1
+            transaction.state.log.num.partitions=1
             group.initial.rebalance.delay.ms=0
             """;
 
@@ -84,6 +94,7 @@ class MirrorMakerIT {
             there.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, (short) 1)
                     .configs(Map.of("retention.ms", RETENTION_MS)))).all().get(PATIENCE_S, TimeUnit.SECONDS);
             write(0);
+            abortOneRecordAndCommitAnother(there);
             read(kafka, GROUP);
             Process mirror = mirrorMaker();
             try {
@@ -101,6 +112,11 @@ class MirrorMakerIT {
                         .singleElement().extracting(config -> config.get("retention.ms").value())
                         .isEqualTo(RETENTION_MS);
                 awaitOffsets(here, offsets(there));
+                assertThat(
+                        here.describeTopics(List.of(TOPIC)).allTopicNames().get(PATIENCE_S, TimeUnit.SECONDS)
+                                .values().iterator().next().partitions())
+                        .allMatch(each -> each.replicas().size() == 3);
+                assertThat(firstTransactionalValue()).isEqualTo("committed");
             } finally {
                 mirror.destroyForcibly().waitFor();
             }
@@ -111,28 +127,24 @@ class MirrorMakerIT {
         return Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers()));
     }
 
-    /** The last four settings are for an old cluster of one node. */
+    /** Starts it with the file of the manual; later lines replace earlier ones. */
     private Process mirrorMaker() throws Exception {
-        Path settings = Files.writeString(directory.resolve("mirror-maker.properties"), """
-                clusters = old, new
-                old.bootstrap.servers = %s
-                new.bootstrap.servers = %s
-                old->new.enabled = true
-                old->new.topics = orders
-                old->new.groups = billing
-                replication.policy.class = org.apache.kafka.connect.mirror.IdentityReplicationPolicy
-                sync.group.offsets.enabled = true
-                sync.group.offsets.interval.seconds = 1
-                emit.checkpoints.interval.seconds = 1
-                refresh.groups.interval.seconds = 5
-                offset.lag.max = 0
-                new.offset.flush.interval.ms = 1000
-                new.producer.enable.idempotence = true
-                old.config.storage.replication.factor = 1
-                old.offset.storage.replication.factor = 1
-                old.status.storage.replication.factor = 1
-                offset-syncs.topic.replication.factor = 1
-                """.formatted(kafka.bootstrapServers(), ours.bootstrapServers()));
+        Matcher documented = RECIPE.matcher(Files.readString(MANUAL));
+        assertThat(documented.find()).as("the settings in " + MANUAL).isTrue();
+        Path settings = Files.writeString(directory.resolve("mirror-maker.properties"),
+                documented.group(1) + """
+                        old.bootstrap.servers = %s
+                        new.bootstrap.servers = %s
+                        # The test does not wait for seconds.
+                        sync.group.offsets.interval.seconds = 1
+                        emit.checkpoints.interval.seconds = 1
+                        new.offset.flush.interval.ms = 1000
+                        # The old cluster has one node.
+                        old.config.storage.replication.factor = 1
+                        old.offset.storage.replication.factor = 1
+                        old.status.storage.replication.factor = 1
+                        offset-syncs.topic.replication.factor = 1
+                        """.formatted(kafka.bootstrapServers(), ours.bootstrapServers()));
         return Command.in(directory, Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-cp",
                 ChosenServers.KAFKA_JARS + "/*", "org.apache.kafka.connect.mirror.MirrorMaker",
@@ -156,6 +168,37 @@ class MirrorMakerIT {
         }
         for (Future<?> each : sent)
             each.get();
+    }
+
+    private void abortOneRecordAndCommitAnother(Admin there) throws Exception {
+        there.createTopics(List.of(new NewTopic(TRANSACTIONAL, 1, (short) 1))).all().get(PATIENCE_S,
+                TimeUnit.SECONDS);
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, kafka.bootstrapServers(),
+                        ProducerConfig.TRANSACTIONAL_ID_CONFIG, "cashier"),
+                new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(TRANSACTIONAL, "aborted")).get();
+            producer.abortTransaction();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(TRANSACTIONAL, "committed")).get();
+            producer.commitTransaction();
+        }
+    }
+
+    /** Reads the first record that has arrived of the two transactions. */
+    private String firstTransactionalValue() {
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
+                Map.of(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, ours.bootstrapServers(),
+                        ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false,
+                        ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest"),
+                new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(new TopicPartition(TRANSACTIONAL, 0)));
+            ConsumerRecords<String, String> records = consumer.poll(Duration.ofSeconds(PATIENCE_S));
+            assertThat(records).isNotEmpty();
+            return records.iterator().next().value();
+        }
     }
 
     private static List<TopicPartition> partitions() {

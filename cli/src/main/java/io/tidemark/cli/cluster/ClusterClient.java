@@ -54,11 +54,10 @@ public final class ClusterClient implements AutoCloseable {
         String servers = String.valueOf(settings.get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG));
         ReachabilityCheck.check(servers);
         NoManagementBeans.install();
-        Map<String, Object> forAdmin = new HashMap<>(Map.of( //
+        Map<String, Object> forAdmin = ClientTimeouts.forAdmin(Map.of( //
                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, RESPONSE_TIMEOUT_MS,
                 AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, RESPONSE_TIMEOUT_MS / 3,
-                AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, false));
-        forAdmin.putAll(settings);
+                AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, false), settings);
         try {
             RequestedRight requested = new RequestedRight();
             return new ClusterClient(settings, servers, new NotingAdmin(forAdmin, requested), requested);
@@ -89,7 +88,8 @@ public final class ClusterClient implements AutoCloseable {
             throws CommandException {
         requested.noteClient(AclOperation.WRITE);
         try {
-            return new KafkaProducer<>(settings(fixed, defaults), new ByteArraySerializer(),
+            return new KafkaProducer<>(ClientTimeouts.forProducer(defaults, settings(fixed, Map.of())),
+                    new ByteArraySerializer(),
                     new ByteArraySerializer());
         } catch (KafkaException e) {
             throw failure(e);

@@ -1,0 +1,43 @@
+package io.tidemark.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ClientTimeoutsTest {
+    private static final String REQUEST = "request.timeout.ms";
+    private static final String API = "default.api.timeout.ms";
+    private static final String DELIVERY = "delivery.timeout.ms";
+    private static final Map<String, Object> ADMIN = Map.of(REQUEST, 5_000, API, 15_000);
+
+    @Test
+    void withoutSettingsTheDefaultsApply() {
+        assertThat(ClientTimeouts.forAdmin(ADMIN, Map.of())).isEqualTo(ADMIN);
+    }
+
+    @Test
+    void aLongRequestTimeoutExtendsTheOperation() {
+        assertThat(ClientTimeouts.forAdmin(ADMIN, Map.of(REQUEST, "30000 "))).containsEntry(API, 60_000);
+        assertThat(ClientTimeouts.forAdmin(ADMIN, Map.of(REQUEST, "2147483647")))
+                .containsEntry(API, Integer.MAX_VALUE);
+    }
+
+    @Test
+    void aShortOperationShortensItsRequests() {
+        assertThat(ClientTimeouts.forAdmin(ADMIN, Map.of(API, "2000")))
+                .isEqualTo(Map.of(REQUEST, 1_000, API, "2000"));
+    }
+
+    @Test
+    void aDeliveryHasTimeToLinger() {
+        assertThat(ClientTimeouts.forProducer(Map.of(REQUEST, 15_000, DELIVERY, 30_000),
+                Map.of("linger.ms", "20000"))).containsEntry(DELIVERY, 50_000);
+    }
+
+    @Test
+    void besideAPlaceholderTheClientsOwnDefaultsApply() {
+        Map<String, Object> given = Map.of(REQUEST, "${env:TIMEOUT}");
+        assertThat(ClientTimeouts.forAdmin(ADMIN, given)).isEqualTo(given);
+    }
+}

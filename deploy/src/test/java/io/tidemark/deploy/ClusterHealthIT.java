@@ -7,8 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +28,7 @@ class ClusterHealthIT {
             controller.quorum.election.timeout.ms=3000
             controller.quorum.fetch.timeout.ms=3000
             broker.session.timeout.ms=6000
+            offsets.topic.num.partitions=1
             """;
 
     @TempDir
@@ -44,6 +48,8 @@ class ClusterHealthIT {
             assertThat(well.out()).contains("3 of 3 are in contact, 1 may fail", "2, all in sync",
                     "The cluster is well.");
 
+            createGroupWithAPartitionOnNode3(cluster);
+
             cluster.process(3).kill();
             Result degraded = await(cluster, result -> result.out().contains("below min.insync.replicas"),
                     "cluster", "status");
@@ -57,6 +63,7 @@ class ClusterHealthIT {
                     "orders-1 takes no acks=all writes: 2 of 3 required replicas are in sync\\.\\s+"
                             + "Replica 3 fell out of sync .* ago: broker 3 does not answer");
             aWaitingProducerSaysWhatFor(cluster);
+            aPartitionWithoutALeaderHidesNoOther(cluster);
 
             cluster.process(2).kill();
             Result old = await(cluster, result -> result.exitCode() == 1 && result.out().contains("orders"),
@@ -70,6 +77,27 @@ class ClusterHealthIT {
                     "Nodes 2 and 3 do not answer (the controllers are 1, 2 and 3).");
             assertThat(List.of(old, lost)).allMatch(each -> each.elapsedMs() < ADMIN_TIMEOUT_MS);
         }
+    }
+
+    private void createGroupWithAPartitionOnNode3(TidemarkCluster cluster) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+            admin.createTopics(List.of(new NewTopic("bills", Map.of(0, List.of(1), 1, List.of(3))))).all()
+                    .get(PATIENCE_S, TimeUnit.SECONDS);
+        }
+        await(cluster, result -> result.exitCode() == 0, "groups", "reset", "billing", "--topic", "bills",
+                "--to",
+                "earliest");
+    }
+
+    private void aPartitionWithoutALeaderHidesNoOther(TidemarkCluster cluster) throws Exception {
+        Result described = await(cluster, result -> result.err().contains("bills-1 (no leader)"), "groups",
+                "describe", "billing");
+        assertThat(described.exitCode()).isEqualTo(1);
+        assertThat(described.out()).contains("lag at least 0").containsPattern("(?m)^ +bills +0 +0 +0 +0$")
+                .containsPattern("(?m)^ +bills +1 +0 +unknown");
+        assertThat(run(cluster, "groups", "reset", "billing", "--all-topics", "--to", "latest").err())
+                .contains("bills-1 (no leader)");
+        assertThat(run(cluster, "topics", "delete", "bills").err()).contains("1 unavailable partition");
     }
 
     private void aWaitingProducerSaysWhatFor(TidemarkCluster cluster) throws Exception {

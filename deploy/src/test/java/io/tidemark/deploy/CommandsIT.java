@@ -148,6 +148,45 @@ class CommandsIT {
     }
 
     @Test
+    void aPositionBeyondTheEndOrAMisspelledGroupChangesNothing() throws Exception {
+        runOk("", "topics", "create", "kept", "--partitions", "1");
+        runOk(numbers(3), "produce", "kept");
+        runOk("", "groups", "reset", "keepers", "--topic", "kept", "--to", "1");
+        Path file = Files.writeString(temporary.resolve("offsets"),
+                "{\"topic\":\"kept\",\"partition\":0,\"offset\":9}");
+
+        assertRefused("write @1698253000000", "records", "delete", "kept", "--before", "1698253000000",
+                "--yes");
+        assertRefused("in the future", "records", "delete", "kept", "--before", "2999-01-01", "--yes");
+        assertRefused("names no partition", "records", "delete", "kept", "--before", "1", "-p", ",", "--yes");
+        assertRefused("beyond the end of kept-0", "groups", "reset", "keepers", "--all-topics", "--to", "4");
+        assertRefused("beyond the end of kept-0", "groups", "reset", "keepers", "--file", file.toString());
+        assertRefused("there is 'keepers'", "groups", "reset", "kepers", "--topic", "kept", "--to", "0");
+        assertRefused("takes a time", "kafka-consumer-groups.sh", "--reset-offsets", "--group", "keepers",
+                "--all-topics", "--to-datetime", "1698253000000", "--execute");
+        assertRefused("in both", "topics", "alter", "kept", "--config", "retention.ms=-1", "--delete-config",
+                "retention.ms");
+
+        assertThat(runOk("", "consume", "kept", "--group", "keepers", "--until-end")).isEqualTo("2\n3\n");
+        assertThat(runOk("", "groups", "reset", "kepers", "--topic", "kept", "--to", "0", "--create"))
+                .startsWith("The new group 'kepers' goes on");
+    }
+
+    private void assertRefused(String reason, String... arguments) throws Exception {
+        Result result = run("", arguments);
+        assertThat(result.exitCode()).as(String.join(" ", arguments)).isNotZero();
+        assertThat(result.err()).contains(reason);
+    }
+
+    @Test
+    void theRequestTimeoutOfAnApplicationsFileSuitsTheCommands() throws Exception {
+        Path settings = Files.writeString(temporary.resolve("client.properties"),
+                "request.timeout.ms=30000\n");
+        assertThat(runOk("", "perf", "produce", "--records", "5", "--warm-up", "0s", "--command-config",
+                settings.toString())).startsWith("Wrote 5 records");
+    }
+
+    @Test
     void oddNamesStayOnTheirLines() throws Exception {
         runOk("", "topics", "create", "odd", "--partitions", "2");
         runOk(numbers(4), "produce", "odd", "--partition", "0");

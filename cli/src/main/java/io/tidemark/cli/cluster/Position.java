@@ -33,7 +33,12 @@ public sealed interface Position {
     record BeforeEnd(long offsets) implements Position {}
 
     /** The first record that is not older than this time. */
-    record AtTime(long timestampMs) implements Position {}
+    record AtTime(long timestampMs) implements Position {
+        public AtTime {
+            // In the protocol, negative times stand for the ends of the log.
+            timestampMs = Math.max(0, timestampMs);
+        }
+    }
 
     /**
      * Parses one of {@link #FORMS}, or a form of similar tools that means the same; throws {@link DateTimeException} or
@@ -70,6 +75,10 @@ public sealed interface Position {
     final class Converter implements ITypeConverter<Position> {
         @Override
         public Position convert(String text) {
+            if (text.matches("\\d+M"))
+                throw new TypeConversionException(
+                        "'%s' may be minutes or months; write %s for minutes, or days such as 30d"
+                                .formatted(text, text.toLowerCase(Locale.ROOT)));
             try {
                 return parse(text, SystemClock.INSTANCE);
             } catch (DateTimeException | NumberFormatException e) {

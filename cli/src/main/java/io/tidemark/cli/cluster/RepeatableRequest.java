@@ -33,14 +33,15 @@ public final class RepeatableRequest {
                 if (!(e.getCause() instanceof TimeoutException)
                         || SystemClock.INSTANCE.monotonicNanos() - beganNanos > PATIENCE_NANOS)
                     throw e;
-                pause(e);
+                pause(PAUSE_MS, e);
             }
         }
     }
 
-    private static void pause(CommandException failure) throws CommandException {
+    /** Waits before the next attempt; throws the failure of the last one if the thread is interrupted. */
+    static void pause(long pauseMs, CommandException failure) throws CommandException {
         try {
-            TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+            TimeUnit.MILLISECONDS.sleep(pauseMs);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failure;

@@ -61,6 +61,9 @@ final class DescribeGroupCommand implements Callable<Integer> {
         if (problem != null)
             spec.commandLine().getErr().println(ConsoleText.sanitize(problem));
         freshness.require();
+        String unavailable = group.unavailable();
+        if (unavailable != null)
+            throw new CommandException(unavailable);
         return 0;
     }
 

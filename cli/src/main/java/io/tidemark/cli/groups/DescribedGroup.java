@@ -2,6 +2,7 @@ package io.tidemark.cli.groups;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.AvailableOffsets;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.groups.TimeLag.NextRecord;
@@ -18,15 +19,20 @@ import java.util.Objects;
 import java.util.TreeSet;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** A group with its members, offsets and lag. */
+/**
+ * A group with its members, offsets and lag.
+ *
+ * @param unavailable a sentence about the partitions whose lag is unknown; null if there are none
+ */
 public record DescribedGroup(ConsumerGroupDescription group,
-        List<PartitionLag> partitions) implements GroupView {
+        List<PartitionLag> partitions, @Nullable String unavailable) implements GroupView {
     private static final Comparator<TopicPartition> BY_NAME = Comparator.comparing(TopicPartition::topic)
             .thenComparingInt(TopicPartition::partition);
 
@@ -48,11 +54,11 @@ public record DescribedGroup(ConsumerGroupDescription group,
         TreeSet<TopicPartition> partitions = new TreeSet<>(BY_NAME);
         partitions.addAll(committed.keySet());
         partitions.addAll(assignees.keySet());
-        Map<TopicPartition, Long> ends = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED)
-                .latest(partitions);
+        AvailableOffsets ends = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED)
+                .available(partitions, OffsetSpec.latest());
         return new DescribedGroup(group, partitions.stream().map(each -> new PartitionLag(each,
-                offset(committed.get(each)), Objects.requireNonNull(ends.get(each)), assignees.get(each)))
-                .toList());
+                offset(committed.get(each)), ends.offsets().get(each), assignees.get(each)))
+                .toList(), ends.problem());
     }
 
     private static Map<TopicPartition, MemberDescription> assignees(ConsumerGroupDescription group) {
@@ -74,7 +80,7 @@ public record DescribedGroup(ConsumerGroupDescription group,
 
     @Override
     public List<NextRecord> nextRecords() {
-        return partitions.stream().filter(each -> each.committed() != null)
+        return partitions.stream().filter(each -> each.lag() != null)
                 .map(each -> new NextRecord(each.partition(), Objects.requireNonNull(each.committed()),
                         Objects.requireNonNull(each.lag())))
                 .toList();
@@ -82,8 +88,9 @@ public record DescribedGroup(ConsumerGroupDescription group,
 
     @Override
     public void print(PrintWriter out, Map<TopicPartition, Long> agesMs) {
-        out.println("%s: %s, %s, lag %,d%s".formatted(ConsoleText.sanitize(group.groupId()),
-                group.groupState(), ConsoleText.count(group.members().size(), "member"), totalLag(),
+        out.println("%s: %s, %s, lag %s%s".formatted(ConsoleText.sanitize(group.groupId()),
+                group.groupState(), ConsoleText.count(group.members().size(), "member"),
+                GroupView.lag(totalLag(), unavailable),
                 group.groupEpoch().map(epoch -> ", epoch " + epoch).orElse("")));
         printPartitions(out, agesMs);
     }
@@ -94,7 +101,8 @@ public record DescribedGroup(ConsumerGroupDescription group,
         for (PartitionLag each : partitions) {
             MemberDescription member = each.member();
             table.row(each.partition().topic(), each.partition().partition(),
-                    each.committed() == null ? "none" : each.committed(), each.end(), each.lag(),
+                    each.committed() == null ? "none" : each.committed(),
+                    each.end() == null ? "unknown" : each.end(), each.lag(),
                     TimeLag.textIfKnown(agesMs.get(each.partition())),
                     member == null ? null : member.consumerId(),
                     member == null ? null : GroupView.address(member.host()));
@@ -143,7 +151,7 @@ public record DescribedGroup(ConsumerGroupDescription group,
         json.writeStringField("topic", partition.partition().topic());
         json.writeNumberField("partition", partition.partition().partition());
         GroupView.writeNumber(json, "committed", partition.committed());
-        json.writeNumberField("end", partition.end());
+        GroupView.writeNumber(json, "end", partition.end());
         GroupView.writeNumber(json, "lag", partition.lag());
         GroupView.writeNumber(json, "behindMs", ageMs);
         MemberDescription member = partition.member();

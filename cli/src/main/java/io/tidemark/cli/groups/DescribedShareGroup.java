@@ -2,6 +2,7 @@ package io.tidemark.cli.groups;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.AvailableOffsets;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.groups.TimeLag.NextRecord;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.ShareMemberDescription;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
@@ -29,19 +31,20 @@ import org.jspecify.annotations.Nullable;
 
 /** A share group with its members, its lag, and its records in flight where the nodes report them. */
 record DescribedShareGroup(ShareGroupDescription group, List<SharedPartition> partitions,
-        RecordsInFlight inFlight) implements GroupView {
+        RecordsInFlight inFlight, @Nullable String unavailable) implements GroupView {
     /**
      * The group's progress in a partition.
      *
      * @param start the offset before which the group is done with all records; null if it has fetched none yet
-     * @param end the end offset of the log
+     * @param end the end offset of the log; null if the partition is unavailable
      * @param lag the number of records that the group is not done with; null if unknown
      * @param inFlight what its leader reports; null if unknown
      */
-    record SharedPartition(TopicPartition partition, @Nullable Long start, long end, @Nullable Long lag,
+    record SharedPartition(TopicPartition partition, @Nullable Long start, @Nullable Long end,
+            @Nullable Long lag,
             @Nullable SharePartitionStatus inFlight) {
         static SharedPartition of(TopicPartition partition, @Nullable SharePartitionOffsetInfo stored,
-                long end, @Nullable SharePartitionStatus inFlight) {
+                @Nullable Long end, @Nullable SharePartitionStatus inFlight) {
             // The leader stores the start with the next acknowledgement, so its own is newer.
             Long start = inFlight != null ? (Long) inFlight.getStartOffset()
                     : stored != null ? (Long) stored.startOffset() : null;
@@ -64,15 +67,15 @@ record DescribedShareGroup(ShareGroupDescription group, List<SharedPartition> pa
         RecordsInFlight inFlight = RecordsInFlight.read(clusterClient, group.groupId());
         Set<TopicPartition> partitions = new HashSet<>(offsets.keySet());
         group.members().forEach(each -> partitions.addAll(each.assignment().topicPartitions()));
-        Map<TopicPartition, Long> ends = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED)
-                .latest(partitions);
+        AvailableOffsets ends = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED)
+                .available(partitions, OffsetSpec.latest());
         return new DescribedShareGroup(group, partitions.stream()
                 .sorted(Comparator.comparing(TopicPartition::topic)
                         .thenComparingInt(TopicPartition::partition))
                 .map(each -> SharedPartition.of(each,
                         offsets.getOrDefault(each, Optional.empty()).orElse(null),
-                        Objects.requireNonNull(ends.get(each)), inFlight.partitions().get(each)))
-                .toList(), inFlight);
+                        ends.offsets().get(each), inFlight.partitions().get(each)))
+                .toList(), inFlight, ends.problem());
     }
 
     @Override
@@ -87,7 +90,8 @@ record DescribedShareGroup(ShareGroupDescription group, List<SharedPartition> pa
 
     @Override
     public List<NextRecord> nextRecords() {
-        return partitions.stream().filter(each -> each.start() != null && each.lag() != null)
+        return partitions.stream()
+                .filter(each -> each.start() != null && each.end() != null && each.lag() != null)
                 .map(each -> new NextRecord(each.partition(), Objects.requireNonNull(each.start()),
                         Objects.requireNonNull(each.lag())))
                 .toList();
@@ -95,8 +99,9 @@ record DescribedShareGroup(ShareGroupDescription group, List<SharedPartition> pa
 
     @Override
     public void print(PrintWriter out, Map<TopicPartition, Long> agesMs) {
-        out.println("%s: %s, %s, lag %,d%s, epoch %d".formatted(ConsoleText.sanitize(group.groupId()),
-                group.groupState(), ConsoleText.count(group.members().size(), "member"), totalLag(),
+        out.println("%s: %s, %s, lag %s%s, epoch %d".formatted(ConsoleText.sanitize(group.groupId()),
+                group.groupState(), ConsoleText.count(group.members().size(), "member"),
+                GroupView.lag(totalLag(), unavailable),
                 inFlight.partitions().isEmpty() ? "" : ", %,d in flight".formatted(inFlight.acquired()),
                 group.groupEpoch()));
         Table table = new Table("TOPIC", "PARTITION", "START", "END", "LAG", "BEHIND", "IN FLIGHT", "FOR",
@@ -104,7 +109,8 @@ record DescribedShareGroup(ShareGroupDescription group, List<SharedPartition> pa
         for (SharedPartition each : partitions) {
             SharePartitionStatus status = each.inFlight();
             table.row(each.partition().topic(), each.partition().partition(),
-                    each.start() == null ? "none" : each.start(), each.end(), each.lag(),
+                    each.start() == null ? "none" : each.start(),
+                    each.end() == null ? "unknown" : each.end(), each.lag(),
                     TimeLag.textIfKnown(agesMs.get(each.partition())),
                     status == null ? null : status.getAcquired(),
                     status == null || !status.hasOldestAcquisitionMs() ? null
@@ -159,7 +165,7 @@ record DescribedShareGroup(ShareGroupDescription group, List<SharedPartition> pa
         json.writeStringField("topic", partition.partition().topic());
         json.writeNumberField("partition", partition.partition().partition());
         GroupView.writeNumber(json, "start", partition.start());
-        json.writeNumberField("end", partition.end());
+        GroupView.writeNumber(json, "end", partition.end());
         GroupView.writeNumber(json, "lag", partition.lag());
         GroupView.writeNumber(json, "behindMs", ageMs);
         SharePartitionStatus status = partition.inFlight();

@@ -23,6 +23,7 @@ import org.apache.kafka.clients.admin.StreamsGroupMemberAssignment.TaskIds;
 import org.apache.kafka.clients.admin.StreamsGroupMemberDescription;
 import org.apache.kafka.clients.admin.StreamsGroupSubtopologyDescription;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A streams group with its topology, the tasks of its members, and its lag.
@@ -44,11 +45,17 @@ record DescribedStreamsGroup(StreamsGroupDescription group, StreamsTopics topics
     }
 
     @Override
+    public @Nullable String unavailable() {
+        return consumers.unavailable();
+    }
+
+    @Override
     public void print(PrintWriter out, Map<TopicPartition, Long> agesMs) {
-        out.println("%s: %s, %s, lag %,d, epoch %d, topology epoch %d".formatted(
+        out.println("%s: %s, %s, lag %s, epoch %d, topology epoch %d".formatted(
                 ConsoleText.sanitize(group.groupId()), group.groupState(),
-                ConsoleText.count(group.members().size(), "member"), consumers.totalLag(),
-                group.groupEpoch(), group.topologyEpoch()));
+                ConsoleText.count(group.members().size(), "member"),
+                GroupView.lag(consumers.totalLag(), unavailable()), group.groupEpoch(),
+                group.topologyEpoch()));
         if (!topics.missing().isEmpty())
             out.println("Missing topics: " + ConsoleText.sanitize(String.join(", ", topics.missing())));
         consumers.printPartitions(out, agesMs);

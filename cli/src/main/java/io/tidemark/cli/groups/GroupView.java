@@ -2,6 +2,7 @@ package io.tidemark.cli.groups;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.groups.TimeLag.NextRecord;
+import io.tidemark.cli.show.ConsoleText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -27,6 +28,15 @@ interface GroupView {
     /** A sentence about what is missing in the output; null if it is complete. */
     default @Nullable String problem() {
         return null;
+    }
+
+    /** A sentence about the partitions whose lag is unknown; null if there are none. */
+    @Nullable
+    String unavailable();
+
+    /** Formats the lag of a group, which is a lower bound if partitions are unavailable. */
+    static String lag(long known, @Nullable String unavailable) {
+        return (unavailable == null ? "" : "at least ") + ConsoleText.number(known);
     }
 
     /** Removes the slash that Kafka puts before an address. */

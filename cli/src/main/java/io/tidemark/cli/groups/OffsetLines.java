@@ -85,13 +85,20 @@ final class OffsetLines {
             json.nextToken();
             switch (name) {
                 case "topic" -> topic = json.getValueAsString();
-                case "partition" -> partition = json.getValueAsInt(-1);
-                case "offset" -> offset = json.getValueAsLong(-1);
+                case "partition" -> partition = isWholeNumber(json) ? json.getValueAsInt(-1) : -1;
+                case "offset" -> offset = isWholeNumber(json) ? json.getValueAsLong(-1) : -1;
                 default -> json.skipChildren();
             }
         }
         if (topic == null || partition < 0 || offset < 0)
             throw new IOException("line " + line + " has no topic, partition and offset");
-        offsets.put(new TopicPartition(topic, partition), offset);
+        Long earlier = offsets.put(new TopicPartition(topic, partition), offset);
+        if (earlier != null && earlier != offset)
+            throw new IOException("line " + line + " has a second offset for its partition");
+    }
+
+    /** The parser would take {@code true} for 1, and round fractions. */
+    private static boolean isWholeNumber(JsonParser json) throws IOException {
+        return json.getText().matches("\\d+");
     }
 }

@@ -12,8 +12,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
@@ -28,7 +30,8 @@ import picocli.CommandLine.Spec;
 
 /** Sets the offsets of a group. */
 @Command(name = "reset", description = "Sets where a group goes on, with one of --to, --shift and --file. The group must have no members; one that "
-        + "does not exist is made.", footer = {"", "Examples:",
+        + "does not exist is created, unless its name resembles that of another group.", footer = {"",
+            "Examples:",
             "  tidemark groups reset billing --topic orders --to 2h --dry-run",
             "  tidemark groups reset billing --all-topics --shift -100",
             "  tidemark groups reset billing --file billing.jsonl"})
@@ -55,6 +58,9 @@ final class ResetGroupCommand implements Callable<Integer> {
     @Option(names = "--file", paramLabel = "FILE", description = "The offsets that 'groups export' has printed; --topic and --all-topics select some of them.")
     private @Nullable Path file;
 
+    @Option(names = "--create", description = "Create the group if it does not exist, even if another one has a similar name.")
+    private boolean isCreating;
+
     @Option(names = "--dry-run", description = "Change nothing, only show what would be.")
     private boolean dryRun;
 
@@ -66,10 +72,14 @@ final class ResetGroupCommand implements Callable<Integer> {
         check();
         Map<TopicPartition, Long> saved = file == null ? Map.of() : OffsetLines.read(file);
         OffsetChanges changes;
+        boolean isNew;
         try (ClusterClient clusterClient = options.connect()) {
             StoredOffsets stored = StoredOffsets.of(clusterClient, name);
             stored.requireNoMembers();
             Map<TopicPartition, OffsetAndMetadata> before = stored.read();
+            isNew = !stored.exists();
+            if (isNew && !isCreating)
+                requireNoSimilarGroup(clusterClient);
             List<TopicPartition> partitions = partitions(clusterClient, before, saved);
             Map<TopicPartition, OffsetAndMetadata> after = new HashMap<>();
             offsets(clusterClient, partitions, before, saved)
@@ -78,8 +88,18 @@ final class ResetGroupCommand implements Callable<Integer> {
                 stored.write(after);
             changes = new OffsetChanges(name, partitions, before, after);
         }
-        print(changes);
+        print(changes, isNew);
         return 0;
+    }
+
+    private void requireNoSimilarGroup(ClusterClient clusterClient) throws CommandException {
+        Optional<String> similar = NewGroupName.resembles(name, clusterClient
+                .await(clusterClient.admin().listGroups().valid()).stream().map(GroupListing::groupId)
+                .toList());
+        if (similar.isPresent())
+            throw new CommandException(ConsoleText.sanitize(
+                    "There is no group '%s', but there is '%s'; use that name, or --create for a new group"
+                            .formatted(name, similar.get())));
     }
 
     private void check() {
@@ -107,18 +127,18 @@ final class ResetGroupCommand implements Callable<Integer> {
         return partitions;
     }
 
-    /** The new offsets, limited to the ranges of the logs. */
+    /** The new offsets. A shift stops at the ends of a log; an offset beyond its end is refused. */
     private Map<TopicPartition, Long> offsets(ClusterClient clusterClient, List<TopicPartition> partitions,
             Map<TopicPartition, OffsetAndMetadata> before, Map<TopicPartition, Long> saved)
             throws CommandException {
         LogOffsets log = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED);
         if (to != null)
-            return log.at(to, partitions);
+            return log.notBeyondEnd(to, partitions);
         Map<TopicPartition, Long> wanted = new HashMap<>();
         for (TopicPartition each : partitions)
             wanted.put(each, shift == null ? Objects.requireNonNull(saved.get(each))
                     : shifted(each, before.get(each), shift));
-        return log.nearest(wanted);
+        return shift == null ? log.notBeyondEnd(wanted) : log.nearest(wanted);
     }
 
     private static long shifted(TopicPartition partition, @Nullable OffsetAndMetadata committed, long by)
@@ -126,10 +146,10 @@ final class ResetGroupCommand implements Callable<Integer> {
         if (committed == null)
             throw new CommandException("The group has no offset in " + partition
                     + " that could be shifted; --to sets one");
-        return Math.max(0, committed.offset() + by);
+        return committed.offset() + Math.min(by, Long.MAX_VALUE - committed.offset());
     }
 
-    private void print(OffsetChanges changes) {
+    private void print(OffsetChanges changes, boolean isNew) {
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             changes.printJson(out, dryRun);
@@ -137,7 +157,8 @@ final class ResetGroupCommand implements Callable<Integer> {
         }
         String topic = changes.onlyTopic();
         out.println(
-                "'%s' %s%s from:".formatted(ConsoleText.sanitize(name), dryRun ? "would go on" : "goes on",
+                "%s'%s' %s%s from:".formatted(isNew ? "The new group " : "", ConsoleText.sanitize(name),
+                        dryRun ? "would go on" : "goes on",
                         topic == null ? "" : " in '" + ConsoleText.sanitize(topic) + "'"));
         changes.print(out);
     }

@@ -18,11 +18,13 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param members the number of the group's members; 0 also for a group that does not exist
  */
-record StoredOffsets(ClusterClient clusterClient, String group, boolean isShareGroup, int members) {
+record StoredOffsets(ClusterClient clusterClient, String group, boolean exists, boolean isShareGroup,
+        int members) {
     /** Finds out what kind of group it is; one that does not exist becomes a group of consumers with its first offset. */
     static StoredOffsets of(ClusterClient clusterClient, String group) throws CommandException {
         Optional<KnownGroup> known = KnownGroup.find(clusterClient, group, null);
-        return new StoredOffsets(clusterClient, group, known.orElse(null) instanceof KnownGroup.Share,
+        return new StoredOffsets(clusterClient, group, known.isPresent(),
+                known.orElse(null) instanceof KnownGroup.Share,
                 known.map(KnownGroup::members).orElse(0));
     }
 

@@ -25,6 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -66,13 +67,16 @@ final class DeleteRecordsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandException {
+        if (chosen.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("--partition"))
+            throw new ParameterException(spec.commandLine(),
+                    "--partition names no partition; leave it out for all");
         try (ClusterClient clusterClient = options.connect()) {
             List<TopicPartition> partitions = TopicPartitions.read(clusterClient, topic, chosen,
                     AclOperation.DELETE);
             checkPolicy(clusterClient);
             LogOffsets offsets = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED);
             List<Deletion> deletions = Deletion.of(offsets.earliest(partitions),
-                    offsets.at(before, partitions));
+                    offsets.notBeyondEnd(before, partitions));
             if (!dryRun && !isSure)
                 throw new CommandException(
                         "Nothing is deleted yet: %s of '%s' would be gone for good; --yes does it"

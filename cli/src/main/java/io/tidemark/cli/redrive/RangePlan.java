@@ -52,7 +52,7 @@ final class RangePlan {
                 letters.stream().filter(each -> !progress.containsKey(each)).toList(), starts);
         Map<TopicPartition, Long> firsts = from == null ? starts : log.at(from, letters);
         Map<TopicPartition, Long> latest = log.latest(letters);
-        Map<TopicPartition, Long> ends = to == null ? latest : log.at(to, letters);
+        Map<TopicPartition, Long> ends = to == null ? latest : log.notBeyondEnd(to, letters);
         List<LetterRange> ranges = new ArrayList<>();
         for (TopicPartition each : letters) {
             HandledLetters handled = progress.getOrDefault(each,

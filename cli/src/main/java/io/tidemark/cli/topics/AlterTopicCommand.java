@@ -68,6 +68,11 @@ final class AlterTopicCommand implements Callable<Integer> {
         if (partitions == null && change.isEmpty())
             throw new ParameterException(spec.commandLine(),
                     "Say what to change, with --partitions, --config or --delete-config");
+        for (String key : deletedConfigs) {
+            if (configs.containsKey(key))
+                throw new ParameterException(spec.commandLine(),
+                        key + " is in both --config and --delete-config; keep one of them");
+        }
         Table table = new Table("SETTING", "BEFORE", "AFTER");
         boolean hasMorePartitions;
         try (ClusterClient clusterClient = options.connect()) {

@@ -9,7 +9,9 @@ import io.tidemark.cli.show.ConsoleText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
@@ -50,7 +52,7 @@ final class DeleteTopicsCommand implements Callable<Integer> {
                 throw new CommandException(
                         "Nothing is deleted yet: '%s' would be gone for good, with %s; --yes does it"
                                 .formatted(String.join("', '", names),
-                                        ConsoleText.count(records(clusterClient, partitions), "record")));
+                                        records(clusterClient, partitions)));
             clusterClient.await(clusterClient.admin().deleteTopics(names).all());
         }
         names.forEach(name -> spec.commandLine().getOut().println("Deleted '" + name + "'"));
@@ -63,13 +65,15 @@ final class DeleteTopicsCommand implements Callable<Integer> {
     }
 
     /** The number of offsets in the logs; compacted logs have fewer records. */
-    private static long records(ClusterClient clusterClient, List<TopicPartition> partitions)
+    private static String records(ClusterClient clusterClient, List<TopicPartition> partitions)
             throws CommandException {
         LogOffsets offsets = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED);
-        return sum(offsets.latest(partitions)) - sum(offsets.earliest(partitions));
-    }
-
-    private static long sum(Map<TopicPartition, Long> offsets) {
-        return offsets.values().stream().mapToLong(Long::longValue).sum();
+        Map<TopicPartition, Long> starts = offsets.available(partitions, OffsetSpec.earliest()).offsets();
+        Map<TopicPartition, Long> ends = offsets.available(starts.keySet(), OffsetSpec.latest()).offsets();
+        long records = ends.entrySet().stream()
+                .mapToLong(end -> end.getValue() - Objects.requireNonNull(starts.get(end.getKey()))).sum();
+        long unavailable = partitions.stream().distinct().count() - ends.size();
+        return ConsoleText.count(records, "record") + (unavailable == 0 ? ""
+                : " and those of " + ConsoleText.count(unavailable, "unavailable partition"));
     }
 }

@@ -46,6 +46,18 @@ class PositionTest {
         assertThat(Position.parse("-5", clock)).isEqualTo(new BeforeEnd(5));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"36500d", "1969-12-31T23:59:59.999", "0226-01-31"})
+    void aTimeBefore1970DoesNotBecomeOneOfTheProtocolsNamesForAnEnd(String text) {
+        assertThat(((AtTime) Position.parse(text, clock)).timestampMs()).isZero();
+    }
+
+    @Test
+    void monthsAreNotTakenForMinutes() {
+        assertThatThrownBy(() -> new Converter().convert("6M")).isInstanceOf(TypeConversionException.class)
+                .hasMessageContaining("write 6m for minutes");
+    }
+
     @Test
     void aDurationIsThatLongAgo() {
         assertThat(Position.parse("2h", clock))

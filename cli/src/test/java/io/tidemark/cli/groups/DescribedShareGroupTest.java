@@ -32,9 +32,9 @@ class DescribedShareGroupTest {
                 new ShareGroupDescription("pack", List.of(new ShareMemberDescription("m1", Optional.empty(),
                         "worker\u001b[31m", "/10.0.0.1", new ShareMemberAssignment(Set.of(PARTITION)), 7)),
                         GroupState.STABLE, Node.noNode(), 7, 7),
-                List.of(SharedPartition.of(PARTITION, STORED, 12, status),
-                        SharedPartition.of(new TopicPartition("orders", 1), null, 3, null)),
-                new RecordsInFlight(status == null ? Map.of() : Map.of(PARTITION, status), null));
+                List.of(SharedPartition.of(PARTITION, STORED, 12L, status),
+                        SharedPartition.of(new TopicPartition("orders", 1), null, 3L, null)),
+                new RecordsInFlight(status == null ? Map.of() : Map.of(PARTITION, status), null), null);
     }
 
     private static String print(DescribedShareGroup group) {

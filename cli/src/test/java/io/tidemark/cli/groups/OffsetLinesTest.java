@@ -50,6 +50,15 @@ class OffsetLinesTest {
                 .hasMessageContaining("NoSuchFileException");
     }
 
+    @Test
+    void anAmbiguousOffsetIsRefused() {
+        String line = "{\"topic\":\"a\",\"partition\":0,\"offset\":%s}\n";
+        assertThatThrownBy(() -> read(line.formatted(1) + line.formatted(2)))
+                .hasMessageContaining("line 2 has a second offset for its partition");
+        assertThatThrownBy(() -> read(line.formatted(true))).hasMessageContaining("line 1 has no");
+        assertThatThrownBy(() -> read(line.formatted("1.2E+7"))).hasMessageContaining("line 1 has no");
+    }
+
     private Map<TopicPartition, Long> read(String text) throws IOException, CommandException {
         return OffsetLines.read(Files.writeString(folder.resolve("offsets"), text));
     }

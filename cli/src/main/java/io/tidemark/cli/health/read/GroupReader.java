@@ -2,6 +2,7 @@ package io.tidemark.cli.health.read;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.groups.kind.KnownGroup;
 import io.tidemark.cli.groups.kind.KnownGroup.Consumers;
 import io.tidemark.cli.groups.kind.KnownGroup.Share;
@@ -11,24 +12,21 @@ import io.tidemark.cli.health.ObservedGroup;
 import io.tidemark.cli.health.ObservedGroup.OpenTransaction;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.common.port.Clock;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
-import org.apache.kafka.clients.admin.ListOffsetsOptions;
-import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.jspecify.annotations.Nullable;
@@ -80,13 +78,14 @@ public final class GroupReader {
         TreeSet<TopicPartition> partitions = new TreeSet<>(BY_NAME);
         partitions.addAll(first.committed().keySet());
         partitions.addAll(first.assignees().keySet());
-        Map<TopicPartition, Long> starts = offsets(partitions, OffsetSpec.earliest());
-        Map<TopicPartition, Long> ends = offsets(partitions, OffsetSpec.latest());
+        LogOffsets log = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED);
+        Map<TopicPartition, Long> starts = log.available(partitions, OffsetSpec.earliest()).offsets();
+        Map<TopicPartition, Long> ends = log.available(starts.keySet(), OffsetSpec.latest()).offsets();
         Watched watched = watch(groupId, first, ends, progress);
         Sample last = watched.last();
         Map<TopicPartition, OpenTransaction> transactions = new TransactionReader(clusterClient.admin(),
                 clock)
-                .read(partitions);
+                .read(ends.keySet());
         return new ObservedGroup(groupId, last.group().groupState().toString(), watched.isRebalancing(),
                 last.group().members().size(),
                 partitions.stream().map(each -> new ObservedGroup.Progress(each.topic(), each.partition(),
@@ -176,26 +175,5 @@ public final class GroupReader {
                 throw e;
         }
         return committed;
-    }
-
-    /** The offsets of those partitions whose leader responds. */
-    private Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec spec)
-            throws CommandException {
-        Map<TopicPartition, OffsetSpec> specs = new HashMap<>();
-        partitions.forEach(each -> specs.put(each, spec));
-        ListOffsetsResult result = clusterClient.admin().listOffsets(specs,
-                new ListOffsetsOptions().timeoutMs(TransactionReader.TIMEOUT_MS));
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        for (TopicPartition partition : partitions) {
-            try {
-                offsets.put(partition, result.partitionResult(partition).get().offset());
-            } catch (ExecutionException withoutLeader) {
-                offsets.remove(partition);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new CommandException("It was stopped before its end", e);
-            }
-        }
-        return offsets;
     }
 }

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.common.IsolationLevel;
@@ -98,14 +99,15 @@ public final class ShareGroupReader {
         return settings(ConfigResource.Type.BROKER, broker.idString()).isTrue(CREATES_TOPICS);
     }
 
-    /** The letters from the first one on that was not sent back. */
+    /** The letters from the first one on that was not sent back, in the partitions that are available. */
     private long waiting(String groupId, List<TopicPartition> partitions) throws CommandException {
         LogOffsets log = new LogOffsets(clusterClient, IsolationLevel.READ_COMMITTED);
-        Map<TopicPartition, Long> starts = log.earliest(partitions);
+        Map<TopicPartition, Long> starts = log.available(partitions, OffsetSpec.earliest()).offsets();
         Map<TopicPartition, Long> handled = GroupReader.committed(clusterClient,
                 ShareGroupOffsets.redriveGroup(groupId));
         long waiting = 0;
-        for (Map.Entry<TopicPartition, Long> end : log.latest(partitions).entrySet()) {
+        for (Map.Entry<TopicPartition, Long> end : log.available(starts.keySet(), OffsetSpec.latest())
+                .offsets().entrySet()) {
             long start = Objects.requireNonNull(starts.get(end.getKey()));
             waiting += Math.max(0,
                     end.getValue() - Math.max(start, handled.getOrDefault(end.getKey(), start)));

@@ -41,6 +41,8 @@ final class GroupDescriber {
                 GroupTables.offsets(name, isVerbose ? GroupOffsets.committed(clusterClient, name) : null)
                         .print(out,
                                 group.partitions());
+                if (group.unavailable() != null)
+                    err.println(group.unavailable());
             } else {
                 ConsumerGroupDescription group = read(name);
                 begin(group);

@@ -153,7 +153,8 @@ public final class KafkaConsumerGroups implements Callable<Integer>, OptionHints
             new GroupDescriber(clusterClient, out, spec.commandLine().getErr()).describe(names, view(),
                     verbose);
         else if (scenario != null)
-            reset(new OffsetReset(clusterClient, scenario, allTopics ? List.of() : topics), names, out);
+            reset(new OffsetReset(clusterClient, scenario, allTopics ? List.of() : topics,
+                    spec.commandLine().getErr()), names, out);
         return true;
     }
 

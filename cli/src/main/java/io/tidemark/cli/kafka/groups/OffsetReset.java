@@ -5,6 +5,7 @@ import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.groups.GroupOffsets;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,17 +27,19 @@ final class OffsetReset {
     private final LogOffsets log;
     private final ResetScenario scenario;
     private final List<String> topics;
+    private final PrintWriter err;
 
     /**
      * Creates it for one scenario.
      *
      * @param topics the values of {@code --topic}; empty for all topics in which a group has offsets
      */
-    OffsetReset(ClusterClient clusterClient, ResetScenario scenario, List<String> topics) {
+    OffsetReset(ClusterClient clusterClient, ResetScenario scenario, List<String> topics, PrintWriter err) {
         this.clusterClient = clusterClient;
         this.log = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED);
         this.scenario = scenario;
         this.topics = topics;
+        this.err = err;
     }
 
     /**
@@ -83,7 +86,7 @@ final class OffsetReset {
         Map<TopicPartition, OffsetAndMetadata> committed = GroupOffsets.committed(clusterClient, group);
         Collection<TopicPartition> partitions = topics.isEmpty() ? committed.keySet()
                 : TopicSelection.partitions(clusterClient, topics);
-        return scenario.offsets(log, partitions, committed);
+        return scenario.offsets(log, partitions, committed, err);
     }
 
     private Map<TopicPartition, Long> fromFile(String group, Path file) throws CommandException {
@@ -92,7 +95,7 @@ final class OffsetReset {
             if (offsets == null)
                 throw new CommandException(
                         "The file of --from-file has no offsets of the group '" + group + "'");
-            return ResetScenario.nearest(log, offsets);
+            return ResetScenario.nearest(log, offsets, err);
         } catch (IOException e) {
             throw new CommandException("The file of --from-file cannot be read: " + e.getMessage(), e);
         }

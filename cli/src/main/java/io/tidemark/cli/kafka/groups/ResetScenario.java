@@ -4,12 +4,13 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.Position;
 import io.tidemark.common.port.SystemClock;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -49,9 +50,11 @@ final class ResetScenario {
 
     /** Returns the new offset of each partition. */
     Map<TopicPartition, Long> offsets(LogOffsets log, Collection<TopicPartition> partitions,
-            Map<TopicPartition, OffsetAndMetadata> committed) throws CommandException {
+            Map<TopicPartition, OffsetAndMetadata> committed, PrintWriter err) throws CommandException {
         if (shiftBy != null)
-            return nearest(log, shifted(partitions, committed, shiftBy));
+            return nearest(log, shifted(partitions, committed, shiftBy), err);
+        if (toOffset != null)
+            return nearest(log, same(partitions, toOffset), err);
         if (!toCurrent)
             return log.at(position(), partitions);
         Map<TopicPartition, Long> offsets = new HashMap<>(log.latest(partitions));
@@ -62,9 +65,14 @@ final class ResetScenario {
         return offsets;
     }
 
-    private Position position() {
-        if (toOffset != null)
-            return new Position.AtOffset(toOffset);
+    private static Map<TopicPartition, Long> same(Collection<TopicPartition> partitions, long offset) {
+        return partitions.stream().collect(Collectors.toMap(each -> each, _ -> offset));
+    }
+
+    private Position position() throws CommandException {
+        if (toDatetime != null && !(toDatetime instanceof Position.AtTime))
+            throw new CommandException("--to-datetime takes a time such as 2026-01-31T12:00:00.000, "
+                    + "or milliseconds since 1970 after an @");
         if (toDatetime != null)
             return toDatetime;
         if (byDuration != null)
@@ -85,18 +93,21 @@ final class ResetScenario {
             if (current == null)
                 throw new CommandException("The group has no offset in " + partition
                         + " that could be shifted; --to-offset, --to-earliest and --to-latest set one");
-            offsets.put(partition, current.offset() + by);
+            offsets.put(partition, current.offset() + Math.min(by, Long.MAX_VALUE - current.offset()));
         }
         return offsets;
     }
 
-    /** Replaces offsets outside of a log by the nearest one in it. */
-    static Map<TopicPartition, Long> nearest(LogOffsets log, Map<TopicPartition, Long> offsets)
+    /** Replaces offsets outside of a log by the nearest one in it, with a warning, as Kafka's tool does. */
+    static Map<TopicPartition, Long> nearest(LogOffsets log, Map<TopicPartition, Long> offsets,
+            PrintWriter err)
             throws CommandException {
-        Map<TopicPartition, Long> first = log.earliest(offsets.keySet());
-        Map<TopicPartition, Long> nearest = new HashMap<>(log.latest(offsets.keySet()));
-        nearest.replaceAll((partition, end) -> Math.clamp(Objects.requireNonNull(offsets.get(partition)),
-                Math.min(end, Objects.requireNonNull(first.get(partition))), end));
+        Map<TopicPartition, Long> nearest = log.nearest(offsets);
+        nearest.forEach((partition, offset) -> {
+            if (!offset.equals(offsets.get(partition)))
+                err.println("Warning: offset %d is outside of %s; the new offset is %d"
+                        .formatted(offsets.get(partition), partition, offset));
+        });
         return nearest;
     }
 }

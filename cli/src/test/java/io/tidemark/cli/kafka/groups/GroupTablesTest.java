@@ -21,8 +21,8 @@ class GroupTablesTest {
     void eachColumnIsThereInEachLine() {
         StringWriter text = new StringWriter();
         GroupTables.offsets("a group with a long\u001b name", null).print(new PrintWriter(text),
-                List.of(new PartitionLag(new TopicPartition("orders", 0), 3L, 5, null),
-                        new PartitionLag(new TopicPartition("orders", 1), null, 5, null)));
+                List.of(new PartitionLag(new TopicPartition("orders", 0), 3L, 5L, null),
+                        new PartitionLag(new TopicPartition("orders", 1), null, 5L, null)));
         assertThat(text.toString().lines()).containsExactly(
                 "GROUP                     TOPIC           PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG             CONSUMER-ID     HOST            CLIENT-ID",
                 "a group with a long? name orders          0          3               5               2               -               -               -",

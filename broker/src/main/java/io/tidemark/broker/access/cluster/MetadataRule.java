@@ -73,8 +73,10 @@ public final class MetadataRule implements AccessRule<MetadataRequestData, Metad
         List<MetadataRequestTopic> permitted = new ArrayList<>(topics.size());
         List<MetadataResponseTopic> refused = new ArrayList<>();
         for (MetadataRequestTopic each : topics) {
-            MetadataResponseTopic refusal = byId && !hasId(each) ? null
-                    : refusal(each, request.body(), access);
+            // The handler ignores names next to ids, but would serve them unchecked once all ids are refused.
+            if (byId && !hasId(each))
+                continue;
+            MetadataResponseTopic refusal = refusal(each, request.body(), access);
             if (refusal == null)
                 permitted.add(each);
             else

@@ -8,6 +8,7 @@ import io.tidemark.broker.access.TopicNames;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
+import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -104,5 +105,13 @@ class MetadataRuleTest {
                 .apply(response("open"))
                 .topics().find("open");
         assertThat(topic.topicAuthorizedOperations()).isEqualTo(1 << AclOperation.DESCRIBE.code());
+    }
+
+    @Test
+    void namesNextToARefusedIdDoNotReachTheHandler() {
+        MetadataRequestData request = new MetadataRequestData().setTopics(List.of(
+                new MetadataRequestTopic().setName(null).setTopicId(new Uuid(9, 9)),
+                new MetadataRequestTopic().setName("secret"), new MetadataRequestTopic().setName("new")));
+        assertThat(restricted(VERSION, request, ON_OPEN).permitted().topics()).isEmpty();
     }
 }

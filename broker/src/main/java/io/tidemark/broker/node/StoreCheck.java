@@ -1,24 +1,17 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.ErrorResponses;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.port.Outcome;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
-import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -26,7 +19,7 @@ import org.apache.kafka.common.protocol.Errors;
 /**
  * Checks changes of this broker's TLS and SASL settings before they are forwarded to the controllers, which cannot read
  * its files. Kafka's clients send changes of a broker's config to that broker. A request with settings that cannot be
- * used is refused as a whole. Safe on any thread.
+ * used, or that are for another broker, is refused as a whole. Safe on any thread.
  */
 final class StoreCheck implements Forwarding {
     /** Tells in an exception why a configuration cannot be used; may block. */
@@ -34,7 +27,7 @@ final class StoreCheck implements Forwarding {
         void validate(DynamicBrokerConfig changed) throws IOException;
     }
 
-    private final String ownId;
+    private final int ownId;
     private final Forwarding controllers;
     private final Supplier<DynamicBrokerConfig> newest;
     private final Validator validator;
@@ -46,7 +39,7 @@ final class StoreCheck implements Forwarding {
      */
     StoreCheck(int nodeId, Forwarding controllers, Supplier<DynamicBrokerConfig> newest, Validator validator,
             Executor io) {
-        ownId = Integer.toString(nodeId);
+        ownId = nodeId;
         this.controllers = controllers;
         this.newest = newest;
         this.validator = validator;
@@ -56,50 +49,49 @@ final class StoreCheck implements Forwarding {
     @Override
     public void forward(ApiKeys key, short version, ApiMessage body, String principal, long timeoutMs,
             Consumer<Outcome<ApiMessage>> done) {
-        Map<String, Optional<String>> changes = body instanceof IncrementalAlterConfigsRequestData request
-                ? changes(request)
-                : Map.of();
-        if (changes.keySet().stream().noneMatch(name -> name.contains("ssl.") || name.contains("sasl."))) {
-            controllers.forward(key, version, body, principal, timeoutMs, done);
+        check(key, version, body, done,
+                () -> controllers.forward(key, version, body, principal, timeoutMs, done));
+    }
+
+    @Override
+    public void forwardFor(ApiRequest<?> client, ApiKeys key, short version, ApiMessage body, long timeoutMs,
+            Consumer<Outcome<ApiMessage>> done) {
+        check(key, version, body, done,
+                () -> controllers.forwardFor(client, key, version, body, timeoutMs, done));
+    }
+
+    private void check(ApiKeys key, short version, ApiMessage body, Consumer<Outcome<ApiMessage>> done,
+            Runnable forward) {
+        List<BrokerConfigChange> changes = BrokerConfigChange.in(body, () -> newest.get().ownValues())
+                .stream()
+                .filter(each -> each.brokerId() == ownId ? each.affectsSecurity() : each.setsSecurity())
+                .toList();
+        if (changes.isEmpty()) {
+            forward.run();
             return;
         }
         try {
-            io.execute(() -> {
-                try {
-                    validator.validate(newest.get().with(changes));
-                } catch (IOException e) {
-                    done.accept(new Outcome.Answered<>(
-                            refusal((IncrementalAlterConfigsRequestData) body,
-                                    String.valueOf(e.getMessage()))));
-                    return;
-                }
-                controllers.forward(key, version, body, principal, timeoutMs, done);
-            });
+            io.execute(() -> problem(changes).ifPresentOrElse(reason -> done.accept(new Outcome.Answered<>(
+                    ErrorResponses.of(key, version, body, Errors.INVALID_REQUEST, reason))), forward));
         } catch (RejectedExecutionException full) {
             done.accept(new Outcome.NotDone<>("The broker is too busy to check its settings."));
         }
     }
 
-    /** Returns the values that a request sets or deletes for this broker. */
-    private Map<String, Optional<String>> changes(IncrementalAlterConfigsRequestData request) {
-        Map<String, Optional<String>> changes = new HashMap<>();
-        for (AlterConfigsResource resource : request.resources()) {
-            if (resource.resourceType() != ConfigResource.Type.BROKER.id()
-                    || !resource.resourceName().equals(ownId))
-                continue;
-            for (AlterableConfig each : resource.configs())
-                changes.put(each.name(), each.configOperation() == OpType.DELETE.id() ? Optional.empty()
-                        : Optional.ofNullable(each.value()));
+    /** Returns why the changes are refused; empty if they are valid. May block. */
+    private Optional<String> problem(List<BrokerConfigChange> changes) {
+        for (BrokerConfigChange each : changes) {
+            if (each.brokerId() != ownId)
+                return Optional.of(
+                        "Broker %d cannot check the TLS and SASL settings of broker %d: send the request to"
+                                .formatted(ownId, each.brokerId()) + " that broker.");
         }
-        return changes;
-    }
-
-    private static ApiMessage refusal(IncrementalAlterConfigsRequestData request, String reason) {
-        List<AlterConfigsResourceResponse> refused = request.resources().stream()
-                .map(each -> new AlterConfigsResourceResponse().setResourceType(each.resourceType())
-                        .setResourceName(each.resourceName()).setErrorCode(Errors.INVALID_REQUEST.code())
-                        .setErrorMessage(reason))
-                .toList();
-        return new IncrementalAlterConfigsResponseData().setResponses(refused);
+        try {
+            // The controllers refuse a broker that is named twice.
+            validator.validate(newest.get().with(changes.getFirst().values()));
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
     }
 }

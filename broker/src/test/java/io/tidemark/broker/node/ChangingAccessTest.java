@@ -21,6 +21,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -33,7 +34,10 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
+import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -128,6 +132,21 @@ class ChangingAccessTest {
             revoke(write);
             assertThatThrownBy(() -> until(() -> send(producer, "sales") < 0))
                     .hasRootCauseInstanceOf(TopicAuthorizationException.class);
+        }
+    }
+
+    @Test
+    void aQuotaOnNewPartitionsReachesTheController() throws Exception {
+        admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
+                new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "eager")),
+                List.of(new ClientQuotaAlteration.Op("controller_mutation_rate", 0.001))))).all().get();
+        Map<String, Object> settings = settings("admin");
+        settings.put("client.id", "eager");
+        try (Admin eager = Admin.create(settings)) {
+            assertThatThrownBy(() -> eager.createTopics(
+                    List.of(new NewTopic("first", 1, (short) 1), new NewTopic("second", 1, (short) 1)),
+                    new CreateTopicsOptions().retryOnQuotaViolation(false)).all().get())
+                    .hasCauseInstanceOf(ThrottlingQuotaExceededException.class);
         }
     }
 

@@ -10,8 +10,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class StoreCheckTest {
     private static final String LOCATION = "listener.name.x.ssl.keystore.location";
+    private static final String MECHANISMS = "sasl.enabled.mechanisms";
 
     private final List<ApiMessage> forwarded = new ArrayList<>();
     private final List<Outcome<ApiMessage>> outcomes = new ArrayList<>();
@@ -41,14 +45,18 @@ class StoreCheckTest {
     }
 
     private void alter(String broker, String key, String value) {
+        alter(check, broker, key, OpType.SET, value);
+    }
+
+    private void alter(StoreCheck by, String broker, String key, OpType operation, String value) {
         AlterConfigsResource resource = new AlterConfigsResource()
                 .setResourceType(ConfigResource.Type.BROKER.id())
                 .setResourceName(broker);
         resource.configs().add(new AlterableConfig().setName(key).setValue(value)
-                .setConfigOperation(OpType.SET.id()));
+                .setConfigOperation(operation.id()));
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(resource);
-        check.forward(ApiKeys.INCREMENTAL_ALTER_CONFIGS, (short) 1, request, "User:ann", 100, outcomes::add);
+        by.forward(ApiKeys.INCREMENTAL_ALTER_CONFIGS, (short) 1, request, "User:ann", 100, outcomes::add);
     }
 
     @Test
@@ -68,9 +76,49 @@ class StoreCheckTest {
     @Test
     void everythingElseIsForwarded() {
         alter("1", LOCATION, "/good");
-        alter("2", LOCATION, "/of another broker");
+        alter(check, "2", LOCATION, OpType.DELETE, "");
         alter("1", "max.connections", "5");
         assertThat(forwarded).hasSize(3);
         assertThat(outcomes).isEmpty();
+    }
+
+    @Test
+    void anotherSpellingOrAnotherBrokerDoesNotAvoidTheCheck() {
+        alter("01", LOCATION, "/bad");
+        alter("2", LOCATION, "/good");
+        assertThat(forwarded).isEmpty();
+        assertThat(outcomes).map(Object::toString).satisfiesExactly(
+                first -> assertThat(first).contains("no keys in /bad"),
+                second -> assertThat(second).contains("send the request to that broker"));
+    }
+
+    private List<Map<String, String>> validated(Consumer<StoreCheck> change) {
+        List<Map<String, String>> seen = new ArrayList<>();
+        change.accept(new StoreCheck(1, (_, _, _, _, _, _) -> {},
+                () -> inForce.with(Map.of(MECHANISMS, Optional.of("PLAIN,SCRAM-SHA-512"))),
+                changed -> seen.add(changed.ownValues()), Runnable::run));
+        return seen;
+    }
+
+    @Test
+    void theOlderAlterConfigsIsCheckedWithTheKeysThatItDeletes() {
+        AlterConfigsRequestData.AlterConfigsResource resource = new AlterConfigsRequestData.AlterConfigsResource()
+                .setResourceType(ConfigResource.Type.BROKER.id()).setResourceName("1");
+        resource.configs()
+                .add(new AlterConfigsRequestData.AlterableConfig().setName("max.connections").setValue("5"));
+        AlterConfigsRequestData request = new AlterConfigsRequestData();
+        request.resources().add(resource);
+        assertThat(validated(
+                by -> by.forward(ApiKeys.ALTER_CONFIGS, (short) 2, request, "User:ann", 100, _ -> {})))
+                .containsExactly(Map.of("max.connections", "5"));
+    }
+
+    @Test
+    void aListIsCheckedAsItWillBe() {
+        assertThat(validated(by -> {
+            alter(by, "1", MECHANISMS, OpType.SUBTRACT, "PLAIN");
+            alter(by, "1", MECHANISMS, OpType.APPEND, "OAUTHBEARER");
+        })).map(each -> each.get(MECHANISMS)).containsExactly("SCRAM-SHA-512",
+                "PLAIN,SCRAM-SHA-512,OAUTHBEARER");
     }
 }

@@ -8,6 +8,7 @@ import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.config.key.Scope;
 import io.tidemark.common.config.key.Status;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +55,11 @@ public final class DynamicBrokerConfig {
         changes.forEach((name, value) -> value.ifPresentOrElse(text -> changed.put(name, text),
                 () -> changed.remove(name)));
         return new DynamicBrokerConfig(node, changed, cluster);
+    }
+
+    /** The dynamic configs of this broker, as text by the names of their keys. */
+    public Map<String, String> ownValues() {
+        return Collections.unmodifiableMap(broker);
     }
 
     /** The current value. */

@@ -2,9 +2,11 @@ package io.tidemark.common.config.key;
 
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -81,6 +83,32 @@ public enum DynamicConfigKeys {
         List<String> items = Arrays.stream(text.split(",", -1)).map(String::strip).toList();
         List<String> once = items.stream().filter(item -> !item.isEmpty()).distinct().toList();
         return once.size() == items.size() ? text : String.join(",", once);
+    }
+
+    /**
+     * Appends items to a list, or subtracts them.
+     *
+     * @param list and {@code items} have commas between their items
+     */
+    public static String changedList(String list, String items, boolean isSubtracted) {
+        Set<String> changed = new LinkedHashSet<>(items(list));
+        if (isSubtracted)
+            items(items).forEach(changed::remove);
+        else
+            changed.addAll(items(items));
+        return String.join(",", changed);
+    }
+
+    private static List<String> items(String text) {
+        return Arrays.stream(text.split(",")).map(String::strip).filter(item -> !item.isEmpty()).toList();
+    }
+
+    /** The default of a key as text; empty where it depends on other keys. */
+    public static <T> String fixedDefault(ConfigKey<T> key) {
+        return switch (key.defaultValue()) {
+            case DefaultValue.Fixed<T> fixed -> key.print(fixed.value());
+            case DefaultValue.Derived<T> _ -> "";
+        };
     }
 
     /**

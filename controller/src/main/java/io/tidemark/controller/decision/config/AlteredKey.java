@@ -2,17 +2,12 @@ package io.tidemark.controller.decision.config;
 
 import io.tidemark.common.config.TopicDefaults;
 import io.tidemark.common.config.key.ConfigKey;
-import io.tidemark.common.config.key.DefaultValue;
 import io.tidemark.common.config.key.DynamicConfigKeys;
 import io.tidemark.common.config.key.KafkaType;
 import io.tidemark.common.metadata.image.ConfigImage;
 import io.tidemark.controller.decision.Refusal;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -62,14 +57,9 @@ sealed interface AlteredKey {
                     key + " is not a list: it can be set, but nothing can be added to it or taken from it.");
         if (operation.value() == null)
             return changed(keys, key, operation, was, null);
-        List<String> items = items(was == null ? standard(keys, key, defaults) : was);
-        for (String item : items(operation.value())) {
-            if (operation.type() == OpType.SUBTRACT)
-                items.remove(item);
-            else if (!items.contains(item))
-                items.add(item);
-        }
-        return changed(keys, key, operation, was, String.join(",", items));
+        return changed(keys, key, operation, was, DynamicConfigKeys.changedList(
+                was == null ? standard(keys, key, defaults) : was, operation.value(),
+                operation.type() == OpType.SUBTRACT));
     }
 
     private static AlteredKey changed(DynamicConfigKeys keys, ConfigKey<?> key, ConfigOperation operation,
@@ -91,23 +81,12 @@ sealed interface AlteredKey {
 
     /** Returns the default of a list; values in other nodes' configuration files are not known here. */
     private static String standard(DynamicConfigKeys keys, ConfigKey<?> key, TopicDefaults defaults) {
-        return keys == DynamicConfigKeys.TOPIC ? topicStandard(key, defaults) : fixedStandard(key);
+        return keys == DynamicConfigKeys.TOPIC ? topicStandard(key, defaults)
+                : DynamicConfigKeys.fixedDefault(key);
     }
 
     private static <T> String topicStandard(ConfigKey<T> key, TopicDefaults defaults) {
         return key.print(defaults.forTopic(Map.of()).get(key));
-    }
-
-    private static <T> String fixedStandard(ConfigKey<T> key) {
-        return switch (key.defaultValue()) {
-            case DefaultValue.Fixed<T> fixed -> key.print(fixed.value());
-            case DefaultValue.Derived<T> derived -> "";
-        };
-    }
-
-    private static List<String> items(String text) {
-        return Arrays.stream(text.split(",")).map(String::strip).filter(item -> !item.isEmpty()).distinct()
-                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     private static AlteredKey unknown(DynamicConfigKeys keys, ConfigOperation operation) {

@@ -11,8 +11,10 @@ import io.tidemark.common.quota.ThrottledUsage;
 import io.tidemark.common.quota.UsageMeter;
 import io.tidemark.common.quota.UsageMeters;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -40,10 +42,20 @@ public final class AddressQuotas {
                 if (part.name() == null)
                     ofOthers = limit.getValue();
                 else
-                    byAddress.put(NetUtil.createInetAddressFromIpAddressString(part.name()),
-                            limit.getValue());
+                    address(part.name())
+                            .ifPresent(address -> byAddress.merge(address, limit.getValue(), Math::min));
             }
             return new AddressRates(Map.copyOf(byAddress), ofOthers);
+        }
+
+        /** Parses any spelling of an address, without its zone. If several spellings have a limit, the lowest counts. */
+        private static Optional<InetAddress> address(String text) {
+            try {
+                return Optional
+                        .of(InetAddress.getByAddress(NetUtil.createByteArrayFromIpAddressString(text)));
+            } catch (UnknownHostException _) {
+                return Optional.empty();
+            }
         }
     }
 

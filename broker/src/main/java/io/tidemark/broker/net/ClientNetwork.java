@@ -65,9 +65,10 @@ public final class ClientNetwork implements AutoCloseable {
      * Reserves the addresses of all listeners, or none. Connections are refused until {@link #accept}, so clients try
      * another node immediately.
      *
-     * @throws IOException if an address cannot be bound, with a sentence for the operator
+     * @throws IOException if an address cannot be bound or a limit has no effect, with a sentence for the operator
      */
     public void bind() throws IOException {
+        ConnectionLimits.requireEffective(config);
         try {
             for (Listener listener : config.listeners().ofClients()) {
                 ClientListener clientListener = new ClientListener(listener, shards, quota);

@@ -3,8 +3,11 @@ package io.tidemark.broker.net;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.Listeners;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.HostCounts;
 import io.tidemark.common.config.key.ListenerKeys;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;
@@ -60,6 +63,33 @@ public record ConnectionLimits(Limit ofAll, Map<String, Limit> ofListeners, Stri
                 ofListeners, ofListeners.size() > 1 ? listeners.interBroker() : "",
                 config.currentValue(ListenerKeys.MAX_CONNECTIONS_PER_IP),
                 resolved(config.currentValue(ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES)));
+    }
+
+    /**
+     * Checks that each host for which a node's file lowers the limit has an address. Resolves host names, and so may
+     * block.
+     *
+     * @throws IOException if one has none, with a sentence for the operator
+     */
+    static void requireEffective(NodeConfig config) throws IOException {
+        Map<String, Integer> counts = HostCounts
+                .parse(config.get(ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES))
+                .orElse(Map.of());
+        for (Map.Entry<String, Integer> each : counts.entrySet()) {
+            if (each.getValue() < config.get(ListenerKeys.MAX_CONNECTIONS_PER_IP)
+                    && !hasAddress(each.getKey()))
+                throw new IOException(ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES + " limits "
+                        + ConfigKey.quote(each.getKey())
+                        + ", which matches no client: write one IP address, or a host name that resolves.");
+        }
+    }
+
+    private static boolean hasAddress(String host) {
+        try {
+            return HostCounts.isHost(host) && InetAddress.getAllByName(host).length > 0;
+        } catch (UnknownHostException _) {
+            return false;
+        }
     }
 
     private static Map<InetAddress, Integer> resolved(String overrides) {

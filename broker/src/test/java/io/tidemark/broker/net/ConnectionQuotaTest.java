@@ -1,22 +1,26 @@
 package io.tidemark.broker.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.net.ConnectionLimits.Limit;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.quota.RateWindows;
 import io.tidemark.sim.SimulatedClock;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -138,5 +142,27 @@ class ConnectionQuotaTest {
         for (int i = 0; i < 100; i++)
             accepted += quota.refusalMs("PLAINTEXT", address(address)) == 0 ? 1 : 0;
         return accepted;
+    }
+
+    @Test
+    void aQuotaAppliesInEachSpellingOfItsAddress() throws Exception {
+        addresses.limit(ClusterImage.EMPTY.replay(List.of(
+                Events.quota("ip", "fe80::1%eth0", "connection_creation_rate", 1),
+                Events.quota("ip", "::ffff:10.0.0.1", "connection_creation_rate", 1),
+                Events.quota("ip", "10.0.0.1", "connection_creation_rate", 1_000)), 1).after().quotas());
+        for (InetAddress each : List.of(InetAddress.ofLiteral("fe80::1"), address(1)))
+            assertThat(IntStream.range(0, 100).filter(_ -> addresses.refusalMs(each) == 0).count())
+                    .as("%s", each)
+                    .isBetween(10L, 11L);
+    }
+
+    @Test
+    void aLowerLimitThatMatchesNoClientStopsTheNode() throws IOException {
+        String key = "max.connections.per.ip.overrides=";
+        ConnectionLimits.requireEffective(NodeConfigs.of(key + "10.0.0.1:1,[::1]:1,::2:1"));
+        ConnectionLimits.requireEffective(NodeConfigs.of(key + "10.0.0.0/8:50", "max.connections.per.ip=5"));
+        for (String each : List.of("10.0.0.0/8:1", "10.0.1:1", "10.0.0.*:0"))
+            assertThatThrownBy(() -> ConnectionLimits.requireEffective(NodeConfigs.of(key + each)))
+                    .isInstanceOf(IOException.class).hasMessageContaining("matches no client");
     }
 }

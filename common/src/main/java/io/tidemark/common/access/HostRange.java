@@ -1,6 +1,7 @@
 package io.tidemark.common.access;
 
 import java.net.InetAddress;
+import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
@@ -11,6 +12,7 @@ final class HostRange {
     static final String ALL = "*";
 
     private static final int BITS_IN_BYTE = 8;
+    private static final int IPV4_BYTES = 4;
     private static final byte[] NO_ADDRESS = {};
     /** Excludes short forms such as {@code 10.1}, which Java takes for 10.0.0.1. */
     private static final Pattern IPV4 = Pattern.compile("\\d+\\.\\d+\\.\\d+\\.\\d+");
@@ -31,6 +33,20 @@ final class HostRange {
         int prefixLength = slash < 0 ? bits : prefixLength(text.substring(slash + 1));
         return address.length == 0 || prefixLength < 0 || prefixLength > bits ? new HostRange(NO_ADDRESS, 0)
                 : new HostRange(address, prefixLength);
+    }
+
+    /**
+     * Returns whether clients can connect from the hosts of a text. A range of IPv4 addresses in the notation of IPv6 is
+     * invalid, as in Kafka, since its length would count other bits.
+     */
+    static boolean isValid(String text) {
+        if (text.equals(ALL))
+            return true;
+        byte[] network = of(text).network;
+        if (text.indexOf('/') >= 0)
+            return network.length > 0 && (network.length > IPV4_BYTES || text.indexOf(':') < 0);
+        // No client has the address 0.0.0.0 or ::, which a listener uses for all hosts.
+        return !Arrays.equals(network, new byte[network.length]);
     }
 
     private static byte[] address(String text) {

@@ -10,6 +10,7 @@ import io.tidemark.common.port.OsDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Test;
@@ -60,5 +61,13 @@ class AccessSettingsTest {
                                 + " org.apache.kafka.metadata.authorizer.StandardAuthorizer or empty");
         assertThatThrownBy(() -> config(STANDARD, "super.users=root")).isInstanceOf(ConfigException.class)
                 .hasMessageContaining("super.users");
+    }
+
+    @Test
+    void aSuperUserThatNoClientCanBeIsRefused() {
+        for (String each : List.of("User:ann,User:bob", "User:ann User:bob", "user:ann", "User:",
+                "User: ann"))
+            assertThatThrownBy(() -> config(STANDARD, "super.users=" + each)).as(each)
+                    .isInstanceOf(ConfigException.class).hasMessageContaining("with semicolons between");
     }
 }

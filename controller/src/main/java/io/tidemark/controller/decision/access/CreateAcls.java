@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision.access;
 
+import io.tidemark.common.access.AclValidation;
 import io.tidemark.common.access.StandardAcl;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.AclAdded;
@@ -93,9 +94,7 @@ public final class CreateAcls implements Decision<CreateAclsRequestData, CreateA
             return refused("A rule needs the name of a resource.");
         if (type == ResourceType.CLUSTER && !creation.resourceName().equals(Resource.CLUSTER_NAME))
             return refused("The cluster is called " + Resource.CLUSTER_NAME + " in rules.");
-        if (creation.principal().indexOf(':') < 1 || creation.host().isEmpty())
-            return refused("A rule is for a principal, such as User:alice, and a host, or * for all hosts.");
-        return Optional.empty();
+        return AclValidation.problem(StandardAcl.of(creation)).flatMap(CreateAcls::refused);
     }
 
     private static Optional<Refusal> refused(String why) {

@@ -2,6 +2,7 @@ package io.tidemark.controller.decision.config;
 
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.HostCounts;
 import io.tidemark.common.config.key.ListenerKeys;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +22,16 @@ final class BrokerRules {
         }
         boolean isAnyoneNamed = !broker.currentValue(ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES).isEmpty();
         return isAnyoneNamed || broker.currentValue(ListenerKeys.MAX_CONNECTIONS_PER_IP) > 0
-                ? Optional.empty()
+                ? mistypedHost(broker)
                 : Optional.of(ListenerKeys.MAX_CONNECTIONS_PER_IP + " cannot be 0 while "
                         + ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES + " names nobody who may connect.");
+    }
+
+    private static Optional<String> mistypedHost(DynamicBrokerConfig broker) {
+        return broker.dynamicValue(ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES).flatMap(HostCounts::parse)
+                .flatMap(counts -> counts.keySet().stream().filter(host -> !HostCounts.isHost(host))
+                        .findFirst())
+                .map(host -> ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES + " has " + ConfigKey.quote(host)
+                        + ", which matches no client: write one IP address or host name, not a range.");
     }
 }

@@ -3,8 +3,10 @@ package io.tidemark.controller.decision.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.decision.ClusterImages;
 import io.tidemark.controller.decision.ControllerResult;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.apache.kafka.common.acl.AclOperation;
@@ -56,11 +58,50 @@ class AclsTest {
         assertRefused(rule("t").setResourceType(ResourceType.CLUSTER.code()));
     }
 
+    @Test
+    void anAclThatCanNeverMatchIsRefused() {
+        for (String host : List.of("127.0.0/8", "127.0.0.0/33", "127.0.0.0/", "/8", "10.0.0.0/8/8", "10.1",
+                "10.0.0.256", "10.0.0.*", "10.0.0.1 ", "10.0.0.1,10.0.0.2", "10.0.0.1:9092", "localhost",
+                "0.0.0.0",
+                "::", "::1/129", "2001:db8:::1", "::ffff:127.0.0.0/104", "::ffff:127.0.0.0/8"))
+            assertRefused(rule("t").setHost(host));
+        for (String principal : List.of("user:ann", "Group:ops", "User:", "User: ann", " User:ann", "*"))
+            assertRefused(rule("t").setPrincipal(principal));
+        for (String topic : List.of("orders*", "a,b", "orders ", "t".repeat(250)))
+            assertRefused(rule(topic));
+        assertRefused(rule("*").setResourcePatternType(PatternType.PREFIXED.code()));
+        assertRefused(rule("ann").setResourceType(ResourceType.USER.code()));
+    }
+
+    @Test
+    void allFormsThatCanMatchAreAdded() {
+        List<AclCreation> valid = new ArrayList<>(List.of(rule("*").setPrincipal("User:*"),
+                rule("t").setPrincipal("User:CN=Ann Lee,O=a:b"),
+                rule(".").setResourcePatternType(PatternType.PREFIXED.code()),
+                rule("any group*").setResourceType(ResourceType.GROUP.code()),
+                rule("User:ann").setResourceType(ResourceType.USER.code())));
+        for (String host : List.of("10.0.0.1", "10.0.0.0/8", "0.0.0.0/0", "::/0", "::1", "[::1]",
+                "0:0:0:0:0:0:0:1", "2001:DB8::/32", "::ffff:10.0.0.1"))
+            valid.add(rule("t").setHost(host));
+        assertThat(created(ClusterImage.EMPTY, valid.toArray(AclCreation[]::new)).access().acls())
+                .hasSameSizeAs(valid);
+    }
+
+    @Test
+    void anInvalidAclOfAnEarlierReleaseCanBeRemoved() {
+        MetadataRecord.Builder stored = create(ClusterImage.EMPTY, rule("t")).records().getFirst()
+                .toBuilder();
+        stored.getAclAddedBuilder().setHost("127.0.0/8").setPrincipal("Group:ops").setResourceName("t*");
+        ClusterImage old = ClusterImage.EMPTY.replay(stored.build());
+        assertThat(ClusterImages.replayed(old, delete(old, filter().setHostFilter("127.0.0/8")).records())
+                .access().acls()).isEmpty();
+    }
+
     private static void assertRefused(AclCreation wanted) {
         ControllerResult<CreateAclsResponseData> controllerResult = create(ClusterImage.EMPTY, wanted,
                 rule("good"));
         assertThat(Errors.forCode(controllerResult.response().results().getFirst().errorCode()))
-                .isEqualTo(Errors.INVALID_REQUEST);
+                .as("%s", wanted).isEqualTo(Errors.INVALID_REQUEST);
         assertThat(controllerResult.response().results().getLast().errorCode()).isZero();
         assertThat(controllerResult.records()).hasSize(1);
     }

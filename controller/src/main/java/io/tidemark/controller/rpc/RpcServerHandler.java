@@ -20,6 +20,7 @@ import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.call.SignOfLife;
 import io.tidemark.controller.rpc.RpcCounters.Refusal;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,6 +33,9 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
     /** How late a failed login is answered, as {@code connection.failed.authentication.delay.ms} by default. */
     private static final int LOGIN_DELAY_MS = 100;
 
+    /** How often the right of a connected peer is checked again, since an ACL can revoke it. */
+    private static final int RECHECK_MS = 1_000;
+
     private final RaftRpcServer server;
     private final RpcTransport transport;
     private final Channel channel;
@@ -41,6 +45,7 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
     private boolean receivedRequest;
     private boolean helloAccepted;
     private boolean closing;
+    private @Nullable Future<?> recheck;
 
     RpcServerHandler(RaftRpcServer server, RpcTransport transport, Channel channel, RpcFrameDecoder frames) {
         this.server = server;
@@ -109,6 +114,7 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
     private boolean mayConnect(RpcFrame frame, String user) {
         switch (server.access().map(each -> each.check(channel, user)).orElse(PeerAccess.PERMITTED)) {
             case PeerAccess.Verdict.Permitted _ -> {
+                server.access().ifPresent(access -> recheckRegularly(access, user));
                 return true;
             }
             case PeerAccess.Verdict.TooEarly(String sentence) -> refuse(Refusal.NOT_AUTHORIZED, sentence);
@@ -118,6 +124,15 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
             }
         }
         return false;
+    }
+
+    private void recheckRegularly(PeerAccess access, String user) {
+        if (recheck != null)
+            recheck.cancel(false);
+        recheck = channel.eventLoop().scheduleWithFixedDelay(() -> {
+            if (access.check(channel, user) instanceof PeerAccess.Verdict.Refused(String sentence))
+                refuse(Refusal.NOT_AUTHORIZED, sentence);
+        }, RECHECK_MS, RECHECK_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Tells a peer why it is refused; late, so that guessing passwords is slow. */
@@ -254,6 +269,8 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
+        if (recheck != null)
+            recheck.cancel(false);
         String remote = String.valueOf(channel.remoteAddress());
         Runnable notifyListeners = () -> server.closedListeners()
                 .forEach(each -> each.onClosed(remote, connection));

@@ -22,7 +22,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 
 class PeerAccessTest {
-    private static final AclAdded MAY_CONNECT = AclAdded.newBuilder().setId(UuidValues.of(new Uuid(1, 1)))
+    static final AclAdded MAY_CONNECT = AclAdded.newBuilder().setId(UuidValues.of(new Uuid(1, 1)))
             .setPrincipal("User:node").setHost("*").setResourceType(ResourceType.CLUSTER.code())
             .setResourceName(Resource.CLUSTER_NAME).setPatternType(PatternType.LITERAL.code())
             .setOperation(AclOperation.CLUSTER_ACTION.code())

@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.ShardGroup;
@@ -45,7 +46,7 @@ class PeerCertificateTest {
     private final BoundedPool workers = new BoundedPool("worker", 2, 1_000, faults);
     private final RpcCounters counters = new RpcCounters();
     private final Certificates certificates = new Certificates();
-    private final ClusterImage image = ClusterImage.EMPTY.replay(Events.clusterFormed("cluster"));
+    private volatile ClusterImage image = ClusterImage.EMPTY.replay(Events.clusterFormed("cluster"));
 
     private RpcTransport transport(int shard, ListenerTls tls) {
         return new RpcTransport(shards.shard(shard).eventLoop(), workers, RpcCallServer.TYPES, tls,
@@ -59,8 +60,7 @@ class PeerCertificateTest {
         faults.assertNothingBroken();
     }
 
-    @Test
-    void theNameInTheCertificateDecides() throws Exception {
+    private RaftRpcServer listen() throws Exception {
         RaftRpcServer port = new RaftRpcServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 transport(0, certificates.node("controller")), workers);
         new RpcCallServer(shards.shard(0), new AcceptAllCallServer(0)).serveOn(port);
@@ -70,6 +70,29 @@ class PeerCertificateTest {
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users=User:CN=node"), () -> image));
         assertThat(port.init(null)).isTrue();
+        return port;
+    }
+
+    @Test
+    void aRevokedRightClosesTheConnectionOfANode() throws Exception {
+        ClusterImage without = image;
+        image = without.replay(MetadataRecord.newBuilder()
+                .setAclAdded(PeerAccessTest.MAY_CONNECT.toBuilder().setPrincipal("User:CN=broker")).build());
+        RaftRpcServer port = listen();
+        CompletableFuture<String> closed = new CompletableFuture<>();
+        port.registerConnectionClosedEventListener((remote, _) -> closed.complete(remote));
+        RpcControllerCalls calls = calls(port, "broker");
+        assertThat(hello(calls)).isInstanceOf(Outcome.Answered.class);
+        image = without;
+        assertThat(closed).succeedsWithin(2 * REST_MS, TimeUnit.MILLISECONDS);
+        assertThat(counters.count(Refusal.NOT_AUTHORIZED)).isOne();
+        shards.shard(1).execute(calls::close);
+        port.shutdown();
+    }
+
+    @Test
+    void theNameInTheCertificateDecides() throws Exception {
+        RaftRpcServer port = listen();
         assertThat(hello(port, "node")).isInstanceOf(Outcome.Answered.class);
         assertThat(counters.count(Refusal.NOT_AUTHORIZED)).isZero();
         assertThat(hello(port, "stranger").toString())
@@ -78,15 +101,22 @@ class PeerCertificateTest {
         port.shutdown();
     }
 
-    private Outcome<Message> hello(RaftRpcServer port, String name) throws Exception {
-        RpcControllerCalls calls = new RpcControllerCalls(shards.shard(1),
-                transport(1, certificates.node(name)),
+    private RpcControllerCalls calls(RaftRpcServer port, String name) throws Exception {
+        return new RpcControllerCalls(shards.shard(1), transport(1, certificates.node(name)),
                 _ -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port.boundPort()), REST_MS);
+    }
+
+    private Outcome<Message> hello(RpcControllerCalls calls) throws Exception {
         CompletableFuture<Outcome<Message>> outcome = new CompletableFuture<>();
         shards.shard(1)
                 .execute(() -> calls.call(0, HelloRequest.getDefaultInstance(), REST_MS, outcome::complete));
+        return outcome.get(2 * REST_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private Outcome<Message> hello(RaftRpcServer port, String name) throws Exception {
+        RpcControllerCalls calls = calls(port, name);
         try {
-            return outcome.get(2 * REST_MS, TimeUnit.MILLISECONDS);
+            return hello(calls);
         } finally {
             shards.shard(1).execute(calls::close);
         }

@@ -11,7 +11,10 @@ import org.apache.kafka.common.message.RenewDelegationTokenRequestData;
 import org.apache.kafka.common.message.RenewDelegationTokenResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Lets a delegation token expire later, at most at the end of its longest lifetime. */
+/**
+ * Lets a delegation token expire later: at most {@code delegation.token.expiry.time.ms} from now, and at the end of its
+ * longest lifetime.
+ */
 public final class RenewDelegationToken
         implements
             Decision<RenewDelegationTokenRequestData, RenewDelegationTokenResponseData> {
@@ -28,9 +31,9 @@ public final class RenewDelegationToken
             return refused(Errors.DELEGATION_TOKEN_OWNER_MISMATCH);
         if (TokenRules.isExpired(token, context.nowMs()))
             return refused(Errors.DELEGATION_TOKEN_EXPIRED);
-        long periodMs = request.renewPeriodMs() < 0
-                ? context.config().get(SecurityKeys.DELEGATION_TOKEN_EXPIRY_TIME_MS)
-                : request.renewPeriodMs();
+        long longestMs = context.config().get(SecurityKeys.DELEGATION_TOKEN_EXPIRY_TIME_MS);
+        long periodMs = request.renewPeriodMs() > 0 ? Math.min(request.renewPeriodMs(), longestMs)
+                : longestMs;
         long expiresAtMs = TokenRules.expiry(context.nowMs(), periodMs, token.getRenewableUntilMs());
         return new ControllerResult<>(
                 List.of(TokenRules.changed(token.toBuilder().setExpiresAtMs(expiresAtMs).build())),

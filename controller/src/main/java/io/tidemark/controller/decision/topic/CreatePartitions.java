@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsAssignment;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
@@ -61,6 +62,10 @@ public final class CreatePartitions
         TopicImage topic = image.topics().topic(request.name());
         if (topic == null)
             return refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic of that name.");
+        if (Topic.isInternal(topic.name()))
+            return refused(Errors.INVALID_TOPIC_EXCEPTION, "Partitions cannot be added to " + topic.name()
+                    + ": groups and transactions are found by the number of its partitions, and would lose their"
+                    + " state.");
         int size = topic.partitions().size();
         if (request.count() <= size)
             return refused(Errors.INVALID_PARTITIONS, "The topic has " + size

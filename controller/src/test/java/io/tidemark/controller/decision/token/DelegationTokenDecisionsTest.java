@@ -48,7 +48,7 @@ class DelegationTokenDecisionsTest {
     }
 
     @Test
-    void theOwnerAndTheRenewersRenewATokenUpToTheEndOfItsLife() {
+    void theOwnerAndTheRenewersRenewATokenForOneExpiryTimeAtMost() {
         ControllerResult<CreateDelegationTokenResponseData> created = create(LEVEL_2, ALICE, -1, "bob");
         ClusterImage image = after(LEVEL_2, created);
         byte[] hmac = created.response().hmac();
@@ -58,7 +58,15 @@ class DelegationTokenDecisionsTest {
                 new RenewDelegationTokenRequestData().setHmac(hmac).setRenewPeriodMs(Long.MAX_VALUE),
                 context(BOB, SECRET));
         assertThat(token(after(image, renewed), created.response().tokenId()).getExpiresAtMs())
-                .isEqualTo(NOW_MS + 10_000);
+                .isEqualTo(NOW_MS + 2_000);
+    }
+
+    @Test
+    void aTokenIsNotRenewedBeyondTheEndOfItsLife() {
+        ControllerResult<CreateDelegationTokenResponseData> created = create(LEVEL_2, ALICE, 1_500);
+        assertThat(new RenewDelegationToken().decide(after(LEVEL_2, created),
+                new RenewDelegationTokenRequestData().setHmac(created.response().hmac()).setRenewPeriodMs(-1),
+                context(ALICE, SECRET)).response().expiryTimestampMs()).isEqualTo(NOW_MS + 1_500);
     }
 
     @Test

@@ -149,6 +149,13 @@ class CreatePartitionsTest {
                 .map(each -> new CreatePartitionsAssignment().setBrokerIds(each)).toList());
     }
 
+    @Test
+    void theTopicsOfCoordinatorsKeepTheirSize() {
+        for (String each : List.of("__consumer_offsets", "__transaction_state", "__share_group_state"))
+            assertRefused(decide(ClusterImages.withTopic(image, each, 1), topic(each, 8)),
+                    Errors.INVALID_TOPIC_EXCEPTION, "would lose their state");
+    }
+
     private static CreatePartitionsRequestData request(CreatePartitionsTopic... topics) {
         CreatePartitionsRequestData request = new CreatePartitionsRequestData();
         for (CreatePartitionsTopic topic : topics)

@@ -8,6 +8,7 @@ import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.Authorizer;
+import io.tidemark.common.metadata.image.ClusterImage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -23,6 +24,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 public final class AccessControl {
     private final Map<ApiKeys, AccessRule<?, ?>> rules = new EnumMap<>(ApiKeys.class);
     private final Supplier<Authorizer> authorizer;
+    private final Supplier<ClusterImage> images;
     private final AuditLog audit;
 
     /**
@@ -32,8 +34,9 @@ public final class AccessControl {
      * @throws IllegalArgumentException if two rules are for the same key
      */
     public AccessControl(Collection<AccessRule<?, ?>> rules, Supplier<Authorizer> authorizer,
-            AuditLog audit) {
+            Supplier<ClusterImage> images, AuditLog audit) {
         this.authorizer = authorizer;
+        this.images = images;
         this.audit = audit;
         for (AccessRule<?, ?> each : rules) {
             if (this.rules.put(each.key(), each) != null)
@@ -57,7 +60,20 @@ public final class AccessControl {
 
     /** Returns a handler that tells clients only what they may know. */
     public NodeStatusHandler guard(NodeStatusHandler handler) {
-        return new GuardedNodeStatus(handler, connection -> access(connection, _ -> {}));
+        return new GuardedNodeStatus(handler, connection -> access(connection, GuardedNodeStatus.NAME),
+                images,
+                audit);
+    }
+
+    /** Returns what the client of a request may do besides that request; the rights that it lacks are logged. */
+    public ClientAccess access(ApiRequest<?> request) {
+        return access(request.connection(), ApiKeys.forId(request.header().requestApiKey()).name);
+    }
+
+    private ClientAccess access(ClientConnection connection, String request) {
+        ClientAccess client = access(connection, _ -> {});
+        return new ClientAccess(client.principal(), client.host(), client.authorizer(),
+                missing -> audit.refused(client, request, missing));
     }
 
     private ClientAccess access(ClientConnection connection, Consumer<AccessRight> onDenied) {
@@ -94,7 +110,7 @@ public final class AccessControl {
             ClientAccess access = control.access(request.connection(), missing);
             AccessDecision<Q, R> decision = rule.admit(request, access);
             if (!(decision instanceof AccessDecision.Granted))
-                missing.rights.forEach(each -> control.audit.refused(access, key(), each));
+                missing.rights.forEach(each -> control.audit.refused(access, key().name, each));
             switch (decision) {
                 case AccessDecision.Granted<Q, R> _ -> pass(request, access, responder);
                 case AccessDecision.Refused<Q, R>(R response) -> responder.respond(response);
@@ -110,9 +126,16 @@ public final class AccessControl {
         }
 
         private void pass(ApiRequest<Q> request, ClientAccess access, Responder<R> responder) {
-            if (isAudited)
-                control.audit.permitted(access, key(), request.body());
-            handler.handle(request, responder);
+            if (!isAudited || ClusterChange.isRoutine(request, access)) {
+                handler.handle(request, responder);
+                return;
+            }
+            ClusterImage before = control.images.get();
+            control.audit.permitted(access, key(), request.body());
+            handler.handle(request, new CompletingResponder<>(responder, response -> {
+                control.audit.completed(access, key(), request.body(), response, before);
+                return response;
+            }));
         }
     }
 

@@ -1,15 +1,16 @@
 package io.tidemark.broker.access;
 
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Clock;
 import java.net.InetAddress;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -29,7 +30,8 @@ public final class AuditLog {
     /** The most different refusals that are counted apart; further ones are only counted together. */
     static final int MAX_APART = 1_000;
 
-    private static final int MAX_CHARS = 2_000;
+    /** The longest line about a refusal, which any client can cause. A line about a change is never cut. */
+    private static final int MAX_REFUSAL_CHARS = 2_000;
 
     /** Control and format characters, unpaired surrogates, and line separators. */
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
@@ -37,7 +39,7 @@ public final class AuditLog {
     private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
 
     /** What makes two refusals the same. */
-    private record Refusal(KafkaPrincipal principal, InetAddress host, ApiKeys key, AccessRight missing) {}
+    private record Refusal(KafkaPrincipal principal, InetAddress host, String request, AccessRight missing) {}
 
     /**
      * How often a refusal occurred.
@@ -71,9 +73,13 @@ public final class AuditLog {
         lastRoomNanos = new AtomicLong(clock.monotonicNanos());
     }
 
-    /** Logs that a client lacks a right which its request needs. */
-    void refused(ClientAccess access, ApiKeys key, AccessRight missing) {
-        Refusal refusal = new Refusal(access.principal(), access.host(), key, missing);
+    /**
+     * Logs that a client lacks a right which its request needs.
+     *
+     * @param request the name of the API
+     */
+    void refused(ClientAccess access, String request, AccessRight missing) {
+        Refusal refusal = new Refusal(access.principal(), access.host(), request, missing);
         long nowNanos = clock.monotonicNanos();
         if (apart.size() >= MAX_APART && !apart.containsKey(refusal) && !makeRoom(nowNanos)) {
             together.incrementAndGet();
@@ -82,7 +88,7 @@ public final class AuditLog {
         Repeated repeated = apart.compute(refusal,
                 (_, known) -> known == null ? new Repeated(nowNanos, 0, 0) : known.again(nowNanos));
         if (repeated.count() == 0)
-            log(refusals, "%s from %s was refused: %s%s".formatted(key.name, access.host().getHostAddress(),
+            logRefusal("%s from %s was refused: %s%s".formatted(request, access.host().getHostAddress(),
                     missing.missingFor(access.principal()),
                     repeated.before() == 0 ? ""
                             : ", and " + repeated.before() + " times more since the last line"));
@@ -104,16 +110,38 @@ public final class AuditLog {
         return apart.size() < MAX_APART;
     }
 
-    /** Logs a permitted request if it changes the cluster. */
+    private void logRefusal(String line) {
+        refusals.accept(printable(
+                line.length() > MAX_REFUSAL_CHARS ? line.substring(0, MAX_REFUSAL_CHARS) + "..." : line));
+    }
+
+    /** Logs what a permitted request changes in the cluster. */
     void permitted(ClientAccess access, ApiKeys key, ApiMessage request) {
-        Optional<String> change = ClusterChange.describe(request);
-        change.ifPresent(what -> log(changes, "%s from %s: %s %s".formatted(access.principal(),
-                access.host().getHostAddress(), key.name, what)));
+        changed(actor(access.principal(), access.host()), key.name, ClusterChange.describe(request));
+    }
+
+    /**
+     * Logs the changes that only the response to a permitted request names.
+     *
+     * @param before the metadata when the request arrived
+     */
+    void completed(ClientAccess access, ApiKeys key, ApiMessage request, ApiMessage response,
+            ClusterImage before) {
+        changed(actor(access.principal(), access.host()), key.name,
+                ChangeResult.describe(request, response, before));
+    }
+
+    /** Logs one line for each change. */
+    void changed(String actor, String request, Stream<String> all) {
+        all.forEach(each -> changes.accept(printable(actor + ": " + request + " " + each)));
+    }
+
+    static String actor(KafkaPrincipal principal, InetAddress host) {
+        return principal + " from " + host.getHostAddress();
     }
 
     /** Names in requests are the client's text: it must not look like another line of the log. */
-    private static void log(Consumer<String> log, String line) {
-        String cut = line.length() > MAX_CHARS ? line.substring(0, MAX_CHARS) + "..." : line;
-        log.accept(UNPRINTABLE.matcher(cut).replaceAll("?"));
+    private static String printable(String line) {
+        return UNPRINTABLE.matcher(line).replaceAll("?");
     }
 }

@@ -5,70 +5,119 @@ import io.tidemark.broker.api.NodeStatusHandler;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.ScrubRequest;
 import io.tidemark.common.wire.NodeStatusBody;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves a node's status as far as the client may know it. Everybody may ask whether the node is ready. What else it
- * tells needs Describe on the cluster, and a scrub ClusterAction or Alter.
- *
- * @param access returns what the client of a connection may do
+ * Serves a node's status as far as the client may know it. Everybody may ask whether the node is ready. The rest needs
+ * Describe on the cluster, throttled clients also DescribeConfigs (as quotas do), and a scrub ClusterAction or Alter.
+ * Topics and share groups are shown only to clients that may describe them. Safe on any thread.
  */
-record GuardedNodeStatus(NodeStatusHandler handler,
-        Function<ClientConnection, ClientAccess> access) implements NodeStatusHandler {
+final class GuardedNodeStatus implements NodeStatusHandler {
+    /** The name of the request in the audit log. */
+    static final String NAME = "NodeStatus";
+
+    /** Stands for the topics that a client may not describe, since a request without any is for all of them. */
+    private static final String NO_TOPIC = "";
+
+    private final NodeStatusHandler handler;
+    private final Function<ClientConnection, ClientAccess> access;
+    private final Supplier<ClusterImage> images;
+    private final AuditLog audit;
+
+    /** A client repeats its request for a scrub until that ends; only the first one is logged. */
+    private final AtomicLong loggedScrub = new AtomicLong(Long.MIN_VALUE);
+
+    /** @param access returns what the client of a connection may do */
+    GuardedNodeStatus(NodeStatusHandler handler, Function<ClientConnection, ClientAccess> access,
+            Supplier<ClusterImage> images, AuditLog audit) {
+        this.handler = handler;
+        this.access = access;
+        this.images = images;
+        this.audit = audit;
+    }
+
     @Override
     public void handle(ClientConnection connection, NodeStatusRequest request,
             Responder<ApiMessage> responder) {
         ClientAccess client = access.apply(connection);
         AccessRight missing = missing(request, client);
-        if (missing == null && client.quietly().mayOnCluster(AclOperation.DESCRIBE)) {
-            handler.handle(connection, request, responder);
+        if (missing != null) {
+            handler.handle(connection, NodeStatusRequest.getDefaultInstance(), completing(responder,
+                    response -> withoutDetails(response, missing.missingFor(client.principal()))));
             return;
         }
-        String sentence = missing == null ? "" : missing.missingFor(client.principal());
-        NodeStatusRequest.Builder permitted = NodeStatusRequest.newBuilder();
-        if (missing == null)
-            permitted.addAllShareGroups(request.getShareGroupsList());
-        handler.handle(connection, permitted.build(),
-                new CompletingResponder<>(responder, response -> withoutDetails(response, sentence)));
+        if (request.hasScrub())
+            logScrub(request.getScrub(), client);
+        ClientAccess quietly = client.quietly();
+        boolean mayDescribeCluster = quietly.mayOnCluster(AclOperation.DESCRIBE);
+        handler.handle(connection, permitted(request, quietly), completing(responder,
+                response -> new VisibleStatus(quietly, images.get().topics())
+                        .of(mayDescribeCluster ? response : withoutDetails(response, ""))));
+    }
+
+    private static Responder<ApiMessage> completing(Responder<ApiMessage> responder,
+            UnaryOperator<NodeStatusResponse> completion) {
+        return new CompletingResponder<>(responder, response -> response instanceof NodeStatusBody body
+                ? new NodeStatusBody(completion.apply(body.response()))
+                : response);
     }
 
     private static @Nullable AccessRight missing(NodeStatusRequest request, ClientAccess client) {
-        AccessRight alter = AccessRight.onCluster(AclOperation.ALTER);
-        if (request.hasScrub() && !client.quietly().mayOnCluster(AclOperation.CLUSTER_ACTION)
-                && !client.has(alter))
-            return alter;
-        AccessRight describe = AccessRight.onCluster(AclOperation.DESCRIBE);
-        boolean needsDescribe = request.getIncludeCluster() || request.getIncludeThrottled()
-                || request.getIncludeTiers() || request.hasScrub();
-        if (needsDescribe && !client.has(describe))
-            return describe;
-        return client.quietly().mayOnCluster(AclOperation.DESCRIBE) ? null
-                : missing(request.getShareGroupsList(), client);
+        List<AccessRight> needed = new ArrayList<>();
+        if (request.hasScrub() && !client.quietly().mayOnCluster(AclOperation.CLUSTER_ACTION))
+            needed.add(AccessRight.onCluster(AclOperation.ALTER));
+        if (request.getIncludeCluster() || request.getIncludeThrottled() || request.getIncludeTiers()
+                || request.hasScrub())
+            needed.add(AccessRight.onCluster(AclOperation.DESCRIBE));
+        if (request.getIncludeThrottled())
+            needed.add(AccessRight.onCluster(AclOperation.DESCRIBE_CONFIGS));
+        if (!client.quietly().mayOnCluster(AclOperation.DESCRIBE))
+            request.getShareGroupsList().forEach(each -> needed.add(describeGroup(each)));
+        return needed.stream().filter(each -> !client.has(each)).findFirst().orElse(null);
     }
 
-    /** Returns the right to the first of these groups that the client may not describe. */
-    private static @Nullable AccessRight missing(List<String> groups, ClientAccess client) {
-        return groups.stream().map(each -> new AccessRight(AclOperation.DESCRIBE, ResourceType.GROUP, each))
-                .filter(each -> !client.has(each)).findFirst().orElse(null);
+    private static AccessRight describeGroup(String group) {
+        return new AccessRight(AclOperation.DESCRIBE, ResourceType.GROUP, group);
+    }
+
+    /** Removes the names that the client may not describe: the counts in the response would show that they exist. */
+    private static NodeStatusRequest permitted(NodeStatusRequest request, ClientAccess client) {
+        return request.toBuilder().clearTopics().clearShareGroups()
+                .addAllTopics(request.getTopicsList().stream()
+                        .map(each -> client.may(AclOperation.DESCRIBE, ResourceType.TOPIC, each) ? each
+                                : NO_TOPIC)
+                        .toList())
+                .addAllShareGroups(request.getShareGroupsList().stream()
+                        .filter(each -> client.has(describeGroup(each))).toList())
+                .build();
+    }
+
+    private void logScrub(ScrubRequest scrub, ClientAccess client) {
+        if (loggedScrub.getAndSet(scrub.getId()) != scrub.getId())
+            audit.changed(AuditLog.actor(client.principal(), client.host()), NAME, Stream
+                    .of("scrubs " + (scrub.getTopicsCount() == 0 ? "all topics" : scrub.getTopicsList())));
     }
 
     /** Returns whether the node is ready, and how old its metadata may be, which all of its responses depend on. */
-    private static ApiMessage withoutDetails(ApiMessage response, String missingRight) {
-        if (!(response instanceof NodeStatusBody body))
-            return response;
-        NodeStatusResponse complete = body.response();
-        return new NodeStatusBody(NodeStatusResponse.newBuilder().setReady(complete.getReady())
+    private static NodeStatusResponse withoutDetails(NodeStatusResponse complete, String missingRight) {
+        return NodeStatusResponse.newBuilder().setReady(complete.getReady())
                 .addAllNotReadyBecause(complete.getNotReadyBecauseList()).setNodeId(complete.getNodeId())
                 .setControllerSilentMs(complete.getControllerSilentMs()).setMissingRight(missingRight)
-                .addAllShareGroups(complete.getShareGroupsList())
-                .build());
+                .addAllShareGroups(complete.getShareGroupsList()).build();
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectionFetches {
     /** A client needs one session per broker; further sessions than this are refused. */
-    static final int MAX_SESSIONS = 16;
+    public static final int MAX_SESSIONS = 16;
 
     /** A fetch that is queued or being processed. */
     public interface Task {

@@ -44,7 +44,8 @@ public final class BrokerLink implements RequestLink {
     /** The most requests that may be pending at once. */
     public static final int MAX_PENDING = 16;
 
-    private static final String CLIENT_ID = "tidemark-broker";
+    /** The client id of all requests between brokers. */
+    public static final String CLIENT_ID = "tidemark-broker";
     private static final ResponseDecoder DECODER = new ResponseDecoder(WireLimits.RESPONSES);
 
     /** Receives the events of a connection. Called on the shard. */

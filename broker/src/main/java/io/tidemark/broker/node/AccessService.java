@@ -3,6 +3,7 @@ package io.tidemark.broker.node;
 import io.tidemark.broker.access.AccessControl;
 import io.tidemark.broker.access.AccessRule;
 import io.tidemark.broker.access.AuditLog;
+import io.tidemark.broker.access.AuditedForwarding;
 import io.tidemark.broker.access.ClientAccess;
 import io.tidemark.broker.access.TopicNames;
 import io.tidemark.broker.access.cluster.ClusterAccessRules;
@@ -18,17 +19,25 @@ import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ApiRouter;
 import io.tidemark.broker.api.NodeStatusHandler;
 import io.tidemark.common.access.AccessSettings;
+import io.tidemark.common.access.AclValidation;
+import io.tidemark.common.access.StandardAcl;
 import io.tidemark.common.access.StandardAuthorizer;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Guards the handlers of a broker with an authorizer, by the newest ACLs. Safe on any thread. */
 final class AccessService implements BrokerService {
+    private static final Logger LOG = LoggerFactory.getLogger(AccessService.class);
+
+    private final AuditLog audit;
     private final FetchRule fetch;
     private final ShareFetchRule shareFetch;
     private final AccessControl control;
@@ -37,7 +46,7 @@ final class AccessService implements BrokerService {
     AccessService(BrokerContext context, AccessSettings settings) {
         authorizer = StandardAuthorizer.of(settings, context.images().get().access());
         TopicNames names = new TopicNames(context.images());
-        fetch = new FetchRule(names);
+        fetch = new FetchRule(names, () -> authorizer);
         shareFetch = new ShareFetchRule(names);
         List<AccessRule<?, ?>> rules = new ArrayList<>(ClusterAccessRules.all(context.images()));
         rules.add(new MetadataRule(names, context.config().get(ReplicationKeys.AUTO_CREATE_TOPICS_ENABLE)));
@@ -47,7 +56,8 @@ final class AccessService implements BrokerService {
         rules.addAll(RecordAccessRules.all(names));
         rules.addAll(GroupAccessRules.all(names));
         rules.addAll(TransactionAccessRules.all(names));
-        control = new AccessControl(rules, () -> authorizer, new AuditLog(context.environment().clock()));
+        audit = new AuditLog(context.environment().clock());
+        control = new AccessControl(rules, () -> authorizer, context.images(), audit);
     }
 
     ApiHandler<?, ?> guard(ApiHandler<?, ?> handler) {
@@ -56,6 +66,16 @@ final class AccessService implements BrokerService {
 
     NodeStatusHandler guard(NodeStatusHandler handler) {
         return control.guard(handler);
+    }
+
+    /** Returns the context of services that create topics on their own, so that the audit log has these. */
+    BrokerContext audited(BrokerContext context) {
+        return context.with(new AuditedForwarding(context.forwarding(), audit));
+    }
+
+    /** Returns whether the client of a request has the rights of a broker. */
+    boolean isBroker(ApiRequest<?> request) {
+        return control.access(request).quietly().mayOnCluster(AclOperation.CLUSTER_ACTION);
     }
 
     /** Returns whether the client of a request may know of a topic. */
@@ -67,9 +87,8 @@ final class AccessService implements BrokerService {
 
     /** Returns whether the client of a request may create a topic. */
     Predicate<String> creatableTopics(ApiRequest<?> request) {
-        ClientAccess access = new ClientAccess(request.principal(), request.connection().remoteAddress(),
-                authorizer);
-        return topic -> access.mayOnCluster(AclOperation.CREATE)
+        ClientAccess access = control.access(request);
+        return topic -> access.quietly().mayOnCluster(AclOperation.CREATE)
                 || access.may(AclOperation.CREATE, ResourceType.TOPIC, topic);
     }
 
@@ -82,5 +101,13 @@ final class AccessService implements BrokerService {
     @Override
     public void onDelta(ClusterDelta delta) {
         authorizer = authorizer.after(delta);
+        delta.acls().stream().map(delta.after().access().aclsById()::get).filter(Objects::nonNull)
+                .map(StandardAcl::of).forEach(AccessService::warnIfIneffective);
+    }
+
+    /** Earlier releases stored such ACLs. */
+    private static void warnIfIneffective(StandardAcl acl) {
+        AclValidation.problem(acl).ifPresent(
+                problem -> LOG.warn("The stored ACL {} is invalid and should be replaced: {}", acl, problem));
     }
 }

@@ -26,6 +26,11 @@ import java.util.concurrent.Executor;
 record BrokerContext(NodeConfig config, NodeEnvironment environment, ShardGroup shards, LogStore store,
         Executor io, MetadataCache images, Forwarding forwarding, BrokerTls tls,
         NodeAuthentication authentication, LinkSecurity linkSecurity) {
+    BrokerContext with(Forwarding other) {
+        return new BrokerContext(config, environment, shards, store, io, images, other, tls, authentication,
+                linkSecurity);
+    }
+
     /** Returns the shard that applies the metadata, and owns what belongs to no partition. */
     EventLoopShard firstShard() {
         return shards.shard(0);

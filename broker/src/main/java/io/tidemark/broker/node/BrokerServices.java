@@ -53,17 +53,18 @@ final class BrokerServices {
         fetchConnections = new FetchConnections(new FetchSessionSlots(
                 context.config().get(ReplicationKeys.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS),
                 context.environment().randomness()));
-        AutoTopicCreator topicCreator = new AutoTopicCreator(context.config(), context.forwarding());
         access = AccessSettings.of(context.config()).map(settings -> new AccessService(context, settings));
+        BrokerContext audited = access.map(each -> each.audited(context)).orElse(context);
+        AutoTopicCreator topicCreator = new AutoTopicCreator(context.config(), audited.forwarding());
         ShareStateService shareStates = new ShareStateService(context, replicas.host(), topicCreator);
-        GroupService groups = new GroupService(context, replicas.host(), replicas.readings(),
+        GroupService groups = new GroupService(audited, replicas.host(), replicas.readings(),
                 access.<TopicVisibility>map(each -> each::visibleTopics).orElse(TopicVisibility.ALL),
                 access.<TopicCreationRights>map(each -> each::creatableTopics)
                         .orElse(TopicCreationRights.ALL),
                 shareStates.store());
         TransactionService transactions = new TransactionService(context, replicas.host(),
                 groups.coordinators(), topicCreator);
-        DeadLetterService deadLetters = new DeadLetterService(context, replicas.host());
+        DeadLetterService deadLetters = new DeadLetterService(audited, replicas.host());
         shareConsumers = new ShareConsumerService(context, replicas.host(), shareStates.store(),
                 deadLetters.letters());
         quotas = new QuotaService(context, addresses);
@@ -122,7 +123,8 @@ final class BrokerServices {
         List<ApiHandler<?, ?>> handlers = new ArrayList<>();
         services.forEach(each -> handlers.addAll(each.handlers()));
         access.ifPresent(guard -> handlers.replaceAll(guard::guard));
-        handlers.replaceAll(quotas.requests()::guard);
+        handlers.replaceAll(each -> quotas.requests().guard(each,
+                request -> access.isEmpty() || access.get().isBroker(request)));
         ApiRouter router = new ApiRouter(handlers, context.images());
         router.onNonFetchRequest(fetchConnections::onRequest);
         router.onConnectionClosed(fetchConnections::onClosed);

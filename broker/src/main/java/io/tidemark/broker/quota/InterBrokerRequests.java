@@ -12,10 +12,7 @@ import org.apache.kafka.common.message.ReadShareGroupStateSummaryRequestData;
 import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 
-/**
- * Recognizes the requests that only brokers make, and that are exempt from quotas. With an authorizer, the access
- * control refuses them to others.
- */
+/** Recognizes the requests between brokers, which are exempt from quotas if their sender has the rights of one. */
 final class InterBrokerRequests {
     /** The first version of AddPartitionsToTxn that brokers send, and clients do not (KIP-890). */
     private static final short FIRST_WITH_BATCHES = 4;

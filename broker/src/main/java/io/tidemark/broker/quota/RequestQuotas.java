@@ -1,6 +1,7 @@
 package io.tidemark.broker.quota;
 
 import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.common.metadata.image.QuotasImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.quota.ClientLimits;
@@ -13,6 +14,7 @@ import io.tidemark.common.quota.UsageMeters;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
@@ -73,9 +75,15 @@ public final class RequestQuotas {
                 ofClients.of(limit.clients(), limit.isByName(), MeteredLimit.nowMs(clock)), clock);
     }
 
-    /** Returns a handler that applies the quotas before and after the given one. */
-    public <Q extends ApiMessage, R extends ApiMessage> ApiHandler<Q, R> guard(ApiHandler<Q, R> handler) {
-        return new ThrottledHandler<>(handler, this, clock, kind(handler.key()), rule(handler.key()));
+    /**
+     * Returns a handler that applies the quotas before and after the given one.
+     *
+     * @param isBroker whether the sender has the rights of a broker; any client can send the requests of one
+     */
+    public <Q extends ApiMessage, R extends ApiMessage> ApiHandler<Q, R> guard(ApiHandler<Q, R> handler,
+            Predicate<ApiRequest<?>> isBroker) {
+        return new ThrottledHandler<>(handler, this, clock, isBroker, kind(handler.key()),
+                rule(handler.key()));
     }
 
     private static @Nullable QuotaKind kind(ApiKeys key) {

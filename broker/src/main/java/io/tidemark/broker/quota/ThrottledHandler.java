@@ -5,6 +5,7 @@ import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.quota.QuotaKind;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ final class ThrottledHandler<Q extends ApiMessage, R extends ApiMessage> impleme
     private final ApiHandler<Q, R> handler;
     private final RequestQuotas quotas;
     private final Clock clock;
+    private final Predicate<ApiRequest<?>> isBroker;
     private final @Nullable QuotaKind kind;
     private final QuotaRule<Q, R> rule;
 
@@ -21,11 +23,13 @@ final class ThrottledHandler<Q extends ApiMessage, R extends ApiMessage> impleme
      * @param kind the quota that the requests count towards besides that on request time; null for none
      * @param rule how they do
      */
-    ThrottledHandler(ApiHandler<Q, R> handler, RequestQuotas quotas, Clock clock, @Nullable QuotaKind kind,
+    ThrottledHandler(ApiHandler<Q, R> handler, RequestQuotas quotas, Clock clock,
+            Predicate<ApiRequest<?>> isBroker, @Nullable QuotaKind kind,
             QuotaRule<Q, R> rule) {
         this.handler = handler;
         this.quotas = quotas;
         this.clock = clock;
+        this.isBroker = isBroker;
         this.kind = kind;
         this.rule = rule;
     }
@@ -52,7 +56,7 @@ final class ThrottledHandler<Q extends ApiMessage, R extends ApiMessage> impleme
 
     @Override
     public void handle(ApiRequest<Q> request, Responder<R> responder) {
-        if (quotas.isUnlimited() || InterBrokerRequests.includes(request)) {
+        if (quotas.isUnlimited() || (InterBrokerRequests.includes(request) && isBroker.test(request))) {
             handler.handle(request, responder);
             return;
         }

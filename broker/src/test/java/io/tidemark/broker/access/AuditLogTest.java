@@ -2,22 +2,58 @@ package io.tidemark.broker.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.access.cluster.GrantedRights;
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.net.BrokerLink;
+import io.tidemark.broker.net.SimulatedClient;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.Authorizer;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.record.DelegationTokenChanged;
+import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.port.Outcome;
+import io.tidemark.common.sasl.TokenSecret;
 import io.tidemark.sim.SimulatedClock;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
+import org.apache.kafka.common.message.CreateAclsRequestData;
+import org.apache.kafka.common.message.CreateAclsRequestData.AclCreation;
+import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
+import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.message.DeleteAclsRequestData;
+import org.apache.kafka.common.message.DeleteAclsResponseData;
+import org.apache.kafka.common.message.DeleteAclsResponseData.DeleteAclsFilterResult;
+import org.apache.kafka.common.message.DeleteAclsResponseData.DeleteAclsMatchingAcl;
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
+import org.apache.kafka.common.message.DeleteTopicsResponseData;
+import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
+import org.apache.kafka.common.message.ExpireDelegationTokenRequestData;
+import org.apache.kafka.common.message.ExpireDelegationTokenResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
+import org.apache.kafka.common.message.RenewDelegationTokenRequestData;
+import org.apache.kafka.common.message.RenewDelegationTokenResponseData;
+import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Test;
@@ -32,7 +68,8 @@ class AuditLogTest {
     private final AuditLog log = new AuditLog(clock, refusals::add, changes::add);
 
     private void refuse(String topic) {
-        log.refused(ANN, ApiKeys.PRODUCE, new AccessRight(AclOperation.WRITE, ResourceType.TOPIC, topic));
+        log.refused(ANN, ApiKeys.PRODUCE.name,
+                new AccessRight(AclOperation.WRITE, ResourceType.TOPIC, topic));
     }
 
     @Test
@@ -88,5 +125,114 @@ class AuditLogTest {
         assertThat(changes).containsExactly("User:ann from 10.1.2.3: CreateTopics orders",
                 "User:ann from 10.1.2.3: AlterUserScramCredentials sets bob",
                 "User:ann from 10.1.2.3: IncrementalAlterConfigs BROKER '1' [ssl.keystore.password]");
+    }
+
+    private static AclCreation acl(String topic) {
+        return new AclCreation().setPrincipal("User:bob").setHost("*").setResourceName(topic)
+                .setResourceType(ResourceType.TOPIC.code()).setResourcePatternType(PatternType.LITERAL.code())
+                .setOperation(AclOperation.READ.code()).setPermissionType(AclPermissionType.ALLOW.code());
+    }
+
+    @Test
+    void eachChangeOfARequestHasAWholeLine() {
+        List<String> topics = Stream.concat(IntStream.range(0, 500).mapToObj(i -> "topic-" + i),
+                Stream.of("long".repeat(1_000))).toList();
+        log.permitted(ANN, ApiKeys.CREATE_ACLS,
+                new CreateAclsRequestData().setCreations(topics.stream().map(AuditLogTest::acl).toList()));
+        assertThat(changes).isEqualTo(topics.stream().map(each -> "User:ann from 10.1.2.3: CreateAcls"
+                + " User:bob ALLOW READ to TOPIC '" + each + "' (LITERAL) from *").toList());
+    }
+
+    @Test
+    void aChangeCannotForgeALine() {
+        log.permitted(ANN, ApiKeys.DELETE_GROUPS,
+                new DeleteGroupsRequestData().setGroupsNames(List.of("a\r\nb")));
+        assertThat(changes).containsExactly("User:ann from 10.1.2.3: DeleteGroups a??b");
+    }
+
+    @Test
+    void whatAFilterOrAnIdHasDeletedIsNamed() {
+        DeleteAclsMatchingAcl acl = new DeleteAclsMatchingAcl().setPrincipal("User:bob").setHost("*")
+                .setResourceName("orders").setResourceType(ResourceType.TOPIC.code())
+                .setPatternType(PatternType.LITERAL.code()).setOperation(AclOperation.READ.code())
+                .setPermissionType(AclPermissionType.DENY.code());
+        log.completed(ANN, ApiKeys.DELETE_ACLS, new DeleteAclsRequestData(),
+                new DeleteAclsResponseData()
+                        .setFilterResults(
+                                List.of(new DeleteAclsFilterResult().setMatchingAcls(List.of(acl)))),
+                ClusterImage.EMPTY);
+        Uuid id = new Uuid(1, 1);
+        DeleteTopicsResponseData deleted = new DeleteTopicsResponseData();
+        deleted.responses().add(new DeletableTopicResult().setName("orders").setTopicId(id));
+        log.completed(ANN, ApiKeys.DELETE_TOPICS, new DeleteTopicsRequestData()
+                .setTopics(List.of(new DeleteTopicState().setName(null).setTopicId(id))), deleted,
+                ClusterImage.EMPTY);
+        assertThat(changes).containsExactly(
+                "User:ann from 10.1.2.3: DeleteAcls removed User:bob DENY READ to TOPIC 'orders' (LITERAL) from *",
+                "User:ann from 10.1.2.3: DeleteTopics " + id + " was orders");
+    }
+
+    @Test
+    void tokensAreNamedByTheirIdsAndNotByTheirHmacs() {
+        byte[] hmac = {1, 2, 3};
+        ClusterImage image = ClusterImage.EMPTY.replay(MetadataRecord.newBuilder()
+                .setDelegationTokenChanged(
+                        DelegationTokenChanged.newBuilder().setTokenId("ID").setOwner("User:bob")
+                                .setHmacDigest(TokenSecret.digest(hmac)))
+                .build());
+        log.completed(ANN, ApiKeys.CREATE_DELEGATION_TOKEN, new CreateDelegationTokenRequestData(),
+                new CreateDelegationTokenResponseData().setTokenId("ID").setHmac(hmac)
+                        .setPrincipalType("User")
+                        .setPrincipalName("bob").setExpiryTimestampMs(1_000),
+                ClusterImage.EMPTY);
+        log.completed(ANN, ApiKeys.RENEW_DELEGATION_TOKEN,
+                new RenewDelegationTokenRequestData().setHmac(hmac),
+                new RenewDelegationTokenResponseData().setExpiryTimestampMs(2_000), image);
+        for (Errors each : List.of(Errors.DELEGATION_TOKEN_OWNER_MISMATCH, Errors.REQUEST_TIMED_OUT))
+            log.completed(ANN, ApiKeys.EXPIRE_DELEGATION_TOKEN,
+                    new ExpireDelegationTokenRequestData().setHmac(hmac),
+                    new ExpireDelegationTokenResponseData().setErrorCode(each.code()), image);
+        assertThat(changes).map(each -> each.replace("User:ann from 10.1.2.3: ", "")).containsExactly(
+                "CreateDelegationToken token ID of User:bob, renewers [], expires 1970-01-01T00:00:01Z",
+                "RenewDelegationToken token ID of User:bob, expires 1970-01-01T00:00:02Z",
+                "ExpireDelegationToken token ID of User:bob, outcome unknown");
+    }
+
+    @Test
+    void aTopicThatIsCreatedAutomaticallyIsLoggedOnce() {
+        CreateTopicsRequestData request = new CreateTopicsRequestData();
+        for (Errors error : List.of(Errors.NONE, Errors.TOPIC_ALREADY_EXISTS)) {
+            CreateTopicsResponseData response = new CreateTopicsResponseData();
+            response.topics().add(new CreatableTopicResult().setName("orders").setErrorCode(error.code()));
+            new AuditedForwarding((_, _, _, _, _, done) -> done.accept(new Outcome.Answered<>(response)), log)
+                    .forwardFor(
+                            new ApiRequest<>(SimulatedClient.connection(), new RequestHeaderData(), request),
+                            ApiKeys.CREATE_TOPICS, (short) 7, request, 100, _ -> {});
+        }
+        assertThat(changes).singleElement().asString().startsWith("User:ANONYMOUS from ")
+                .endsWith(": CreateTopics orders (automatically)");
+    }
+
+    @Test
+    void onlyTheMarkersOfBrokersAreRoutine() {
+        ClientAccess operator = new ClientAccess(ANN.principal(), ANN.host(),
+                GrantedRights.of(AccessRight.onCluster(AclOperation.ALTER)));
+        assertThat(ClusterChange.isRoutine(markers(BrokerLink.CLIENT_ID), ANN)).isTrue();
+        assertThat(ClusterChange.isRoutine(markers("adminclient-1"), ANN)).isFalse();
+        assertThat(ClusterChange.isRoutine(markers(BrokerLink.CLIENT_ID), operator)).isFalse();
+    }
+
+    private static ApiRequest<?> markers(String clientId) {
+        return new ApiRequest<>(SimulatedClient.connection(), new RequestHeaderData().setClientId(clientId),
+                new WriteTxnMarkersRequestData());
+    }
+
+    /** The excepted keys are sent by brokers alone, or are not served. */
+    @Test
+    void everyKeyThatAltersCreatesOrDeletesIsAudited() {
+        assertThat(Stream.of(ApiKeys.values())
+                .filter(each -> each.name.matches(".*(Alter|Create|Delete|Renew|Expire|Elect|Unregister).*"))
+                .filter(each -> !ClusterChange.KEYS.contains(each)).map(each -> each.name))
+                .isSubsetOf("AlterPartition", "DeleteShareGroupState", "UnregisterController");
     }
 }

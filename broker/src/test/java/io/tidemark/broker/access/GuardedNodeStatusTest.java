@@ -6,14 +6,26 @@ import io.tidemark.broker.access.cluster.GrantedRights;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.net.SimulatedClient;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.status.DamagedReplica;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.ScrubRequest;
+import io.tidemark.common.status.ShareGroupStatus;
+import io.tidemark.common.status.SharePartitionStatus;
+import io.tidemark.common.status.TieredPartition;
+import io.tidemark.common.status.TroubledPartition;
 import io.tidemark.common.wire.NodeStatusBody;
+import io.tidemark.sim.SimulatedClock;
 import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Test;
 
@@ -24,18 +36,27 @@ class GuardedNodeStatusTest {
     private static final NodeStatusRequest SCRUB = NodeStatusRequest.newBuilder()
             .setScrub(ScrubRequest.newBuilder().setId(7)).build();
     private static final AccessRight DESCRIBE = AccessRight.onCluster(AclOperation.DESCRIBE);
+    private static final AccessRight ON_OPEN = GrantedRights.onTopic(AclOperation.DESCRIBE, "open");
+    private static final String SECRET = "pay_roll-eu";
+    private static final ClusterImage IMAGE = ClusterImage.EMPTY.replay(Events.topic(new Uuid(1, 1), "open"))
+            .replay(Events.topic(new Uuid(1, 2), SECRET));
 
     /** What the handler got. */
     private NodeStatusRequest handled = OWN;
+
+    private final NodeStatusResponse.Builder complete = NodeStatusResponse.newBuilder().setReady(true)
+            .setNodeId(3).setVersion("1.0").addVoterIds(1);
+    private final List<String> audited = new ArrayList<>();
 
     private NodeStatusResponse ask(NodeStatusRequest request, AccessRight... rights) {
         AtomicReference<ApiMessage> response = new AtomicReference<>();
         new GuardedNodeStatus((_, permitted, responder) -> {
             handled = permitted;
-            responder.respond(new NodeStatusBody(NodeStatusResponse.newBuilder().setReady(true).setNodeId(3)
-                    .setVersion("1.0").addVoterIds(1).build()));
+            responder.respond(new NodeStatusBody(complete.build()));
         }, _ -> new ClientAccess(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(),
-                GrantedRights.of(rights))).handle(SimulatedClient.connection(), request, new Responder<>() {
+                GrantedRights.of(rights)), () -> IMAGE,
+                new AuditLog(new SimulatedClock(), audited::add, audited::add))
+                .handle(SimulatedClient.connection(), request, new Responder<>() {
                     @Override
                     public void respond(ApiMessage message) {
                         response.set(message);
@@ -77,5 +98,61 @@ class GuardedNodeStatusTest {
         assertThat(handled).isEqualTo(SCRUB);
         ask(SCRUB, DESCRIBE, AccessRight.onCluster(AclOperation.CLUSTER_ACTION));
         assertThat(handled).isEqualTo(SCRUB);
+    }
+
+    @Test
+    void aScrubIsAudited() {
+        ask(SCRUB, DESCRIBE, AccessRight.onCluster(AclOperation.ALTER));
+        assertThat(audited).singleElement().asString().endsWith("NodeStatus scrubs all topics");
+    }
+
+    @Test
+    void topicsThatTheClientMayNotDescribeAreLeftOut() {
+        for (String each : List.of("open", SECRET)) {
+            complete.addTroubledPartitions(TroubledPartition.newBuilder().setTopic(each))
+                    .addDamagedReplicas(DamagedReplica.newBuilder().setTopic(each));
+            complete.getRemoteStorageBuilder().addPartitions(TieredPartition.newBuilder().setTopic(each));
+        }
+        complete.setAutomaticBalance("cannot drain all: " + SECRET + "-0 has no other broker.")
+                .setDamagedReplicaCount(2).getRemoteStorageBuilder()
+                .setProblem("Failed to put a/" + SECRET + "/0");
+        NodeStatusResponse response = ask(CLUSTER, DESCRIBE, ON_OPEN);
+        assertThat(response.toString()).doesNotContain(SECRET);
+        assertThat(response.getTroubledPartitionsList()).map(TroubledPartition::getTopic)
+                .containsExactly("open");
+        assertThat(response.getRemoteStorage().getPartitionsCount()).isOne();
+        assertThat(response.getRemoteStorage().getProblem()).isEqualTo(VisibleStatus.WITHHELD);
+        assertThat(response.getDamagedReplicaCount()).as("damage is not taken for health").isEqualTo(2);
+        assertThat(ask(CLUSTER, DESCRIBE, ON_OPEN, GrantedRights.onTopic(AclOperation.DESCRIBE, SECRET)))
+                .isEqualTo(complete.build());
+    }
+
+    @Test
+    void countsDoNotShowWhetherAHiddenTopicExists() {
+        ask(CLUSTER.toBuilder().addTopics(SECRET).build(), DESCRIBE);
+        assertThat(handled.getTopicsList()).containsExactly("");
+    }
+
+    @Test
+    void aShareGroupNeedsItsOwnRightAndShowsOnlyVisibleTopics() {
+        NodeStatusRequest request = NodeStatusRequest.newBuilder().addShareGroups("jobs").build();
+        assertThat(ask(request).getMissingRight()).endsWith("may not Describe group jobs");
+        ask(request, DESCRIBE);
+        assertThat(handled).isEqualTo(OWN);
+        ShareGroupStatus.Builder visible = ShareGroupStatus.newBuilder().setGroup("jobs").setPartitionCount(1)
+                .addPartitions(SharePartitionStatus.newBuilder().setTopic("open"));
+        complete.addShareGroups(visible.clone().setPartitionCount(2)
+                .addPartitions(SharePartitionStatus.newBuilder().setTopic(SECRET)));
+        assertThat(ask(request, ON_OPEN, new AccessRight(AclOperation.DESCRIBE, ResourceType.GROUP, "jobs"))
+                .getShareGroupsList()).containsExactly(visible.build());
+    }
+
+    @Test
+    void throttledClientsNeedTheRightToDescribeQuotas() {
+        NodeStatusRequest request = NodeStatusRequest.newBuilder().setIncludeThrottled(true).build();
+        assertThat(ask(request, DESCRIBE).getMissingRight()).endsWith("may not DescribeConfigs the cluster");
+        assertThat(handled).isEqualTo(OWN);
+        ask(request, DESCRIBE, AccessRight.onCluster(AclOperation.DESCRIBE_CONFIGS));
+        assertThat(handled).isEqualTo(request);
     }
 }

@@ -101,6 +101,10 @@ public final class TestBroker implements AutoCloseable {
     private final ShareSessions shareSessions;
     public final ShareCoordinators shares;
     public final RequestQuotas quotas = new RequestQuotas(new RateWindows(11, 1_000), SystemClock.INSTANCE);
+
+    /** Whether clients have ClusterAction, as far as quotas are concerned. */
+    public volatile boolean areClientsBrokers = true;
+
     /** The result of the verification of TxnOffsetCommit requests. */
     public final AtomicReference<Errors> verificationResult = new AtomicReference<>(Errors.NONE);
     private final ShardGroup shards = ShardGroup.start(1, new FailingFaultHandler());
@@ -145,7 +149,7 @@ public final class TestBroker implements AutoCloseable {
         shareSessions = new ShareSessions(sharePartitions, 10);
         FetchConnections connections = new FetchConnections(new FetchSessionSlots(FETCH_SLOTS, random));
         List<ApiHandler<?, ?>> guarded = new ArrayList<>();
-        handlers(connections).forEach(each -> guarded.add(quotas.guard(each)));
+        handlers(connections).forEach(each -> guarded.add(quotas.guard(each, _ -> areClientsBrokers)));
         ApiRouter router = new ApiRouter(guarded, images);
         router.onNonFetchRequest(connections::onRequest);
         router.onConnectionClosed(connections::onClosed);

@@ -22,6 +22,8 @@ import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.FetchRequestData.ReplicaState;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
@@ -141,6 +143,17 @@ class RequestQuotasTest {
         broker.limitClients(QuotaKind.REQUEST_TIME, 0.000_01);
         client.send(broker.frame(ApiKeys.METADATA, METADATA_VERSION, new MetadataRequestData()));
         MetadataResponseData response = broker.receive(client, ApiKeys.METADATA, METADATA_VERSION);
+        assertThat(response.throttleTimeMs()).isEqualTo(1_000);
+    }
+
+    @Test
+    void aClientThatPosesAsABrokerIsLimited() throws Exception {
+        broker.areClientsBrokers = false;
+        broker.limitClients(QuotaKind.REQUEST_TIME, 0.000_01);
+        short version = ApiKeys.LIST_OFFSETS.latestVersion();
+        client.send(broker.frame(ApiKeys.LIST_OFFSETS, version,
+                new ListOffsetsRequestData().setReplicaId(TestBroker.OTHER)));
+        ListOffsetsResponseData response = broker.receive(client, ApiKeys.LIST_OFFSETS, version);
         assertThat(response.throttleTimeMs()).isEqualTo(1_000);
     }
 }

@@ -34,4 +34,13 @@ public record StandardAcl(byte resourceType, String resourceName, byte patternTy
                 new AccessControlEntry(principal, host, AclOperation.fromCode(operation),
                         AclPermissionType.fromCode(permissionType)));
     }
+
+    /** Returns the text for logs, such as "User:ann ALLOW WRITE to TOPIC 'orders' (LITERAL) from *". */
+    @Override
+    public String toString() {
+        return "%s %s %s to %s '%s' (%s) from %s".formatted(principal,
+                AclPermissionType.fromCode(permissionType),
+                AclOperation.fromCode(operation), ResourceType.fromCode(resourceType), resourceName,
+                PatternType.fromCode(patternType), host);
+    }
 }

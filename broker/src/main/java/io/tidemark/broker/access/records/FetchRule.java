@@ -10,19 +10,23 @@ import io.tidemark.broker.access.TopicNames;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.common.access.Authorizer;
+import io.tidemark.common.wire.RecordsRegion;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchMetadata;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Fetch: consumers need Read on the topics, brokers ClusterAction.
@@ -36,18 +40,22 @@ import org.apache.kafka.common.requests.FetchResponse;
  *                                 -> the session is ended, and the client told that it is unknown: it sends a full one
  * </pre>
  *
- * So a revoked right ends the fetches of a running consumer, and a new one lets it continue.
+ * So a revoked right ends the fetches of a running consumer, and a new one lets it continue. A client decides how long
+ * its fetch waits for records, so the response is checked once more, by the ACLs of that moment.
  */
 public final class FetchRule implements AccessRule<FetchRequestData, FetchResponseData> {
     private static final short FIRST_WITH_SESSIONS = 7;
     private static final short FIRST_WITH_REPLICA_STATE = 15;
 
+    private final TopicNames names;
+    private final Supplier<Authorizer> newest;
     private final AccessRule<FetchRequestData, FetchResponseData> ofConsumers;
+    private final Map<ClientConnection, SessionPermits> permits = new ConcurrentHashMap<>();
 
-    /** The authorizer by which the last full fetch of a connection was permitted. */
-    private final Map<ClientConnection, Authorizer> permittedBy = new ConcurrentHashMap<>();
-
-    public FetchRule(TopicNames names) {
+    /** @param newest returns the authorizer of the newest metadata */
+    public FetchRule(TopicNames names, Supplier<Authorizer> newest) {
+        this.names = names;
+        this.newest = newest;
         ofConsumers = NamedResourcesRule.topics(ApiKeys.FETCH, AclOperation.READ,
                 new Requested<>(FetchRequestData::topics, each -> names.of(each.topic(), each.topicId())),
                 Answered.list(FetchResponseData::new, FetchResponseData::responses,
@@ -62,7 +70,7 @@ public final class FetchRule implements AccessRule<FetchRequestData, FetchRespon
 
     /** Called when a connection has closed, on its shard. */
     public void onClosed(ClientConnection connection) {
-        permittedBy.remove(connection);
+        permits.remove(connection);
     }
 
     @Override
@@ -70,11 +78,13 @@ public final class FetchRule implements AccessRule<FetchRequestData, FetchRespon
             ClientAccess access) {
         boolean isIncremental = request.version() >= FIRST_WITH_SESSIONS
                 && request.body().sessionEpoch() > FetchMetadata.INITIAL_EPOCH;
-        if (replica(request) != FetchRequest.CONSUMER_REPLICA_ID)
-            return access.mayOnCluster(AclOperation.CLUSTER_ACTION) ? new AccessDecision.Granted<>()
-                    : isIncremental ? withoutSession(request.body())
-                            : refusedBroker(request.body());
-        return isIncremental ? admitIncremental(request, access) : admitFull(request, access);
+        FetchRequestData body = request.body();
+        if (replica(request) == FetchRequest.CONSUMER_REPLICA_ID)
+            return (isIncremental ? admitIncremental(request, access) : admitFull(request, access))
+                    .changing(body, response -> forConsumer(response, now(access)));
+        if (!access.mayOnCluster(AclOperation.CLUSTER_ACTION))
+            return isIncremental ? withoutSession(body) : refusedBroker(body);
+        return new AccessDecision.Restricted<>(body, response -> forBroker(response, now(access)));
     }
 
     private static int replica(ApiRequest<FetchRequestData> request) {
@@ -85,6 +95,8 @@ public final class FetchRule implements AccessRule<FetchRequestData, FetchRespon
     private AccessDecision<FetchRequestData, FetchResponseData> admitFull(
             ApiRequest<FetchRequestData> request,
             ClientAccess access) {
+        SessionPermits sessions = permits.computeIfAbsent(request.connection(), _ -> new SessionPermits());
+        sessions.remove(request.body().sessionId());
         return switch (ofConsumers.admit(request, access)) {
             case AccessDecision.Restricted<FetchRequestData, FetchResponseData>(var permitted, var completion) ->
                 new AccessDecision.Restricted<>(permitted.setSessionEpoch(FetchMetadata.FINAL_EPOCH),
@@ -93,17 +105,20 @@ public final class FetchRule implements AccessRule<FetchRequestData, FetchRespon
                     .sessionId() != FetchMetadata.INVALID_SESSION_ID ->
                 new AccessDecision.Restricted<>(endOfSession(request.body()), _ -> response);
             case AccessDecision.Refused<FetchRequestData, FetchResponseData> refused -> refused;
-            case AccessDecision<FetchRequestData, FetchResponseData> granted -> {
-                permittedBy.put(request.connection(), access.authorizer());
-                yield granted;
-            }
+            case AccessDecision<FetchRequestData, FetchResponseData> granted ->
+                granted.changing(request.body(), response -> {
+                    if (response.sessionId() != FetchMetadata.INVALID_SESSION_ID)
+                        sessions.add(response.sessionId(), access.authorizer());
+                    return response;
+                });
         };
     }
 
-    @SuppressWarnings("ReferenceEquality") // Each change of ACLs creates another authorizer.
     private AccessDecision<FetchRequestData, FetchResponseData> admitIncremental(
             ApiRequest<FetchRequestData> request, ClientAccess access) {
-        boolean isPermitted = permittedBy.get(request.connection()) == access.authorizer()
+        SessionPermits sessions = permits.get(request.connection());
+        boolean isPermitted = sessions != null
+                && sessions.isCurrent(request.body().sessionId(), access.authorizer())
                 && ofConsumers.admit(request, access.quietly()) instanceof AccessDecision.Granted;
         return isPermitted ? new AccessDecision.Granted<>() : withoutSession(request.body());
     }
@@ -129,5 +144,38 @@ public final class FetchRule implements AccessRule<FetchRequestData, FetchRespon
         return new FetchableTopicResponse().setTopic(topic.topic()).setTopicId(topic.topicId())
                 .setPartitions(topic.partitions().stream()
                         .map(each -> FetchResponse.partitionResponse(each.partition(), error)).toList());
+    }
+
+    // ---- responses
+
+    private ClientAccess now(ClientAccess before) {
+        return new ClientAccess(before.principal(), before.host(), newest.get());
+    }
+
+    private FetchResponseData forConsumer(FetchResponseData response, ClientAccess access) {
+        for (FetchableTopicResponse each : response.responses()) {
+            String name = names.of(each.topic(), each.topicId());
+            if (name == null)
+                withhold(each, Errors.UNKNOWN_TOPIC_ID);
+            else if (!access.may(AclOperation.READ, ResourceType.TOPIC, name))
+                withhold(each, Errors.TOPIC_AUTHORIZATION_FAILED);
+        }
+        return response;
+    }
+
+    private static FetchResponseData forBroker(FetchResponseData response, ClientAccess access) {
+        if (!access.mayOnCluster(AclOperation.CLUSTER_ACTION))
+            response.responses().forEach(each -> withhold(each, Errors.TOPIC_AUTHORIZATION_FAILED));
+        return response;
+    }
+
+    /** Replaces the records and offsets of a topic by an error. */
+    private static void withhold(FetchableTopicResponse topic, Errors error) {
+        for (PartitionData each : topic.partitions()) {
+            if (each.records() instanceof RecordsRegion region)
+                region.release();
+        }
+        topic.setPartitions(topic.partitions().stream()
+                .map(each -> FetchResponse.partitionResponse(each.partitionIndex(), error)).toList());
     }
 }

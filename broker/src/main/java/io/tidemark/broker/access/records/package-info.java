@@ -3,7 +3,7 @@
  * {@link io.tidemark.broker.access.records.RecordAccessRules} lists them.
  *
  * <p><b>Threads.</b> As in {@link io.tidemark.broker.access}: pure functions. The rule of Fetch also keeps, for each
- * connection, by which ACLs its fetch sessions were checked.
+ * connection and on its shard, by which ACLs each fetch session was checked.
  */
 @NullMarked
 package io.tidemark.broker.access.records;

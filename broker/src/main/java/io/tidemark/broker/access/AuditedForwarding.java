@@ -1,0 +1,54 @@
+package io.tidemark.broker.access;
+
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.Forwarding;
+import io.tidemark.common.port.Outcome;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Logs the topics that a broker creates without a client's CreateTopics: for a client that uses a missing topic, for a
+ * Kafka Streams application, or for itself. Clients repeat such requests, so only those are logged that create a topic,
+ * or may have. Safe on any thread.
+ */
+public record AuditedForwarding(Forwarding controllers, AuditLog audit) implements Forwarding {
+    @Override
+    public void forward(ApiKeys key, short version, ApiMessage body, String principal, long timeoutMs,
+            Consumer<Outcome<ApiMessage>> done) {
+        controllers.forward(key, version, body, principal, timeoutMs, logging("This broker", body, done));
+    }
+
+    @Override
+    public void forwardFor(ApiRequest<?> client, ApiKeys key, short version, ApiMessage body, long timeoutMs,
+            Consumer<Outcome<ApiMessage>> done) {
+        String actor = AuditLog.actor(client.principal(), client.connection().remoteAddress());
+        controllers.forwardFor(client, key, version, body, timeoutMs, logging(actor, body, done));
+    }
+
+    private Consumer<Outcome<ApiMessage>> logging(String actor, ApiMessage body,
+            Consumer<Outcome<ApiMessage>> done) {
+        if (!(body instanceof CreateTopicsRequestData request))
+            return done;
+        return outcome -> {
+            audit.changed(actor, ApiKeys.CREATE_TOPICS.name, created(request, outcome));
+            done.accept(outcome);
+        };
+    }
+
+    private static Stream<String> created(CreateTopicsRequestData request, Outcome<ApiMessage> outcome) {
+        return switch (outcome) {
+            case Outcome.Answered<ApiMessage>(ApiMessage response) ->
+                ((CreateTopicsResponseData) response).topics().stream()
+                        .filter(each -> each.errorCode() == Errors.NONE.code())
+                        .map(each -> each.name() + " (automatically)");
+            case Outcome.Unknown<ApiMessage> _ ->
+                request.topics().stream().map(each -> each.name() + " (automatically), outcome unknown");
+            case Outcome.NotDone<ApiMessage> _ -> Stream.empty();
+        };
+    }
+}

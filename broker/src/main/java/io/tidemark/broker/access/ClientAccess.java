@@ -32,6 +32,11 @@ public record ClientAccess(KafkaPrincipal principal, InetAddress host, Authorize
         return new ClientAccess(principal, host, authorizer);
     }
 
+    /** Returns what the same client may do by other ACLs; its missing rights are not logged. */
+    public ClientAccess by(Authorizer other) {
+        return new ClientAccess(principal, host, other);
+    }
+
     /** Returns whether the client has the right. */
     public boolean has(AccessRight right) {
         return may(right.operation(), right.type(), right.name());

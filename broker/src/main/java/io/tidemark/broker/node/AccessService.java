@@ -47,7 +47,7 @@ final class AccessService implements BrokerService {
         authorizer = StandardAuthorizer.of(settings, context.images().get().access());
         TopicNames names = new TopicNames(context.images());
         fetch = new FetchRule(names, () -> authorizer);
-        shareFetch = new ShareFetchRule(names);
+        shareFetch = new ShareFetchRule(names, () -> authorizer);
         List<AccessRule<?, ?>> rules = new ArrayList<>(ClusterAccessRules.all(context.images()));
         rules.add(new MetadataRule(names, context.config().get(ReplicationKeys.AUTO_CREATE_TOPICS_ENABLE)));
         rules.add(fetch);

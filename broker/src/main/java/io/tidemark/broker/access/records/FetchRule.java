@@ -81,10 +81,11 @@ public final class FetchRule implements AccessRule<FetchRequestData, FetchRespon
         FetchRequestData body = request.body();
         if (replica(request) == FetchRequest.CONSUMER_REPLICA_ID)
             return (isIncremental ? admitIncremental(request, access) : admitFull(request, access))
-                    .changing(body, response -> forConsumer(response, now(access)));
+                    .changing(body, response -> forConsumer(response, access.by(newest.get())));
         if (!access.mayOnCluster(AclOperation.CLUSTER_ACTION))
             return isIncremental ? withoutSession(body) : refusedBroker(body);
-        return new AccessDecision.Restricted<>(body, response -> forBroker(response, now(access)));
+        return new AccessDecision.Restricted<>(body,
+                response -> forBroker(response, access.by(newest.get())));
     }
 
     private static int replica(ApiRequest<FetchRequestData> request) {
@@ -147,10 +148,6 @@ public final class FetchRule implements AccessRule<FetchRequestData, FetchRespon
     }
 
     // ---- responses
-
-    private ClientAccess now(ClientAccess before) {
-        return new ClientAccess(before.principal(), before.host(), newest.get());
-    }
 
     private FetchResponseData forConsumer(FetchResponseData response, ClientAccess access) {
         for (FetchableTopicResponse each : response.responses()) {

@@ -20,14 +20,19 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.ShareFetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.ShareFetchRequestData.ForgottenTopic;
 import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData.PartitionData;
+import org.apache.kafka.common.message.ShareFetchResponseData.ShareFetchableTopicResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Test;
@@ -43,8 +48,9 @@ class ShareFetchRuleTest {
             onTopic(AclOperation.READ, "open"),
             onTopic(AclOperation.READ, "secret"));
 
+    private Authorizer newest = ON_BOTH;
     private final ShareFetchRule rule = new ShareFetchRule(new TopicNames(() -> ClusterImage.EMPTY
-            .replay(Events.topic(OPEN, "open")).replay(Events.topic(SECRET, "secret"))));
+            .replay(Events.topic(OPEN, "open")).replay(Events.topic(SECRET, "secret"))), () -> newest);
     private final ClientConnection connection = SimulatedClient.connection();
 
     private static ShareFetchRequestData fetch(int epoch, Uuid... topics) {
@@ -60,6 +66,7 @@ class ShareFetchRuleTest {
 
     private AccessDecision<ShareFetchRequestData, ShareFetchResponseData> decide(ShareFetchRequestData body,
             Authorizer authorizer) {
+        newest = authorizer;
         RequestHeaderData header = new RequestHeaderData().setRequestApiKey(ApiKeys.SHARE_FETCH.id)
                 .setRequestApiVersion(ApiKeys.SHARE_FETCH.latestVersion(false));
         return rule.admit(new ApiRequest<>(connection, header, body),
@@ -91,12 +98,13 @@ class ShareFetchRuleTest {
         var third = restricted(decide(fetch(2), ON_BOTH));
         assertThat(third.permitted().topics()).extracting(FetchTopic::topicId).containsExactly(SECRET);
         assertThat(errors(third.completion().apply(new ShareFetchResponseData()))).isEmpty();
-        assertThat(decide(fetch(3), ON_BOTH)).isInstanceOf(AccessDecision.Granted.class);
+        assertThat(restricted(decide(fetch(3), ON_BOTH)).permitted()).isEqualTo(fetch(3));
     }
 
     @Test
     void aRevokedTopicLeavesTheSession() {
-        assertThat(decide(fetch(0, OPEN, SECRET), ON_BOTH)).isInstanceOf(AccessDecision.Granted.class);
+        assertThat(restricted(decide(fetch(0, OPEN, SECRET), ON_BOTH)).permitted())
+                .isEqualTo(fetch(0, OPEN, SECRET));
         assertThat(restricted(decide(fetch(1), ON_OPEN)).permitted().forgottenTopicsData())
                 .containsExactly(new ForgottenTopic().setTopicId(SECRET).setPartitions(List.of(3)));
         assertThat(restricted(decide(fetch(2), ON_OPEN)).permitted().forgottenTopicsData()).isEmpty();
@@ -113,5 +121,31 @@ class ShareFetchRuleTest {
     void theGroupNeedsARight() {
         assertThat(decide(fetch(0, OPEN), GrantedRights.of(onTopic(AclOperation.READ, "open"))))
                 .isInstanceOf(AccessDecision.Refused.class);
+    }
+
+    @Test
+    void aRequestThatTheHandlerRefusesDoesNotHideTheTopicsOfASession() {
+        decide(fetch(0, SECRET), ON_BOTH);
+        ShareFetchResponseData invalid = new ShareFetchResponseData()
+                .setErrorCode(Errors.INVALID_REQUEST.code());
+        assertThat(restricted(decide(fetch(0), ON_OPEN)).completion().apply(invalid)).isSameAs(invalid);
+        assertThat(decide(fetch(1), ON_OPEN)).isEqualTo(new AccessDecision.Refused<>(
+                new ShareFetchResponseData().setErrorCode(Errors.SHARE_SESSION_NOT_FOUND.code())));
+    }
+
+    @Test
+    void aFetchThatWaitsLosesTheRecordsOfARevokedTopic() {
+        var waiting = restricted(decide(fetch(0, OPEN, SECRET), ON_BOTH));
+        newest = ON_OPEN;
+        ShareFetchResponseData response = new ShareFetchResponseData();
+        for (Uuid each : List.of(OPEN, SECRET))
+            response.responses().add(new ShareFetchableTopicResponse().setTopicId(each)
+                    .setPartitions(List.of(new PartitionData().setRecords(
+                            MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1]))))));
+        assertThat(errors(waiting.completion().apply(response)))
+                .isEqualTo(Map.of(OPEN, Errors.NONE, SECRET, Errors.TOPIC_AUTHORIZATION_FAILED));
+        assertThat(response.responses().stream()
+                .map(each -> each.partitions().getFirst().records().sizeInBytes() > 0))
+                .containsExactly(true, false);
     }
 }

@@ -5,6 +5,7 @@ import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.api.TopicCreationRights;
 import io.tidemark.broker.api.groups.InternalTopicCreation;
 import io.tidemark.broker.group.topology.InternalTopic;
+import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
 import java.util.List;
@@ -64,6 +65,9 @@ final class InternalTopicCreator implements InternalTopicCreation {
         List<String> refused = topics.stream().map(InternalTopic::name).filter(mayCreate.negate()).toList();
         if (!refused.isEmpty())
             return "The client may not create " + String.join(", ", refused) + ".";
+        // A restore needs a right to the cluster, which only the rule of CreateTopics checks.
+        if (topics.stream().anyMatch(each -> each.configs().containsKey(RestoredTopic.CONFIG)))
+            return "An internal topic cannot have the config " + RestoredTopic.CONFIG + ".";
         long nowMs = nowMs();
         attempts.values().removeIf(each -> each.untilMs() <= nowMs);
         List<InternalTopic> due = topics.stream().filter(each -> begin(each.name(), nowMs)).toList();

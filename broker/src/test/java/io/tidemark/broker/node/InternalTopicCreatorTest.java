@@ -6,10 +6,12 @@ import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.group.topology.InternalTopic;
 import io.tidemark.broker.net.SimulatedClient;
+import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.sim.SimulatedClock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
@@ -115,5 +117,13 @@ class InternalTopicCreatorTest {
         assertThat(controllers.requests).isEmpty();
         assertThat(limited.create(List.of(WORDS), CLIENT)).isNull();
         assertThat(controllers.requests).hasSize(1);
+    }
+
+    @Test
+    void anApplicationCannotRestoreATopic() {
+        InternalTopic restored = new InternalTopic("words", 1, (short) 1,
+                new TreeMap<>(Map.of(RestoredTopic.CONFIG, "AAAAAAAAAAEAAAAAAAAAAQ:1")));
+        assertThat(creator.create(List.of(restored), CLIENT)).contains(RestoredTopic.CONFIG);
+        assertThat(controllers.requests).isEmpty();
     }
 }

@@ -71,14 +71,15 @@ public record ConnectionLimits(Limit ofAll, Map<String, Limit> ofListeners, Stri
      *
      * @throws IOException if one has none, with a sentence for the operator
      */
-    static void requireEffective(NodeConfig config) throws IOException {
+    static void requireEffective(NodeConfig file) throws IOException {
+        DynamicBrokerConfig config = new DynamicBrokerConfig(file, Map.of(), Map.of());
         Map<String, Integer> counts = HostCounts
-                .parse(config.get(ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES))
+                .parse(config.currentValue(ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES))
                 .orElse(Map.of());
         for (Map.Entry<String, Integer> each : counts.entrySet()) {
-            if (each.getValue() < config.get(ListenerKeys.MAX_CONNECTIONS_PER_IP)
+            if (each.getValue() < config.currentValue(ListenerKeys.MAX_CONNECTIONS_PER_IP)
                     && !hasAddress(each.getKey()))
-                throw new IOException(ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES + " limits "
+                throw new IOException(ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES.name() + " limits "
                         + ConfigKey.quote(each.getKey())
                         + ", which matches no client: write one IP address, or a host name that resolves.");
         }

@@ -68,7 +68,7 @@ final class AccessService implements BrokerService {
         return control.guard(handler);
     }
 
-    /** Returns the context of services that create topics on their own, so that the audit log has these. */
+    /** Returns a context that logs the topics which are created through it. */
     BrokerContext audited(BrokerContext context) {
         return context.with(new AuditedForwarding(context.forwarding(), audit));
     }

@@ -54,17 +54,16 @@ final class BrokerServices {
                 context.config().get(ReplicationKeys.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS),
                 context.environment().randomness()));
         access = AccessSettings.of(context.config()).map(settings -> new AccessService(context, settings));
-        BrokerContext audited = access.map(each -> each.audited(context)).orElse(context);
-        AutoTopicCreator topicCreator = new AutoTopicCreator(context.config(), audited.forwarding());
+        AutoTopicCreator topicCreator = new AutoTopicCreator(context.config(), audited().forwarding());
         ShareStateService shareStates = new ShareStateService(context, replicas.host(), topicCreator);
-        GroupService groups = new GroupService(audited, replicas.host(), replicas.readings(),
+        GroupService groups = new GroupService(audited(), replicas.host(), replicas.readings(),
                 access.<TopicVisibility>map(each -> each::visibleTopics).orElse(TopicVisibility.ALL),
                 access.<TopicCreationRights>map(each -> each::creatableTopics)
                         .orElse(TopicCreationRights.ALL),
                 shareStates.store());
         TransactionService transactions = new TransactionService(context, replicas.host(),
                 groups.coordinators(), topicCreator);
-        DeadLetterService deadLetters = new DeadLetterService(audited, replicas.host());
+        DeadLetterService deadLetters = new DeadLetterService(audited(), replicas.host());
         shareConsumers = new ShareConsumerService(context, replicas.host(), shareStates.store(),
                 deadLetters.letters());
         quotas = new QuotaService(context, addresses);
@@ -82,6 +81,11 @@ final class BrokerServices {
                 new TlsService(context), new TelemetryService(context),
                 new DynamicConfigPublisher(context.firstShard(), context.io(),
                         () -> context.images().settings().broker(), this::apply, network));
+    }
+
+    /** Returns the context of the services that create topics on their own. */
+    private BrokerContext audited() {
+        return access.map(each -> each.audited(context)).orElse(context);
     }
 
     /** Applies changed settings of logins, and returns the connection limits. Blocks. */

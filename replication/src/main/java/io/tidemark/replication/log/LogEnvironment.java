@@ -6,6 +6,7 @@ import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.replication.record.BatchScanner;
 import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +63,15 @@ public final class LogEnvironment {
     /** The number of segments with open files. */
     public int openSegments() {
         return openFiles.count();
+    }
+
+    /**
+     * Closes the files of up to {@code limit} segments that were not used for {@code idleMs}.
+     *
+     * @return whether more may be left
+     */
+    public boolean closeIdleSegments(long idleMs, int limit) {
+        return openFiles.closeIdle(clock.monotonicNanos(), TimeUnit.MILLISECONDS.toNanos(idleMs), limit);
     }
 
     /** Returns the shared scratch buffer, cleared; the next call returns the same memory. */

@@ -47,13 +47,19 @@ final class OpenFiles {
             unlink(segment);
     }
 
-    /** Closes the files of the segments that were not used for {@code idleNanos}. */
-    void closeIdle(long nowNanos, long idleNanos) {
-        Segment segment = oldest;
-        while (segment != null && nowNanos - segment.lastUsedNanos >= idleNanos) {
+    /**
+     * Closes the files of up to {@code limit} segments that were not used for {@code idleNanos}.
+     *
+     * @return whether the limit was reached, so that more may be left
+     */
+    boolean closeIdle(long nowNanos, long idleNanos, int limit) {
+        for (int closed = 0; closed < limit; closed++) {
+            Segment segment = oldest;
+            if (segment == null || nowNanos - segment.lastUsedNanos < idleNanos)
+                return false;
             rest(segment);
-            segment = oldest;
         }
+        return true;
     }
 
     /** Closes a segment's files. An error takes that segment's log offline, not the one that needs the files. */

@@ -1,5 +1,6 @@
 package io.tidemark.replication.shard;
 
+import io.tidemark.replication.log.LogEnvironment;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.repair.ScrubRun;
@@ -15,12 +16,15 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions of one shard and their periodic tasks: checks for lagging followers, retention, compaction, and
- * scrubs. A sweep visits the partitions in slices, so that no turn of the shard's loop takes long. Owned by the shard.
+ * The partitions of one shard and their periodic tasks: checks for lagging followers, retention, idle files,
+ * compaction, and scrubs. A sweep visits the partitions in slices, so that no turn of the shard's loop takes long. Owned by the shard.
  */
 public final class ShardPartitions {
     /** How many partitions are visited in one task. */
     static final int SLICE = 100;
+
+    /** A check of retention closes the files of segments that were not used for this many milliseconds. */
+    static final long IDLE_SEGMENT_MS = 300_000;
 
     /** A sweep that is late by more than this many periods shows that this broker was stalled. */
     private static final int STALLED_PERIODS = 2;
@@ -36,6 +40,9 @@ public final class ShardPartitions {
     private final ShardScrubber scrubber;
     private final Map<TopicIdPartition, Partition> partitions = new HashMap<>();
     private long nextLagSweepMs;
+
+    /** What the logs of the shard share; null until it has one. */
+    private @Nullable LogEnvironment logs;
 
     /** Whether the current sweep has found a replica that does not have everything. */
     private boolean isAnyBehind;
@@ -74,6 +81,7 @@ public final class ShardPartitions {
         context.shard().requireOwner(this);
         if (partitions.putIfAbsent(partition.id(), partition) != null)
             throw context.faults().handleFault(partition + " is there twice", null);
+        logs = partition.log().owner();
     }
 
     public void remove(TopicIdPartition id) {
@@ -146,8 +154,14 @@ public final class ShardPartitions {
     private void sweepRetention() {
         if (stopped)
             return;
+        closeIdleSegments();
         applyRetention();
         context.shard().schedule(retentionCheckMs, this::sweepRetention);
+    }
+
+    private void closeIdleSegments() {
+        if (!stopped && logs != null && logs.closeIdleSegments(IDLE_SEGMENT_MS, SLICE))
+            context.shard().execute(this::closeIdleSegments);
     }
 
     /** Removes expired segments and producers of all partitions. */

@@ -54,6 +54,19 @@ class ShardPartitionsTest {
         assertThat(partitions.all()).isEmpty();
     }
 
+    @Test
+    void theFilesOfAnIdleSegmentAreClosedAndOpenedAgainOnUse() {
+        begin();
+        it.passMs(ShardPartitions.IDLE_SEGMENT_MS - 1_000);
+        it.produce(1);
+        it.passMs(2_000);
+        assertThat(it.log.owner().openSegments()).isOne();
+        it.passMs(ShardPartitions.IDLE_SEGMENT_MS);
+        assertThat(it.log.owner().openSegments()).isZero();
+        it.produce(1);
+        assertThat(it.log.logEndOffset()).isEqualTo(3);
+    }
+
     private void begin() {
         it.lead(1, 1, 2, 3);
         it.run(() -> {

@@ -34,6 +34,11 @@ class RemoteStorageInClusterTest {
     }
 
     @Test
+    void aRetryOfABatchThatHasLeftTheDisksIsNotStoredAgain() {
+        Seeds.forEach("remote-storage", 10, 5_000, new SeedRunner.OfLateRetries()::accept);
+    }
+
+    @Test
     void theNewestRecordOfEachKeyStaysWhileDisksAndStoreAreCompacted() {
         Seeds.forEach("remote-storage", 10, 5_000, seed -> {
             CompactedTieredClients clients = new CompactedTieredClients();

@@ -25,6 +25,14 @@ public final class SeedRunner implements LongConsumer {
         }
     }
 
+    /** The same, with a producer that retries a batch which only the remote storage has. */
+    public static final class OfLateRetries implements LongConsumer {
+        @Override
+        public void accept(long seed) {
+            new ClusterWorld(seed, TieredClients.withLateRetries()).run();
+        }
+    }
+
     /** The same, with transactional producers. */
     public static final class OfTransactions implements LongConsumer {
         @Override

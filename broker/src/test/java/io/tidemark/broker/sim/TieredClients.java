@@ -1,5 +1,6 @@
 package io.tidemark.broker.sim;
 
+import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogRestoration;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.partition.History.ObservedRecord;
@@ -7,6 +8,7 @@ import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.request.FoundOffset;
 import io.tidemark.replication.tier.RemoteLog;
 import io.tidemark.sim.SeededRandomness;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,6 +37,10 @@ final class TieredClients implements Workload {
     /** The longest time after which a leader tries again. */
     private static final int RETRY_MS = 60_000;
 
+    private static final long REPEATING_PRODUCER_ID = 99;
+
+    private final boolean hasLateRetries;
+    private final List<CarelessProducer> repeaters = new ArrayList<>();
     private final ClusterProducers producers = new ClusterProducers();
     private final List<WholeLogReader> readers = new ArrayList<>();
 
@@ -47,6 +53,27 @@ final class TieredClients implements Workload {
     private boolean hasRetention;
 
     private long stoppedMs = Long.MAX_VALUE;
+
+    TieredClients() {
+        this(false);
+    }
+
+    private TieredClients(boolean hasLateRetries) {
+        this.hasLateRetries = hasLateRetries;
+    }
+
+    /**
+     * Adds a producer that sends its only batch again and again, long after it has left the disks. No record is
+     * deleted, so every leader must know the batch.
+     */
+    static TieredClients withLateRetries() {
+        return new TieredClients(true);
+    }
+
+    @Override
+    public boolean losesRecords() {
+        return !hasLateRetries;
+    }
 
     @Override
     public List<String> topics() {
@@ -61,7 +88,7 @@ final class TieredClients implements Workload {
     @Override
     public Map<String, String> settings(ClusterSeed seed) {
         SeededRandomness random = new SeededRandomness(seed.seed()).fork("remote storage of topics");
-        hasRetention = random.oneIn(3);
+        hasRetention = random.oneIn(3) && losesRecords();
         Map<String, String> settings = new TreeMap<>(Map.of("remote.storage.enable", "true", "segment.ms",
                 "" + (100 + random.nextInt(MAX_SEGMENT_MS)), "retention.bytes",
                 hasRetention ? "" + (6_000 + random.nextInt(20_000)) : "-1"));
@@ -82,6 +109,15 @@ final class TieredClients implements Workload {
         this.world = world;
         producers.begin(world);
         world.partitions.forEach(each -> readers.add(new WholeLogReader(world, each)));
+        if (hasLateRetries)
+            world.partitions.forEach(each -> repeaters.add(repeater(world, each)));
+    }
+
+    private static CarelessProducer repeater(ClusterWorld world, SimulatedPartition partition) {
+        byte[] value = ByteBuffer.allocate(Integer.BYTES).putInt(world.nextValue()).array();
+        return new CarelessProducer(world, partition,
+                (_, _) -> Batches.idempotent(REPEATING_PRODUCER_ID, (short) 0, 0,
+                        world.scheduler.clock().wallMs(), value));
     }
 
     /** Returns how many records were read from the remote storage. */
@@ -138,6 +174,7 @@ final class TieredClients implements Workload {
     @Override
     public void stop() {
         producers.stop();
+        repeaters.forEach(CarelessProducer::stop);
         ClusterWorld world = Objects.requireNonNull(this.world);
         if (world.random.fork("long outage").oneIn(LONG_OUTAGES)) {
             world.remoteStorage().takeDown();
@@ -190,6 +227,10 @@ final class TieredClients implements Workload {
             throw new AssertionError(
                     "the readers of " + partition + " have found " + all + ", and not " + log);
         producers.compare(partition, all);
+        List<ObservedRecord> repeated = all.stream()
+                .filter(each -> each.producerId() == REPEATING_PRODUCER_ID).toList();
+        if (repeated.size() > 1)
+            throw new AssertionError("a late retry was stored again in " + partition + ": " + repeated);
     }
 
     @Override

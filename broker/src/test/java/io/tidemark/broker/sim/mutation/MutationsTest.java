@@ -24,7 +24,8 @@ class MutationsTest {
     Path patched;
 
     static List<Mutation> mutations() {
-        return ClusterMutations.ALL;
+        String text = System.getProperty("mutation", "");
+        return ClusterMutations.ALL.stream().filter(each -> each.toString().contains(text)).toList();
     }
 
     @ParameterizedTest

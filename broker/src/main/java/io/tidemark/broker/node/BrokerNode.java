@@ -166,7 +166,7 @@ final class BrokerNode {
                 network::limit, network.addressQuotas(), () -> isStopping);
         services = created;
         created.begin();
-        shard().execute(() -> start(started, new LogStoreStatus(opened, created.damaged()), created));
+        shard().execute(() -> start(started, new LogStoreStatus(opened, created.damaged(), io), created));
         await(registration.registered());
         ApiRouter router = created.router();
         shard().execute(started::ready);

@@ -10,6 +10,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -23,6 +25,7 @@ import org.apache.kafka.common.Uuid;
 final class LogStoreStatus implements LogDirectoryStatus {
     private final LogStore store;
     private final DamagedReplicas damage;
+    private final Executor io;
 
     private final FullDisks fullDisks;
 
@@ -32,7 +35,9 @@ final class LogStoreStatus implements LogDirectoryStatus {
     /** How often these or the state of the disks have changed. */
     private long changes;
 
-    LogStoreStatus(LogStore store, DamagedReplicas damage) {
+    /** @param io threads that may block */
+    LogStoreStatus(LogStore store, DamagedReplicas damage, Executor io) {
+        this.io = io;
         this.store = store;
         this.damage = damage;
         this.fullDisks = new FullDisks(store);
@@ -102,7 +107,20 @@ final class LogStoreStatus implements LogDirectoryStatus {
     }
 
     @Override
+    public boolean isShortened(TopicPartition partition) {
+        return store.isShortened(partition);
+    }
+
+    /** Stores the end of the last loss at once: a crash before the next checkpoint would have it reported again. */
+    @Override
     public void forgetLostLog(TopicPartition partition) {
         store.acknowledgeLostLog(partition);
+        if (store.hasLostLogs())
+            return;
+        try {
+            io.execute(store::checkpoint);
+        } catch (RejectedExecutionException busy) {
+            // The periodic checkpoint stores it.
+        }
     }
 }

@@ -95,6 +95,7 @@ public final class ReplicaHost {
     private final ReplicationThrottles throttles;
     private long ownEpoch = -1;
     private boolean isAssigned;
+    private boolean hasAppliedImage;
 
     public ReplicaHost(Dependencies dependencies) {
         this.dependencies = dependencies;
@@ -233,6 +234,9 @@ public final class ReplicaHost {
         isAssigned = isImageCurrent();
         if (!isAssigned)
             return;
+        if (!hasAppliedImage)
+            AbsentLogs.addToLost(dependencies.store(), dependencies.cache().get(), brokerId);
+        hasAppliedImage = true;
         setThrottles();
         TopicsImage topics = dependencies.cache().get().topics();
         shards.forEach(
@@ -243,8 +247,9 @@ public final class ReplicaHost {
 
     private void onChanges(ClusterDelta delta) {
         IsrChangeReport.of(delta, brokerId).forEach(sentence -> LOG.info("{}", sentence));
-        for (TopicDelta topic : delta.topics().values())
-            onTopic(topic);
+        // Deletions come first: a log that is still there when a new topic takes its name is kept as a stray.
+        delta.topics().values().stream().filter(each -> each.after() == null).forEach(this::unassignAll);
+        delta.topics().values().forEach(this::onTopic);
         boolean defaultsChanged = false;
         for (ConfigResource resource : delta.configs()) {
             if (resource.type() == ConfigResourceType.TOPIC)
@@ -268,10 +273,8 @@ public final class ReplicaHost {
 
     private void onTopic(TopicDelta topic) {
         TopicImage after = topic.after();
-        if (after == null) {
-            unassignAll(topic);
+        if (after == null)
             return;
-        }
         TopicConfig config = dependencies.cache().settings().of(after.name());
         TopicThrottle throttle = TopicThrottle.of(config, brokerId);
         topic.changedPartitions().forEach(number -> {
@@ -338,7 +341,7 @@ public final class ReplicaHost {
                 .count();
         if (strays > 0)
             LOG.warn(
-                    "{} logs here belong to no partition of this broker; they are left alone, and can be removed",
+                    "{} logs here belong to no partition of this broker; they are kept, and renamed to *-stray if a new topic needs the name",
                     strays);
     }
 

@@ -17,9 +17,11 @@ import io.tidemark.replication.traffic.ShardTraffic;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -37,8 +39,24 @@ public final class ShardReplicas {
 
     /** The state of one replica. */
     private sealed interface Slot {
-        /** An I/O thread is opening its log. */
-        record Opening(AssignedPartition newest, boolean unwanted) implements Slot {}
+        /**
+         * An I/O thread is opening its log.
+         *
+         * @param unassigned the partitions of this name that the metadata has taken from the broker meanwhile
+         */
+        record Opening(AssignedPartition newest, Set<TopicIdPartition> unassigned) implements Slot {
+            Opening with(AssignedPartition next) {
+                Set<TopicIdPartition> still = new HashSet<>(unassigned);
+                still.remove(next.partition());
+                return new Opening(next, still);
+            }
+
+            Opening without(TopicIdPartition gone) {
+                Set<TopicIdPartition> more = new HashSet<>(unassigned);
+                more.add(gone);
+                return new Opening(newest, more);
+            }
+        }
 
         /** The replica is usable. */
         record Open(Partition partition, AssignedPartition newest) implements Slot {}
@@ -164,7 +182,7 @@ public final class ShardReplicas {
         Slot slot = slots.get(key);
         switch (slot) {
             case null -> open(assignedPartition);
-            case Slot.Opening _ -> slots.put(key, new Slot.Opening(assignedPartition, false));
+            case Slot.Opening opening -> slots.put(key, opening.with(assignedPartition));
             case Slot.Open open -> assign(open, assignedPartition);
             case Slot.Failed failed -> {
                 if (!isSame(failed.partition(), assignedPartition))
@@ -182,7 +200,7 @@ public final class ShardReplicas {
     private void assign(Slot.Open open, AssignedPartition assignedPartition) {
         TopicPartition key = assignedPartition.partition().topicPartition();
         if (!isSame(open.newest().partition(), assignedPartition)) {
-            delete(open.partition());
+            abandon(open.partition());
             slots.put(key, new Slot.Deleting(open.newest().partition(), assignedPartition));
             return;
         }
@@ -216,10 +234,7 @@ public final class ShardReplicas {
             case null -> {
                 // It was never here.
             }
-            case Slot.Opening opening -> {
-                if (isSame(gone, opening.newest()))
-                    slots.put(key, new Slot.Opening(opening.newest(), true));
-            }
+            case Slot.Opening opening -> slots.put(key, opening.without(gone));
             case Slot.Open open -> {
                 if (isSame(gone, open.newest())) {
                     delete(open.partition());
@@ -239,7 +254,7 @@ public final class ShardReplicas {
 
     private void open(AssignedPartition assignedPartition) {
         TopicIdPartition partition = assignedPartition.partition();
-        slots.put(partition.topicPartition(), new Slot.Opening(assignedPartition, false));
+        slots.put(partition.topicPartition(), new Slot.Opening(assignedPartition, Set.of()));
         LogDirectory preferredDirectory = preferred.take(partition.topicPartition());
         context.onIo(() -> {
             try {
@@ -255,9 +270,7 @@ public final class ShardReplicas {
     }
 
     private void opened(TopicIdPartition partition, PartitionLog log, LogDirectory directory) {
-        if (!(slots
-                .get(partition
-                        .topicPartition()) instanceof Slot.Opening(AssignedPartition newest, boolean unwanted)))
+        if (!(slots.get(partition.topicPartition()) instanceof Slot.Opening(var newest, var unassigned)))
             throw new IllegalStateException(partition + " was opened by nobody");
         if (stopping != null) {
             stopping.countDown();
@@ -265,11 +278,21 @@ public final class ShardReplicas {
         }
         log.reconfigure(newest.config());
         Partition open = new Partition(context, partition, log, directory, newest.minInsyncReplicas());
-        if (unwanted || !isSame(partition, newest)) {
-            delete(open);
-            slots.put(partition.topicPartition(), new Slot.Deleting(partition, unwanted ? null : newest));
+        boolean isDeleted = unassigned.contains(partition);
+        if (isDeleted || !isSame(partition, newest)) {
+            if (isDeleted)
+                delete(open);
+            else
+                abandon(open);
+            slots.put(partition.topicPartition(),
+                    new Slot.Deleting(partition, unassigned.contains(newest.partition()) ? null : newest));
             return;
         }
+        serve(open, newest);
+    }
+
+    private void serve(Partition open, AssignedPartition newest) {
+        TopicIdPartition partition = newest.partition();
         slots.put(partition.topicPartition(), new Slot.Open(open, newest));
         LeadershipListener leadershipListener = watches.get(partition.topic());
         if (leadershipListener != null)
@@ -327,6 +350,15 @@ public final class ShardReplicas {
     private void delete(Partition partition) {
         periodic.remove(partition.id());
         partition.remove(() -> context.onIo(() -> deleteLog(partition.id().topicPartition())));
+    }
+
+    /**
+     * Stops a replica whose name another topic has taken, though this broker has not seen its deletion. The log stays,
+     * and becomes a stray when the other topic's is created.
+     */
+    private void abandon(Partition partition) {
+        periodic.remove(partition.id());
+        partition.remove(() -> shard.execute(() -> deleted(partition.id().topicPartition())));
     }
 
     /** Runs on an I/O thread. After a failure the log's directory is offline, and the next log uses another one. */

@@ -23,12 +23,15 @@ import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedProcess;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The logs of one shard are opened, deleted and released on I/O threads that take their time. */
 class ShardReplicasTest {
@@ -116,6 +119,29 @@ class ShardReplicasTest {
         assertThat(find(LATER)).isInstanceOf(Hosted.class);
         assertThat(store.directoryOf(LATER.topicPartition()))
                 .matches(each -> each.path().equals(B) && each.failure() == null);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1_000})
+    void aLogIsKeptIfAnotherTopicTakesItsNameWithoutADeletion(int openMs) throws IOException {
+        assign(EARLIER);
+        passMs(openMs);
+        assign(LATER);
+        passMs(1_000);
+        assertThat(find(LATER)).isInstanceOf(Hosted.class);
+        assertThat(disk.names(A)).anyMatch(name -> name.endsWith("-stray"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1_000})
+    void theLogOfADeletedTopicIsNotKept(int openMs) throws IOException {
+        assign(EARLIER);
+        passMs(openMs);
+        shard.run(() -> replicas.unassign(EARLIER));
+        assign(LATER);
+        passMs(1_000);
+        assertThat(find(LATER)).isInstanceOf(Hosted.class);
+        assertThat(disk.names(A)).filteredOn(name -> name.startsWith("t-0")).containsExactly("t-0");
     }
 
     @Test

@@ -121,36 +121,45 @@ final class DirectoryAssignmentReporter {
         return !status.lostLogs().isEmpty();
     }
 
-    /** Reports lost logs for which this broker could still be elected leader. */
+    /** Reports lost logs for which this broker could still be elected leader, cleanly or not. */
     private void reportLostLogs(ClusterImage image, long brokerEpoch) {
         Set<TopicPartition> lost = status.lostLogs();
         BrokerImage self = image.brokers().broker(brokerId);
         if (lost.isEmpty() || self == null || self.epoch() != brokerEpoch)
             return;
-        List<TopicPartition> electable = new ArrayList<>();
+        List<TopicPartition> unreported = new ArrayList<>();
         for (TopicPartition each : lost) {
-            if (isElectable(image, each))
-                electable.add(each);
+            if (mustReportLoss(image, each))
+                unreported.add(each);
             else
                 status.forgetLostLog(each);
         }
-        if (electable.isEmpty() || inFlight)
+        if (unreported.isEmpty() || inFlight)
             return;
         LOG.warn(
                 "This broker could be elected for {} ({} in all), and has lost records of it: the controllers "
                         + "are told. Where no other replica is sure to have all records, there is no leader until "
                         + "kafka-leader-election.sh --election-type unclean makes one of what the others have.",
-                electable.getFirst(), electable.size());
+                unreported.getFirst(), unreported.size());
         DirectoryData nowhere = new DirectoryData().setId(ReplicaDirectories.LOST);
-        electable.stream().limit(MAX_REPLICAS).forEach(each -> add(image, nowhere, each));
+        unreported.stream().limit(MAX_REPLICAS).forEach(each -> add(image, nowhere, each));
         send(brokerEpoch, List.of(nowhere), "which logs are lost");
     }
 
-    private boolean isElectable(ClusterImage image, TopicPartition partition) {
+    /** Also a replica that is not eligible is reported, so that an unclean election prefers the others. */
+    private boolean mustReportLoss(ClusterImage image, TopicPartition partition) {
         PartitionImage known = find(image, partition);
-        return known != null && (known.isr().contains(brokerId)
-                || known.eligibleLeaderReplicas().contains(brokerId)
-                || known.leader() == brokerId || known.lastKnownLeader() == brokerId);
+        if (known == null || !known.replicas().contains(brokerId))
+            return false;
+        boolean isLastCandidate = known.replicas().stream()
+                .allMatch(id -> id == brokerId || isLost(known, id));
+        if (isLastCandidate && status.isShortened(partition))
+            return false;
+        return known.isLeaderCandidate(brokerId) || !isLost(known, brokerId);
+    }
+
+    private static boolean isLost(PartitionImage partition, int replica) {
+        return partition.directory(replica).equals(ReplicaDirectories.LOST);
     }
 
     /**

@@ -72,6 +72,11 @@ public interface LogDirectoryStatus {
      */
     Set<TopicPartition> lostLogs();
 
+    /** Whether one of the {@link #lostLogs} lacks only its end, so that it may lead if no other replica can. */
+    default boolean isShortened(TopicPartition partition) {
+        return false;
+    }
+
     /** Called when the controllers no longer rely on this broker's replica of a partition. */
     void forgetLostLog(TopicPartition partition);
 }

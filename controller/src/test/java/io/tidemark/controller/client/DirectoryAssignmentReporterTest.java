@@ -7,6 +7,7 @@ import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.ReplicaDirectories;
+import io.tidemark.common.metadata.record.PartitionCreated;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.metadata.record.VoterAdded;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ class DirectoryAssignmentReporterTest {
     private final Set<Uuid> littleRoom = new HashSet<>();
     private Uuid currentDirectory = SessionWorld.DIRECTORY;
     private long moves;
+    private boolean areOnlyShortened;
 
     private final LogDirectoryStatus status = new LogDirectoryStatus() {
         @Override
@@ -65,6 +67,11 @@ class DirectoryAssignmentReporterTest {
         @Override
         public Set<TopicPartition> lostLogs() {
             return Set.copyOf(lost);
+        }
+
+        @Override
+        public boolean isShortened(TopicPartition partition) {
+            return areOnlyShortened;
         }
 
         @Override
@@ -195,10 +202,48 @@ class DirectoryAssignmentReporterTest {
 
         PartitionImage was = Objects.requireNonNull(world.log.image().topics().partition(TOPIC, 0));
         world.commit(world.log.append(new PartitionChangeBuilder(TOPIC, 0, was)
-                .lastKnownLeader(PartitionImage.NO_LEADER).toRecord().orElseThrow()));
+                .lastKnownLeader(PartitionImage.NO_LEADER)
+                .directories(ReplicaDirectories.of(List.of(ReplicaDirectories.LOST))).toRecord()
+                .orElseThrow()));
         world.runForMs(2 * SessionWorld.HEARTBEAT_MS);
         assertThat(lost).isEmpty();
         assertThat(lifecycle.heartbeats.getLast().heartbeat().wantFence()).isFalse();
+    }
+
+    @Test
+    void aShortenedLogIsReportedUnlessNoOtherReplicaCouldLead() {
+        areOnlyShortened = true;
+        beginWithLostLogs(Events.partition(TOPIC, 0, SessionWorld.BROKER),
+                Events.partition(TOPIC, 1, SessionWorld.BROKER, SessionWorld.BROKER + 1));
+        assertThat(partitions(lifecycle.reports.getFirst())).containsExactly(1);
+
+        PartitionImage was = Objects.requireNonNull(world.log.image().topics().partition(TOPIC, 1));
+        world.commit(world.log.append(new PartitionChangeBuilder(TOPIC, 1, was)
+                .directories(ReplicaDirectories.of(List.of(Uuid.ZERO_UUID, ReplicaDirectories.LOST)))
+                .toRecord()
+                .orElseThrow()));
+        world.runForMs(2 * SessionWorld.HEARTBEAT_MS);
+        assertThat(lost).isEmpty();
+    }
+
+    @Test
+    void aLostLogThatOnlyAnUncleanElectionCouldChooseIsReportedToo() {
+        beginWithLostLogs(Events.partition(TOPIC, 0, SessionWorld.BROKER + 1, SessionWorld.BROKER).clearIsr()
+                .addIsr(SessionWorld.BROKER + 1));
+        assertThat(partitions(lifecycle.reports.getFirst())).containsExactly(0);
+    }
+
+    private void beginWithLostLogs(PartitionCreated.Builder... partitions) {
+        world.lead(1);
+        world.commit(world.log.append(Events.topic(TOPIC, "a")));
+        for (PartitionCreated.Builder each : partitions) {
+            world.commit(world.log.append(Events.created(each.setLeader(PartitionImage.NO_LEADER))));
+            lost.add(new TopicPartition("a", each.getPartition()));
+        }
+        world.shard.run(() -> world.client.watch(status));
+        world.begin();
+        world.ready();
+        world.runForMs(2 * SessionWorld.HEARTBEAT_MS);
     }
 
     @Test

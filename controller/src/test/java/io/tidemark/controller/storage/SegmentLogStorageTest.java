@@ -181,6 +181,18 @@ class SegmentLogStorageTest {
     }
 
     @Test
+    void bitRotInTheNewestSegmentIsARefusalAfterAKill() throws IOException {
+        SimulatedDisk disk = new SimulatedDisk(1);
+        RaftLogHarness harness = new RaftLogHarness(disk, clock, Path.of("/data"));
+        fill(harness.open(), 1, 4, 1);
+        disk.processCrash();
+        disk.restart();
+        disk.flipBit(harness.directory().resolve("00000000000000000001.log"), 8 * 30);
+        assertThat(harness.init(harness.storage())).isFalse();
+        assertThat(harness.init(harness.storage())).as("the second start").isFalse();
+    }
+
+    @Test
     void aMissingSegmentIsARefusal() throws IOException {
         for (String victim : List.of("first", "last", "middle")) {
             RaftLogHarness harness = new RaftLogHarness(OsDisk.INSTANCE, clock, root.resolve(victim));

@@ -2,9 +2,11 @@ package io.tidemark.replication.directory;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.log.PartitionLog;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.Objects;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Determines which of two logs of one partition, found in two log directories, is the replica: the one with the marker
  * of a move ({@link LogMoveMarker}), otherwise the one whose last record has the later leader epoch, otherwise the
  * longer one. The other log is left over from a move that a crash has interrupted, and is deleted, unless it has
- * records that the replica lacks: then it is kept. Blocks.
+ * records that the replica lacks, or another topic id: then it is kept. Blocks.
  */
 final class DuplicateLogs {
     private static final Logger LOG = LoggerFactory.getLogger(DuplicateLogs.class);
@@ -51,7 +53,7 @@ final class DuplicateLogs {
         Marked winner = BY_MARK.compare(first, second) >= 0 ? first : second;
         DuplicateLog used = winner.duplicateLog();
         DuplicateLog other = used.equals(a) ? b : a;
-        if (winner.number() == LogMoveMarker.NONE || BY_END.compare(other, used) > 0) {
+        if (winner.number() == LogMoveMarker.NONE || BY_END.compare(other, used) > 0 || !isSameTopic(a, b)) {
             LOG.error("{} is in two log directories; that in {} is used, that in {} is left alone",
                     used.partition(), used.log().directory(), other.log().directory());
             return used;
@@ -68,6 +70,17 @@ final class DuplicateLogs {
         } catch (IOException e) {
             duplicateLog.directory().fail(e);
             return new Marked(duplicateLog, LogMoveMarker.NONE);
+        }
+    }
+
+    /** A marker may be left from a topic that was deleted while its directory was offline. */
+    private boolean isSameTopic(DuplicateLog a, DuplicateLog b) {
+        try {
+            return Objects.equals(PartitionMetadata.read(disk, a.log().directory()),
+                    PartitionMetadata.read(disk, b.log().directory()));
+        } catch (IOException | CorruptStateFileException e) {
+            LOG.warn("Failed to read a topic id of {}: {}", a.partition(), e.getMessage());
+            return false;
         }
     }
 

@@ -25,10 +25,8 @@ final class LogCheckpoints {
      * Creates the checkpoints of a directory.
      *
      * @param logs the directory's logs; logs that are added later are included
-     * @param lost logs whose high watermarks stay in the checkpoint
      */
-    LogCheckpoints(Disk disk, Path directory, Map<TopicPartition, PartitionLog> logs, LostLogs lost)
-            throws IOException {
+    LogCheckpoints(Disk disk, Path directory, Map<TopicPartition, PartitionLog> logs) throws IOException {
         this.logs = logs;
         Checkpoint cleaned = new Checkpoint(file(disk, directory, OffsetCheckpoint.CLEANED_OFFSETS),
                 log -> log.cleanedUpTo() > 0 || log.config().compaction().isOn(), PartitionLog::cleanedUpTo);
@@ -42,7 +40,7 @@ final class LogCheckpoints {
                         PartitionLog::recoveryPoint),
                 logStarts,
                 new Checkpoint(file(disk, directory, OffsetCheckpoint.HIGH_WATERMARKS), _ -> true,
-                        PartitionLog::highWatermark, lost),
+                        PartitionLog::highWatermark),
                 cleaned);
     }
 
@@ -82,7 +80,6 @@ final class LogCheckpoints {
         private final OffsetCheckpoint file;
         private final Predicate<PartitionLog> includes;
         private final ToLongFunction<PartitionLog> offset;
-        private final LostLogs lost;
 
         /** The file's content, never modified; null while it is unknown. */
         private volatile @Nullable Map<TopicPartition, Long> written;
@@ -90,17 +87,9 @@ final class LogCheckpoints {
         /** @param includes whether a log is included */
         Checkpoint(OffsetCheckpoint file, Predicate<PartitionLog> includes,
                 ToLongFunction<PartitionLog> offset) {
-            this(file, includes, offset, new LostLogs());
-        }
-
-        /** @param lost logs with a minimum for their offset in the file */
-        Checkpoint(OffsetCheckpoint file, Predicate<PartitionLog> includes,
-                ToLongFunction<PartitionLog> offset,
-                LostLogs lost) {
             this.file = file;
             this.includes = includes;
             this.offset = offset;
-            this.lost = lost;
         }
 
         boolean isCurrent() {
@@ -113,30 +102,18 @@ final class LogCheckpoints {
                 if (!includes.test(log))
                     continue;
                 Long then = known.get(each.getKey());
-                if (then == null || then != offset(each.getKey(), log))
-                    return false;
-                count++;
-            }
-            for (TopicPartition each : lost.partitions()) {
-                if (logs.containsKey(each))
-                    continue;
-                if (!known.containsKey(each))
+                if (then == null || then != offset.applyAsLong(log))
                     return false;
                 count++;
             }
             return count == known.size();
         }
 
-        private long offset(TopicPartition partition, PartitionLog log) {
-            return Math.max(offset.applyAsLong(log), lost.highWatermark(partition));
-        }
-
         private Map<TopicPartition, Long> offsets() {
             Map<TopicPartition, Long> offsets = HashMap.newHashMap(logs.size());
-            lost.partitions().forEach(each -> offsets.put(each, lost.highWatermark(each)));
             logs.forEach((partition, log) -> {
                 if (includes.test(log))
-                    offsets.put(partition, offset(partition, log));
+                    offsets.put(partition, offset.applyAsLong(log));
             });
             return offsets;
         }

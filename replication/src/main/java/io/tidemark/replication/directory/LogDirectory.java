@@ -45,13 +45,18 @@ public final class LogDirectory implements AutoCloseable {
     private final Map<TopicPartition, ClosedLogState> closed;
     private final Map<TopicPartition, PartitionLog> logs = new ConcurrentHashMap<>();
     private final Map<TopicPartition, Path> unfinishedCopies = new ConcurrentHashMap<>();
-    private final LostLogs lost = new LostLogs();
+    private final Map<TopicPartition, CheckpointedOffsets> missing = new ConcurrentHashMap<>();
+    private final LostLogs lost;
+    private final boolean listsItsLogs;
     private final ReentrantLock checkpointLock = new ReentrantLock();
     private final LogStartOffsetCheckpointer checkpointer = new LogStartOffsetCheckpointer(
             this);
 
     /** Written under the lock. */
     private final LogCheckpoints checkpoints;
+
+    /** Written under the lock. */
+    private final NewLogsFile newLogs;
 
     private final DiskSpace space;
     private volatile @Nullable IOException failure;
@@ -71,7 +76,12 @@ public final class LogDirectory implements AutoCloseable {
         this.previousBrokerEpoch = closed == null ? epochWithoutLoss : closed.brokerEpoch();
         this.closed = new ConcurrentHashMap<>(closed == null ? Map.of() : closed.logs());
         this.known = new ConcurrentHashMap<>(known);
-        this.checkpoints = new LogCheckpoints(disk, path, logs, lost);
+        this.lost = new LostLogs(disk, path, readCheckpoint(disk, path.resolve(LostLogs.FILE_NAME)));
+        this.listsItsLogs = disk.exists(path.resolve(BrokerEpochMarker.FILE_NAME))
+                && disk.exists(path.resolve(OffsetCheckpoint.HIGH_WATERMARKS));
+        this.checkpoints = new LogCheckpoints(disk, path, logs);
+        this.newLogs = new NewLogsFile(disk, path);
+        for (TopicPartition each : newLogs.read()) this.known.putIfAbsent(each, CheckpointedOffsets.NOTHING);
         this.space = new DiskSpace(disk, path);
     }
 
@@ -268,39 +278,44 @@ public final class LogDirectory implements AutoCloseable {
         return unfinishedCopies;
     }
 
-    /** The logs that had records when the directory was last used, and have lost them without a power failure. */
+    /** The logs that lack records which they had when the directory was last used. */
     LostLogs lost() {
         return lost;
     }
 
     /**
+     * Whether a registered broker has used the directory, and its checkpoints were there at the start. Otherwise it is
+     * new, was replaced or was emptied, and does not show which logs it had.
+     */
+    boolean listsItsLogs() {
+        return listsItsLogs;
+    }
+
+    /**
      * Removes the checkpointed offsets of all partitions but {@code found}, so that they are not used for later logs of
-     * the same partitions. Adds those that had records to {@link #lost}.
+     * the same partitions. Keeps them for {@link #takeMissing}.
      */
     void retainOnly(Collection<TopicPartition> found) {
         Set<TopicPartition> there = Set.copyOf(found);
         known.forEach((partition, was) -> {
             if (!there.contains(partition))
-                lost.add(partition, was.highWatermark());
+                missing.put(partition, was);
         });
         known.keySet().retainAll(there);
         closed.keySet().retainAll(there);
     }
 
-    /**
-     * Finds the logs that are {@link #lost} although their directories exist. After a power failure a log may end below
-     * its checkpointed high watermark, and the controllers expect that. After a crash of the process only an empty log
-     * counts, since that process may have created it anew.
-     */
-    void findShortened() {
-        if (!cleanlyStopped && previousBrokerEpoch < 0)
-            return;
-        logs.forEach((partition, log) -> {
-            long noted = checkpointedOffsets(partition).highWatermark();
-            boolean isEmpty = log.logEndOffset() == log.logStartOffset();
-            if (log.logEndOffset() < noted && (cleanlyStopped || isEmpty))
-                lost.add(partition, noted);
-        });
+    /** Removes and returns the checkpointed offsets of the logs that were not found at the start. */
+    Map<TopicPartition, CheckpointedOffsets> takeMissing() {
+        Map<TopicPartition, CheckpointedOffsets> taken = Map.copyOf(missing);
+        missing.clear();
+        return taken;
+    }
+
+    /** Adds a log that was just created, and records on disk that it exists. Blocks. */
+    void addNewLog(TopicPartition partition, PartitionLog log) throws IOException {
+        logs.put(partition, log);
+        write(() -> newLogs.add(partition));
     }
 
     /** Removes and returns the state of a log at the last clean shutdown; null if the log's own files must be read. */
@@ -366,14 +381,23 @@ public final class LogDirectory implements AutoCloseable {
 
     /** Whether {@link #checkpoint} has nothing to write. Does not block. */
     boolean isCheckpointed() {
-        return failure != null || checkpoints.areCurrent();
+        return failure != null || (checkpoints.areCurrent() && lost.isWritten());
     }
 
     /**
      * Writes the log start offsets, recovery points, high watermarks and compacted offsets that have changed. Blocks.
      */
     public void checkpoint() throws IOException {
-        write(checkpoints::write);
+        write(() -> {
+            lost.write(); // first, since the old checkpoints are the only other evidence of a loss
+            checkpoints.write();
+            newLogs.clear();
+        });
+    }
+
+    /** As {@link #checkpoint}, for the lost logs only. Blocks. */
+    void checkpointLostLogs() throws IOException {
+        write(lost::write);
     }
 
     /** As {@link #checkpoint}, for the log start offsets only. Blocks. */

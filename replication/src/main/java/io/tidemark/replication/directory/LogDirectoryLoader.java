@@ -3,6 +3,7 @@ package io.tidemark.replication.directory;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.StopRequest;
+import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.log.ClosedLogState;
 import io.tidemark.replication.log.LogClosing;
 import io.tidemark.replication.log.LogConfig;
@@ -18,12 +19,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -61,6 +64,9 @@ final class LogDirectoryLoader {
     private final LogStore.Setup setup;
     private final LogDirectory directory;
 
+    /** The directories of the unfinished copies that {@link #run} has found. */
+    private final Map<Path, TopicPartition> copies = new LinkedHashMap<>();
+
     /**
      * Aborts the opening. After a clean shutdown it is never set: logs open fast then, and can be closed cleanly again.
      */
@@ -86,7 +92,6 @@ final class LogDirectoryLoader {
             directory.retainOnly(partitions);
             openAll(partitions);
             stop.check(); // Before writing anything that depends on all logs.
-            directory.findShortened();
         } catch (IOException e) {
             directory.fail(e);
         }
@@ -99,8 +104,29 @@ final class LogDirectoryLoader {
         switch (parsed.role()) {
             case LOG -> partitions.add(parsed.topicPartition());
             case DELETE -> LogRemoval.ofMarked(setup.disk(), directory.path().resolve(name)).remove();
-            case FUTURE -> deleteUnfinishedCopy(parsed.topicPartition(), directory.path().resolve(name));
-            case STRAY -> LOG.warn("{} is left alone", directory.path().resolve(name));
+            case FUTURE -> copies.put(directory.path().resolve(name), parsed.topicPartition());
+            case STRAY -> LOG.warn("Ignoring the stray log {}; delete it once its records are not needed",
+                    directory.path().resolve(name));
+        }
+    }
+
+    /**
+     * Deletes the unfinished copies of logs that are intact, and keeps the others as strays: they may be all that is
+     * left. Called when the logs of all directories are open.
+     */
+    void resolveUnfinishedCopies(Predicate<TopicPartition> hasIntactLog) {
+        if (directory.failure() != null)
+            return;
+        try {
+            for (Map.Entry<Path, TopicPartition> copy : copies.entrySet()) {
+                if (hasIntactLog.test(copy.getValue()) || setup.disk().names(copy.getKey()).isEmpty())
+                    deleteUnfinishedCopy(copy.getValue(), copy.getKey());
+                else
+                    StrayLogs.rename(setup, copy.getKey(), copy.getValue(),
+                            "it is an unfinished copy of a log that is missing or has lost records");
+            }
+        } catch (IOException e) {
+            directory.fail(e);
         }
     }
 
@@ -131,6 +157,7 @@ final class LogDirectoryLoader {
             LOG.info("The log of {} was being recovered, which the next start does anew", partition);
         } catch (DamagedLogException e) {
             LOG.error("The log of {} is left out, it cannot be opened: {}", partition, e.getMessage());
+            directory.lost().addMissing(partition, directory.checkpointedOffsets(partition).highWatermark());
         } catch (IOException e) {
             directory.fail(e);
         }
@@ -161,6 +188,7 @@ final class LogDirectoryLoader {
                     partition,
                     recovery.truncatedBytes(), log.logEndOffset());
         }
+        LossDetection.checkOpened(directory, partition, log, recovery.hasCutWrittenBatches());
         log.transferTo(setup.owners().apply(partition));
         return log;
     }
@@ -172,6 +200,10 @@ final class LogDirectoryLoader {
     PartitionLog create(TopicPartition partition, Uuid topicId) throws IOException {
         Disk disk = setup.disk();
         Path path = directory.path().resolve(PartitionDirectoryName.ofLog(partition).toString());
+        if (disk.exists(path) && !mayBeOfTopic(path, topicId)) {
+            directory.removeLog(partition);
+            StrayLogs.rename(setup, path, partition, StrayLogs.ofAnotherTopic(topicId));
+        }
         LogRecovery.CheckpointedOffsets checkpointedOffsets = directory.checkpointedOffsets(partition);
         if (disk.exists(path)) {
             new PartitionMetadata(topicId).write(disk, path);
@@ -184,6 +216,16 @@ final class LogDirectoryLoader {
         log.state().topicId = topicId;
         disk.syncDirectory(directory.path());
         return log;
+    }
+
+    /** Whether a log that the start has left out has this topic id, or none. */
+    private boolean mayBeOfTopic(Path path, Uuid topicId) throws IOException {
+        try {
+            PartitionMetadata found = PartitionMetadata.read(setup.disk(), path);
+            return found == null || found.topicId().equals(topicId);
+        } catch (CorruptStateFileException e) {
+            return false;
+        }
     }
 
     /**

@@ -6,6 +6,7 @@ import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.directory.DuplicateLogs.DuplicateLog;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogEnvironment;
 import io.tidemark.replication.log.LogOfflineException;
@@ -25,7 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -39,9 +39,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogStore implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogStore.class);
-
-    /** The maximal number of partitions with lost records in a log message. */
-    private static final int LOST_NAMED = 20;
 
     /**
      * What a store needs.
@@ -83,7 +80,6 @@ public final class LogStore implements AutoCloseable {
     private final Map<TopicPartition, PartitionLog> logs = new ConcurrentHashMap<>();
     private final Map<TopicPartition, LogDirectory> directoryOf = new ConcurrentHashMap<>();
     private final LogMoves moves;
-    private final List<DuplicateLogs.DuplicateLog> duplicates = new ArrayList<>();
     private final LongAdder moveCount = new LongAdder();
 
     /** The errors of directories that could not be opened. */
@@ -115,9 +111,7 @@ public final class LogStore implements AutoCloseable {
                 store.unopened.forEach(refused::addSuppressed);
                 throw refused;
             }
-            for (LogDirectory directory : store.directories.values()) store.openLogs(directory);
-            store.resolveDuplicates();
-            store.findLost();
+            store.openLogs();
             return store;
         } catch (LogDirectoryRefusedException | RuntimeException e) {
             store.close();
@@ -136,61 +130,69 @@ public final class LogStore implements AutoCloseable {
         }
     }
 
-    private void openLogs(LogDirectory directory) {
-        LogDirectoryLoader loader = new LogDirectoryLoader(setup, directory);
-        loader.run();
-        // Checkpointed offsets above the recovered log's end must not be applied to the records that are appended next.
-        if (!directory.wasCleanlyStopped())
-            checkpoint(directory);
-        directory.logs().forEach((partition, log) -> {
-            if (logs.putIfAbsent(partition, log) == null)
-                directoryOf.put(partition, directory);
-            else
-                duplicates.add(new DuplicateLogs.DuplicateLog(partition, log, directory));
-        });
-    }
-
-    private void resolveDuplicates() {
-        DuplicateLogs resolution = new DuplicateLogs(setup.disk(), setup.randomness());
-        for (DuplicateLogs.DuplicateLog second : duplicates) {
-            PartitionLog log = Objects.requireNonNull(logs.get(second.partition()));
-            LogDirectory directory = Objects.requireNonNull(directoryOf.get(second.partition()));
-            DuplicateLogs.DuplicateLog used = resolution.resolve(
-                    new DuplicateLogs.DuplicateLog(second.partition(), log, directory),
-                    second,
-                    areAllDirectoriesOnline());
-            moved(used.partition(), used.log(), used.directory());
-        }
-        duplicates.clear();
-    }
-
-    /** Logs what the directories have lost. A log that is missing in one may have been moved to another. */
-    private void findLost() {
+    private void openLogs() {
+        List<LogDirectoryLoader> loaders = directories.values().stream()
+                .map(each -> new LogDirectoryLoader(setup, each)).toList();
+        loaders.forEach(LogDirectoryLoader::run);
+        LossDetection.checkAll(directories.values());
         for (LogDirectory directory : directories.values()) {
-            LostLogs lost = directory.lost();
-            for (TopicPartition each : lost.partitions()) {
-                PartitionLog log = logs.get(each);
-                if (log != null && log.logEndOffset() >= lost.highWatermark(each))
-                    lost.remove(each);
-            }
-            if (lost.partitions().isEmpty())
-                continue;
-            String first = lost.partitions().stream().limit(LOST_NAMED).map(TopicPartition::toString).sorted()
-                    .collect(Collectors.joining(", "));
-            LOG.error(
-                    "Records are gone from {} since it was last used: {} ({} in all). Was something deleted?",
-                    directory.path(), first, lost.partitions().size());
+            // Checkpointed offsets above a recovered log's end must not be applied to the records that are appended next.
+            if (!directory.wasCleanlyStopped() || !directory.lost().partitions().isEmpty())
+                checkpoint(directory);
+            directory.logs()
+                    .forEach((partition, log) -> addFound(new DuplicateLog(partition, log, directory)));
         }
+        Set<TopicPartition> lost = lostLogs();
+        loaders.forEach(each -> each.resolveUnfinishedCopies(
+                partition -> logs.containsKey(partition) && !lost.contains(partition)));
     }
+
+    private void addFound(DuplicateLog found) {
+        TopicPartition partition = found.partition();
+        PartitionLog first = logs.putIfAbsent(partition, found.log());
+        if (first == null) {
+            directoryOf.put(partition, found.directory());
+            return;
+        }
+        DuplicateLog used = new DuplicateLogs(setup.disk(), setup.randomness()).resolve(
+                new DuplicateLog(partition, first, Objects.requireNonNull(directoryOf.get(partition))), found,
+                areAllDirectoriesOnline());
+        moved(partition, used.log(), used.directory());
+    }
+
+    // ---- lost logs
 
     /**
-     * The partitions that had records here at the last shutdown and have lost them without a crash that explains it:
-     * this replica must not be relied on. Kept over restarts until {@link #acknowledgeLostLog}. Does not block.
+     * The partitions that lack records which they had here, beyond what a power failure explains: this replica must not
+     * be relied on. Kept over restarts until {@link #acknowledgeLostLog}. Does not block.
      */
     public Set<TopicPartition> lostLogs() {
         Set<TopicPartition> lost = new HashSet<>();
         for (LogDirectory directory : directories.values()) lost.addAll(directory.lost().partitions());
         return lost;
+    }
+
+    /** Whether there are any {@link #lostLogs}. Does not block. */
+    public boolean hasLostLogs() {
+        return directories.values().stream().anyMatch(each -> !each.lost().partitions().isEmpty());
+    }
+
+    /** Whether one of the {@link #lostLogs} lacks only its end, after a crash. Does not block. */
+    public boolean isShortened(TopicPartition partition) {
+        return directories.values().stream().map(each -> each.lost().losses().get(partition))
+                .filter(Objects::nonNull).allMatch(LostLogs.Loss::isShortened);
+    }
+
+    /** Whether a partition without a log is sure to be among the {@link #lostLogs} if it had one. Does not block. */
+    public boolean listsItsLogs() {
+        return areAllDirectoriesOnline()
+                && directories.values().stream().allMatch(LogDirectory::listsItsLogs);
+    }
+
+    /** Adds a partition without a log to the lost ones, since the metadata shows that it had one. Does not block. */
+    public void addLostLog(TopicPartition partition) {
+        for (LogDirectory each : directories.values())
+            each.lost().addMissing(partition, LostLogs.UNKNOWN_END);
     }
 
     /** Removes a partition from the lost ones, after its loss has been reported. Does not block. */
@@ -245,8 +247,8 @@ public final class LogStore implements AutoCloseable {
     }
 
     /**
-     * Creates an empty log in the online directory with the fewest logs, or returns the existing one. Deletes an
-     * existing log of an earlier topic with the same name first; nobody may own it any more.
+     * Creates an empty log in the online directory with the fewest logs, or returns the existing one. An existing
+     * log of another topic with the same name is kept as a stray; nobody may own it any more.
      *
      * @throws LogOfflineException if no directory is online
      */
@@ -260,12 +262,9 @@ public final class LogStore implements AutoCloseable {
      * @param preferred the directory for the log, if it is online
      */
     public PartitionLog create(TopicPartition partition, Uuid topicId, @Nullable LogDirectory preferred) {
-        PartitionLog existing = logs.get(partition);
-        if (existing != null) {
-            if (isOf(existing, topicId))
-                return existing;
-            replace(partition, existing);
-        }
+        PartitionLog existing = existing(partition, topicId);
+        if (existing != null)
+            return existing;
         LogDirectory directory = preferred != null && preferred.failure() == null ? preferred
                 : directories.values().stream().filter(d -> d.failure() == null)
                         .min(Comparator.comparingInt(LogDirectory::logCount)).orElse(null);
@@ -274,8 +273,9 @@ public final class LogStore implements AutoCloseable {
             throw new LogOfflineException(any, new IOException("no log directory works"));
         }
         try {
+            directory.checkpointLostLogs(); // the new log hides that the earlier one is missing
             PartitionLog log = new LogDirectoryLoader(setup, directory).create(partition, topicId);
-            directory.logs().put(partition, log);
+            directory.addNewLog(partition, log);
             directoryOf.put(partition, directory);
             logs.put(partition, log);
             return log;
@@ -283,6 +283,29 @@ public final class LogStore implements AutoCloseable {
             directory.fail(e);
             throw new LogOfflineException(directory.path(), e);
         }
+    }
+
+    /** Returns the log of a topic's partition, which may be a duplicate that the start has not chosen; or null. */
+    private @Nullable PartitionLog existing(TopicPartition partition, Uuid topicId) {
+        PartitionLog chosen = logs.get(partition);
+        if (chosen != null) {
+            if (isOf(chosen, topicId))
+                return chosen;
+            moves.deleteUnfinished(partition);
+            logs.remove(partition);
+            setAside(partition, chosen, Objects.requireNonNull(directoryOf.remove(partition)), topicId);
+        }
+        for (LogDirectory directory : directories.values()) {
+            PartitionLog duplicate = directory.failure() == null ? directory.logs().get(partition) : null;
+            if (duplicate == null)
+                continue;
+            if (isOf(duplicate, topicId)) {
+                moved(partition, duplicate, directory);
+                return duplicate;
+            }
+            setAside(partition, duplicate, directory, topicId);
+        }
+        return null;
     }
 
     /**
@@ -311,15 +334,15 @@ public final class LogStore implements AutoCloseable {
         return log.state().topicId;
     }
 
-    private void replace(TopicPartition partition, PartitionLog earlier) {
-        LOG.info("The log of {} is of an earlier topic with that name, and goes", partition);
-        earlier.retire();
+    private void setAside(TopicPartition partition, PartitionLog log, LogDirectory directory,
+            Uuid newTopicId) {
+        log.retire();
         try {
-            LogRemoval removal = delete(partition);
-            if (removal != null)
-                removal.remove();
+            directory.removeLog(partition);
+            StrayLogs.rename(setup, log.directory(), partition, StrayLogs.ofAnotherTopic(newTopicId));
         } catch (IOException e) {
-            throw new LogOfflineException(earlier.directory(), e);
+            directory.fail(e);
+            throw new LogOfflineException(log.directory(), e);
         }
     }
 

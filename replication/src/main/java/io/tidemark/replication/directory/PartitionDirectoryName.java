@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * partition's log: {@code topic-partition.UNIQUE-delete}, where UNIQUE consists of 32 hexadecimal digits. A topic's
  * name may contain dots and dashes; the last dash before the suffix ends it.
  *
- * @param topicPartition the partition; the topic's name may be truncated for {@link Role#DELETE}
+ * @param topicPartition the partition; the topic's name may be truncated for {@link Role#DELETE} and {@link Role#STRAY}
  * @param role the purpose of the directory
  * @param unique distinguishes directories with the same partition and role; empty for {@link Role#LOG}
  */
@@ -36,7 +36,7 @@ record PartitionDirectoryName(TopicPartition topicPartition, Role role, String u
         DELETE("-delete"),
         /** A copy that catches up with the log, which is in another log directory, to replace it. */
         FUTURE("-future"),
-        /** A log of a partition of which this node has no replica. */
+        /** A log that is no replica of this node, and is kept for the operator. */
         STRAY("-stray");
 
         private final String suffix;
@@ -52,15 +52,21 @@ record PartitionDirectoryName(TopicPartition topicPartition, Role role, String u
 
     /** Creates the name for a log to be deleted; truncates the topic's name if the result would be too long. */
     static PartitionDirectoryName toDelete(TopicPartition topicPartition, Randomness randomness) {
-        String unique = newUnique(randomness);
-        int suffixLength = new PartitionDirectoryName(new TopicPartition("", topicPartition.partition()),
-                Role.DELETE,
-                unique).toString().length();
+        return truncated(topicPartition, Role.DELETE, newUnique(randomness));
+    }
+
+    /** As {@link #toDelete}, for a log to be kept. */
+    static PartitionDirectoryName stray(TopicPartition topicPartition, Randomness randomness) {
+        return truncated(topicPartition, Role.STRAY, newUnique(randomness));
+    }
+
+    private static PartitionDirectoryName truncated(TopicPartition topicPartition, Role role, String unique) {
+        int number = topicPartition.partition();
+        int suffixLength = new PartitionDirectoryName(new TopicPartition("", number), role, unique).toString()
+                .length();
         String topic = topicPartition.topic();
         String truncated = topic.substring(0, Math.min(topic.length(), MAX_LENGTH - suffixLength));
-        return new PartitionDirectoryName(new TopicPartition(truncated, topicPartition.partition()),
-                Role.DELETE,
-                unique);
+        return new PartitionDirectoryName(new TopicPartition(truncated, number), role, unique);
     }
 
     /** Creates the name for a copy; as in Kafka, too long for a file system if the topic's name has 210 characters. */

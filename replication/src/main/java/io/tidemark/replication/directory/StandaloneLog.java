@@ -100,6 +100,8 @@ public final class StandaloneLog implements AutoCloseable {
         CheckpointedOffsets checkpointedOffsets = checkpoint.restarting() ? CheckpointedOffsets.NOTHING
                 : new CheckpointedOffsets(checkpoint.logStartOffset(), checkpoint.recoveryPoint(), 0, false);
         LogRecovery recovery = new LogRecovery(files, config, checkpointedOffsets);
+        if (BrokerEpochMarker.read(environment.disk(), directory) != CleanShutdownMarker.NO_EPOCH)
+            recovery.afterProcessCrash();
         PartitionLog log = recovery.open();
         try {
             if (!checkpoint.restarting())
@@ -108,6 +110,7 @@ public final class StandaloneLog implements AutoCloseable {
             if (checkpoint.restarting())
                 opened.restartAt(checkpoint.logStartOffset());
             opened.flush();
+            BrokerEpochMarker.write(environment.disk(), directory, 0); // only its boot id matters here
             return opened;
         } catch (IOException | LogDirectoryRefusedException | RuntimeException e) {
             log.retire();
@@ -211,7 +214,9 @@ public final class StandaloneLog implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try {
-            if (!log.isOffline()) {
+            if (log.isOffline()) {
+                BrokerEpochMarker.delete(disk, directory); // the disk may have lost writes
+            } else {
                 log.closeCleanly();
                 checkpoint();
             }

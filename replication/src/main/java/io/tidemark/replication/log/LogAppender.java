@@ -98,6 +98,8 @@ final class LogAppender {
         int runStart = bytes.position();
         for (int at = runStart; at < end; at += batch.sizeInBytes()) {
             batch.wrap(bytes, at);
+            if (batch.baseOffset() > nextOffset)
+                state.allowGaps();
             // Compaction may have removed the first records of the epoch from the leader's log.
             if (batch.leaderEpoch() >= 0)
                 state.epochs.assign(batch.leaderEpoch(), nextOffset);

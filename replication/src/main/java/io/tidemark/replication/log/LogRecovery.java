@@ -3,6 +3,7 @@ package io.tidemark.replication.log;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.checkpoint.GaplessMarker;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.checkpoint.OffsetFileName;
 import io.tidemark.replication.checkpoint.TruncationMarker;
@@ -63,7 +64,9 @@ public final class LogRecovery {
     private long cutBytes;
     private boolean hasSnapshots;
     private boolean wasBeingTruncated;
+    private boolean isMarkedGapless;
     private boolean isEverythingWritten;
+    private boolean hasCutWrittenBatches;
     private long newestSnapshot = ProducerSnapshots.NONE;
 
     public LogRecovery(SegmentFiles files, LogConfig config, CheckpointedOffsets checkpointedOffsets) {
@@ -99,6 +102,11 @@ public final class LogRecovery {
         return cutBytes;
     }
 
+    /** Whether more than an interrupted write was truncated, so that acknowledged records may be gone. */
+    public boolean hasCutWrittenBatches() {
+        return hasCutWrittenBatches;
+    }
+
     /**
      * Opens the log. If a power failure has left nothing at or above the log start offset, the log begins there again,
      * so that no offset below it is reused.
@@ -109,15 +117,12 @@ public final class LogRecovery {
         if (isNew)
             found.add(new Segment(files, checkpointedOffsets.logStartOffset(), 0));
         SegmentList segments = new SegmentList(found);
-        if (isNew) {
-            new ProducerSnapshots(disk, files.directory()).deleteAll();
-            newestSnapshot = ProducerSnapshots.NONE;
-            segments.active().openLog(true);
-            disk.syncDirectory(files.directory()); // otherwise a later segment could count as the first one
-        }
+        if (isNew)
+            createFiles(segments.active());
         LeaderEpochs epochs = readEpochs(segments);
         LogState state = new LogState(files, segments, epochs == null ? new LeaderEpochs() : epochs,
                 new ProducerStates(), config);
+        state.mayHaveGaps = !isMarkedGapless;
         state.changedSinceOpen = isNew || !checkpointedOffsets.clean();
         finish(state, checkpointedOffsets.clean() && epochs != null ? openClean(state)
                 : recover(state, epochs != null));
@@ -128,6 +133,15 @@ public final class LogRecovery {
         if (state.logEndOffset < checkpointedOffsets.logStartOffset())
             log.truncateFullyAndStartAt(checkpointedOffsets.logStartOffset());
         return log;
+    }
+
+    private void createFiles(Segment first) throws IOException {
+        new ProducerSnapshots(disk, files.directory()).deleteAll();
+        newestSnapshot = ProducerSnapshots.NONE;
+        new GaplessMarker(disk, files.directory()).set();
+        isMarkedGapless = true;
+        first.openLog(true);
+        disk.syncDirectory(files.directory()); // otherwise a later segment could count as the first one
     }
 
     private void syncTruncation(LogState state) throws IOException {
@@ -202,6 +216,7 @@ public final class LogRecovery {
                 logs.add(base);
         }
         wasBeingTruncated = names.contains(TruncationMarker.FILE_NAME);
+        isMarkedGapless = names.contains(GaplessMarker.FILE_NAME);
         for (String name : names) classify(name, logs);
         List<Segment> segments = new ArrayList<>(logs.size() + 1);
         for (long base : logs) {
@@ -326,6 +341,7 @@ public final class LogRecovery {
             end = recovery.nextOffset();
             rot.addAll(recovery.bitRot());
             cutBytes += recovery.truncatedBytes();
+            hasCutWrittenBatches |= recovery.hasCutWrittenBatches();
             if (recovery.truncatedBytes() > 0 && end >= flushedUpTo)
                 dropFrom(state, i + 1, end);
             if (i < segments.count() - 1)

@@ -1,5 +1,6 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.checkpoint.GaplessMarker;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.producer.CompletedTransaction;
 import io.tidemark.replication.producer.ProducerSnapshot;
@@ -82,6 +83,9 @@ public final class LogState {
      * are lost for good.
      */
     boolean hasGaps;
+
+    /** Whether the {@link GaplessMarker} is known to be absent. */
+    boolean mayHaveGaps;
 
     /** The damage that recovery has found among flushed records, until it is passed on for repair. */
     List<Damage> recoveredDamage = List.of();
@@ -169,6 +173,15 @@ public final class LogState {
     /** Whether each offset of the log must have a record, so that a missing one shows damage. */
     boolean isGapless() {
         return !hasGaps && !config.compaction().isOn() && cleanedUpTo == 0;
+    }
+
+    /** Records on disk that the log may have gaps; the next flush makes that durable. */
+    void allowGaps() throws IOException {
+        if (mayHaveGaps)
+            return;
+        new GaplessMarker(environment().disk(), files.directory()).clear();
+        hasDirectoryChanged = true;
+        mayHaveGaps = true;
     }
 
     /** Encodes a producer snapshot, which the next flush will write. */

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * used. Owned by one thread; blocks.
  */
 final class SegmentRecovery {
-    /** The suffix of a file with truncated bytes that had been flushed. */
+    /** The suffix of a file with truncated bytes that no crash has torn. */
     static final String DAMAGED = ".damaged";
 
     /** How many records damaged bytes may have had: a greater gap shows that the next batch's offset is wrong. */
@@ -42,6 +42,7 @@ final class SegmentRecovery {
     private int cutBytes;
     private boolean isAfterDamage;
     private boolean isCompacted;
+    private boolean hasCutWrittenBatches;
 
     /**
      * Prepares the recovery of a segment.
@@ -72,6 +73,11 @@ final class SegmentRecovery {
         return cutBytes;
     }
 
+    /** Whether the truncated bytes were more than an interrupted write. */
+    boolean hasCutWrittenBatches() {
+        return hasCutWrittenBatches;
+    }
+
     /** Whether the log was known to have gaps, or this segment has one. */
     boolean isCompacted() {
         return isCompacted;
@@ -98,8 +104,10 @@ final class SegmentRecovery {
         BatchScanner scanner = BatchScanner.ofBatches(segment.openLog(false).file(), segment.writtenSize(),
                 segment.files().environment().window());
         scan(scanner, indexes);
-        if (scanner.position() < segment.writtenSize())
-            truncate(scanner.position());
+        if (scanner.position() == segment.writtenSize())
+            return;
+        hasCutWrittenBatches = next < flushedUpTo || (isEverythingWritten && !scanner.isAtPartialBatch());
+        truncate(scanner.position());
     }
 
     private void scan(BatchScanner scanner, IndexBuilder indexes) throws IOException {
@@ -125,7 +133,10 @@ final class SegmentRecovery {
         CompletedTransaction completed = state.updateProducers(batch);
         if (completed != null && completed.isAborted())
             AbortedTransactions.add(state, segment, completed);
-        isCompacted |= batch.baseOffset() > next && !isAfterDamage;
+        if (batch.baseOffset() > next && !isAfterDamage) {
+            isCompacted = true;
+            state.allowGaps(); // a release that does not know the marker may have written the gap
+        }
         next = batch.nextOffset();
         isAfterDamage = false;
     }
@@ -160,18 +171,25 @@ final class SegmentRecovery {
                 && state.segments.get(following).baseOffset() == batch.nextOffset();
     }
 
-    /**
-     * Returns the base offset of the next batch. If there is none, returns the offset that was flushed up to, unless
-     * the log is compacted: then the leader may have sent a batch after a gap. A damaged batch leaves a gap too.
-     */
+    /** Returns the offset that the base offset of the scanner's batch must be below: that of the next batch, if any. */
     private long offsetAfter(BatchScanner scanner) throws IOException {
         int here = scanner.position();
+        long atEnd = offsetAfterLast(scanner.batch());
         scanner.advance();
-        long atEnd = isCompacted ? Long.MAX_VALUE
-                : Math.max(flushedUpTo, isAfterDamage ? next + MAX_DAMAGED_RECORDS : 0);
         long after = scanner.peek() == Found.BATCH ? scanner.batch().baseOffset() : atEnd;
         scanner.seek(here).peek();
         return after;
+    }
+
+    /**
+     * A gap before the last batch counts as damage only with evidence: the log is marked as gapless, or the batch would
+     * end at the flushed offset without the gap. A damaged batch before it leaves a gap too.
+     */
+    private long offsetAfterLast(RecordBatch batch) {
+        boolean fitsWithoutGap = next + batch.nextOffset() - batch.baseOffset() == flushedUpTo;
+        if (isCompacted || (state.mayHaveGaps && !fitsWithoutGap))
+            return Long.MAX_VALUE;
+        return Math.max(flushedUpTo, isAfterDamage ? next + MAX_DAMAGED_RECORDS : 0);
     }
 
     /** Returns the leader epoch of the next batch, which may be in the next segment; or -1. */
@@ -212,7 +230,7 @@ final class SegmentRecovery {
 
     private void truncate(int position) throws IOException {
         cutBytes = segment.writtenSize() - position;
-        if (next < flushedUpTo)
+        if (hasCutWrittenBatches)
             keepCopy(position);
         LOG.warn("{} is cut to {} bytes, its end offset is {}: the {} bytes after that are not whole batches",
                 segment.path(),
@@ -227,7 +245,7 @@ final class SegmentRecovery {
         segment.applyTruncation(position);
     }
 
-    /** Copies truncated bytes that had been flushed to another file, since flushed data must not be lost. */
+    /** Copies truncated bytes to another file, since they may hold acknowledged records. */
     private void keepCopy(int position) throws IOException {
         Disk disk = segment.files().environment().disk();
         Path copy = segment.path().resolveSibling(segment.path().getFileName() + "." + position + DAMAGED);
@@ -242,6 +260,7 @@ final class SegmentRecovery {
             to.force();
         }
         disk.syncDirectory(segment.files().directory());
-        LOG.error("The bytes cut off {} had been flushed; they are kept in {}", segment.path(), copy);
+        LOG.error("The bytes truncated from {} are damaged, not torn by a crash; they are kept in {}",
+                segment.path(), copy);
     }
 }

@@ -99,6 +99,13 @@ public final class BatchScanner {
         return whole ? check(size) : Found.BATCH;
     }
 
+    /** Whether the bytes from the position on are the beginning of one batch, as an interrupted write leaves it. */
+    public boolean isAtPartialBatch() throws IOException {
+        int left = limit - position;
+        return left < RecordBatch.HEADER_BYTES || (load(RecordBatch.HEADER_BYTES)
+                && batch.wrap(window, position - windowStart).sizeInBytes() > left);
+    }
+
     private Found check(int size) throws IOException {
         if (size > window.capacity())
             return checkInPieces(size);

@@ -207,6 +207,7 @@ class LogStoreTest {
             region.release();
             removal.remove();
             assertThat(names("a")).containsExactlyInAnyOrder("some-topic.x-3", ".lock", "meta.properties",
+                    NewLogsFile.FILE_NAME,
                     "recovery-point-offset-checkpoint", "log-start-offset-checkpoint",
                     "replication-offset-checkpoint");
         }

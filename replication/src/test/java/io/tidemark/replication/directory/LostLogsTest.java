@@ -10,6 +10,7 @@ import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogEnvironment;
 import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.log.TestLogDirectory;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome.Appended;
 import io.tidemark.sim.FailingFaultHandler;
@@ -26,7 +27,7 @@ import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Logs that somebody deletes or moves while their node is stopped. */
+/** Logs that are deleted, moved or damaged while their node is stopped. */
 class LostLogsTest {
     private static final Uuid TOPIC_ID = Uuid.fromString("dGVzdC10b3BpYy1pZC0wMA");
     private static final TopicPartition FULL = new TopicPartition("full", 0);
@@ -110,6 +111,88 @@ class LostLogsTest {
             assertThat(after.lostLogs()).as("seed %s", seed).isEmpty();
         }
         assertThat(emptied).isPositive();
+    }
+
+    @Test
+    void aLogThatEndsBelowItsHighWatermarkAfterAKillIsShortened() throws Exception {
+        try (LogStore store = registered()) {
+            store.checkpoint();
+        }
+        TestLogDirectory.tear(path("a", FULL), 1);
+        try (LogStore store = open()) {
+            assertThat(store.lostLogs()).containsExactly(FULL);
+            assertThat(store.isShortened(FULL)).isTrue();
+        }
+    }
+
+    @Test
+    void aDamagedLastBatchIsALossThoughNoCheckpointCoversItAndIsKept() throws Exception {
+        registered().close();
+        Path segment = path("a", FULL).resolve("00000000000000000000.log");
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[bytes.length - 1] ^= 1;
+        Files.write(segment, bytes);
+        for (int i = 0; i < 2; i++) {
+            try (LogStore store = open()) {
+                assertThat(store.lostLogs()).as("start %s", i).containsExactly(FULL);
+            }
+        }
+        assertThat(Path.of(segment + "." + bytes.length / 2 + ".damaged")).hasSize(bytes.length / 2);
+    }
+
+    @Test
+    void anInterruptedWriteIsNoLoss() throws Exception {
+        registered().close();
+        TestLogDirectory.tear(path("a", FULL), 1);
+        try (LogStore store = open()) {
+            assertThat(store.lostLogs()).isEmpty();
+        }
+    }
+
+    @Test
+    void aLogThatIsMissingAfterAKillIsLostThoughNoCheckpointShowsItsRecords() throws Exception {
+        registered().close();
+        deleteFilesOf(FULL);
+        Files.delete(path("a", FULL));
+        try (LogStore store = open()) {
+            assertThat(store.lostLogs()).containsExactly(FULL);
+            assertThat(store.isShortened(FULL)).isFalse();
+        }
+    }
+
+    @Test
+    void flushedRecordsThatAreGoneAfterAPowerFailureAreReportedOverFurtherOnes() throws Exception {
+        SimulatedDisk simulated = new SimulatedDisk(1);
+        LogStore store = written(simulated);
+        PartitionLog log = Objects.requireNonNull(store.log(FULL));
+        log.flush();
+        store.checkpoint();
+        simulated.truncateExternally(log.directory().resolve("00000000000000000000.log"),
+                log.sizeInBytes() / 2);
+        simulated.syncEverything();
+        for (int i = 0; i < 2; i++) {
+            simulated.powerFailure(new SeededRandomness(i));
+            simulated.restart();
+            assertThat(open(simulated).lostLogs()).as("start %s", i).containsExactly(FULL);
+        }
+    }
+
+    @Test
+    void aLogThatIsPutBackIsNoLongerLost() throws Exception {
+        written(OsDisk.INSTANCE).closeCleanly(1);
+        Files.move(path("a", FULL), root.resolve("away"));
+        open().close();
+        Files.move(root.resolve("away"), path("a", FULL));
+        try (LogStore store = open()) {
+            assertThat(store.lostLogs()).isEmpty();
+        }
+    }
+
+    /** As {@link #written}, by a broker that has registered. */
+    private LogStore registered() throws LogDirectoryRefusedException {
+        LogStore store = written(OsDisk.INSTANCE);
+        store.recordBrokerEpoch(1);
+        return store;
     }
 
     private LogStore open() throws LogDirectoryRefusedException {

@@ -3,6 +3,7 @@ package io.tidemark.replication.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.sim.CrashKind;
+import io.tidemark.sim.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,11 @@ class CompactionCampaignTest {
         }
         System.err.println("compaction: " + cleanings + " compactions, " + crashes + " crashes");
         assertThat(cleanings).isPositive();
+    }
+
+    @Test
+    void aFollowerKeepsWhatItHasCopiedOfACompactedLog() {
+        Seeds.forEach("compaction", 50, 5_000, new LogSeedRunners.CompactedFollower()::accept);
     }
 
     @ParameterizedTest

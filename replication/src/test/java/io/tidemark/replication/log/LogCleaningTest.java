@@ -3,6 +3,7 @@ package io.tidemark.replication.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.replication.checkpoint.GaplessMarker;
 import io.tidemark.replication.compaction.KeyOffsets;
 import io.tidemark.replication.compaction.LogCleaning;
 import io.tidemark.replication.compaction.LogCleaning.Stage;
@@ -301,6 +302,43 @@ class LogCleaningTest {
     void aGapBeforeTheLastBatchIsRecoveredIfTheLogHasAnother() throws Exception {
         it.replicate(0, "a=1").replicate(5, "b=1").replicate(9, "c=1").restart(LogConfig.DEFAULT);
         assertThat(it.records()).containsExactly("0:a=1", "5:b=1", "9:c=1");
+    }
+
+    @Test
+    void theOnlyGapIsRecoveredBeforeTheLastBatch() throws Exception {
+        it.replicate(0, "a=0").replicate(19, "a=19").restart(LogConfig.DEFAULT);
+        assertThat(it.log.logEndOffset()).isEqualTo(20);
+    }
+
+    /** Kafka and earlier releases write no marker. */
+    @Test
+    void aLogWithoutTheMarkerMayHaveAGapBeforeItsLastBatch() throws Exception {
+        it.replicate(0, "a=0").log.flush();
+        it.store.checkpoint();
+        it.replicate(19, "a=19");
+        new GaplessMarker(it.disk, it.log.directory()).clear();
+        it.restart(LogConfig.DEFAULT);
+        assertThat(it.log.logEndOffset()).isEqualTo(20);
+    }
+
+    @Test
+    void withoutTheMarkerTheRecoveryPointShowsADamagedBaseOffset() throws Exception {
+        it.replicate(0, "a=0");
+        long position = it.log.sizeInBytes();
+        it.replicate(1, "a=1").log.flush();
+        it.store.checkpoint();
+        new GaplessMarker(it.disk, it.log.directory()).clear();
+        it.disk.flipBit(it.log.directory().resolve("00000000000000000000.log"), 8 * (position + 6));
+        it.restart(LogConfig.DEFAULT);
+        assertThat(it.log.logEndOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void recoveryDeletesAMarkerThatAnEarlierReleaseHasLeftInALogWithGaps() throws Exception {
+        it.replicate(0, "a=0").replicate(5, "a=5").replicate(6, "b=6");
+        new GaplessMarker(it.disk, it.log.directory()).set();
+        it.restart(LogConfig.DEFAULT);
+        assertThat(it.disk.names(it.log.directory())).doesNotContain(GaplessMarker.FILE_NAME);
     }
 
     @Test

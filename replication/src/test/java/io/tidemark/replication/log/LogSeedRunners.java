@@ -34,4 +34,16 @@ public final class LogSeedRunners {
             }
         }
     }
+
+    /** A follower that copies a compacted log, and crashes. */
+    public static final class CompactedFollower implements LongConsumer {
+        @Override
+        public void accept(long seed) {
+            try {
+                new CompactedFollowerWorld(seed).run();
+            } catch (Exception failure) {
+                throw new AssertionError(failure);
+            }
+        }
+    }
 }

@@ -18,7 +18,10 @@ final class LogMutations {
             new Mutation("recovery begins after the segment that ends at the recovery point",
                     LogSeedRunners.Crashes.class, 62, LOG + "LogRecovery",
                     "checkpointedOffsets.recoveryPoint() - 1", "checkpointedOffsets.recoveryPoint()"),
-            new Mutation("a truncation is not synced", LogSeedRunners.Crashes.class, 25,
+            new Mutation("recovery takes a follower's first gap for damage",
+                    LogSeedRunners.CompactedFollower.class, 3,
+                    LOG + "LogAppender", "if (batch.baseOffset() > nextOffset)", "if (false)"),
+            new Mutation("a truncation is not synced", LogSeedRunners.Crashes.class, 29,
                     LOG + "LogTruncation",
                     "        segment.openLog(true).file().force();\n", ""),
             new Mutation("the recovery point covers what was appended during the flush",
@@ -37,7 +40,7 @@ final class LogMutations {
                     15,
                     LOG + "LogRetention", "Math.min(state.highWatermark, durableUpTo())", "durableUpTo()"),
             new Mutation("a removed segment's file is renamed without a sync before the next one",
-                    LogSeedRunners.Crashes.class, 107, LOG + "SegmentDeletion",
+                    LogSeedRunners.Crashes.class, 147, LOG + "SegmentDeletion",
                     "            disk.syncDirectory(files.directory());\n", ""));
 
     private static final List<Mutation> OF_COMPACTION = List.of(

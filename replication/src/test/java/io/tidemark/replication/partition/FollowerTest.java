@@ -141,6 +141,23 @@ class FollowerTest {
     }
 
     @Test
+    void anOffsetOutOfRangeWithoutALaterLogStartDeletesNothing() {
+        it.follow(2, 1);
+        fetched(0, 1, 1, 0);
+        FetchPosition position = next();
+        it.run(() -> it.partition.fetched(position,
+                new LeaderResponse(Errors.OFFSET_OUT_OF_RANGE, -1, -1, null, NOTHING)));
+        assertThat(next()).isEqualTo(position);
+    }
+
+    @Test
+    void theLeadersLogStartDeletesNothingAboveTheHighWatermark() {
+        it.follow(2, 1);
+        fetched(0, 1, 0, 1);
+        assertThat(it.log.logStartOffset()).isZero();
+    }
+
+    @Test
     void emptyLogThatStartsInsideTheLeadersFirstBatchAppendsAllOfIt() {
         for (Flushing flushing : List.of(Flushing.NEVER, Flushing.ALWAYS)) {
             it = new OneReplica(LogConfig.DEFAULT.with(flushing), 2);

@@ -157,6 +157,12 @@ public final class PartitionImage {
         return index < 0 ? Uuid.ZERO_UUID : directories.get(index);
     }
 
+    /** Whether a broker leads, or could be elected without an unclean election. */
+    public boolean isLeaderCandidate(int brokerId) {
+        return isr().contains(brokerId) || eligibleLeaderReplicas().contains(brokerId) || leader() == brokerId
+                || lastKnownLeader() == brokerId;
+    }
+
     /** Whether a broker's replica has unrepaired damage below the high watermark. */
     public boolean isDamaged(int brokerId) {
         return !directories.isUnknown() && directory(brokerId).equals(ReplicaDirectories.DAMAGED);

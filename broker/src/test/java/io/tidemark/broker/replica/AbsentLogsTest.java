@@ -1,0 +1,97 @@
+package io.tidemark.broker.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.record.PartitionCreated;
+import io.tidemark.replication.directory.LogDirectoryRefusedException;
+import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.LogEnvironment;
+import io.tidemark.sim.FailingFaultHandler;
+import io.tidemark.sim.SeededRandomness;
+import io.tidemark.sim.SimulatedClock;
+import io.tidemark.sim.SimulatedDisk;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A broker starts, and could be elected for two partitions: it has a log of one of them. */
+class AbsentLogsTest {
+    private static final int SELF = 1;
+    private static final Uuid TOPIC = new Uuid(1, 1);
+    private static final TopicPartition PRESENT = new TopicPartition("t", 0);
+    private static final TopicPartition ABSENT = new TopicPartition("t", 1);
+
+    private final SimulatedDisk disk = new SimulatedDisk(1);
+    private final SeededRandomness random = new SeededRandomness(1);
+
+    @BeforeEach
+    void useTwoDirectories() throws Exception {
+        LogStore store = restart("/a", "/b");
+        store.recordBrokerEpoch(1);
+        store.create(PRESENT, TOPIC, store.directories().getFirst());
+        store.checkpoint();
+    }
+
+    @Test
+    void aLogThatWasNeverCreatedIsNotLost() throws Exception {
+        assertThat(check(restart("/a", "/b"), true).lostLogs()).isEmpty();
+        disk.powerFailure(random);
+        disk.restart();
+        assertThat(check(restart("/a", "/b"), false).lostLogs()).isEmpty();
+    }
+
+    @Test
+    void aLogThatMayHaveBeenOnAReplacedDiskIsLostAlsoAfterItWasCreatedAnew() throws Exception {
+        LogStore store = check(restart("/a", "/new"), false);
+        assertThat(store.lostLogs()).containsExactly(ABSENT);
+        store.create(ABSENT, TOPIC);
+        assertThat(restart("/a", "/new").lostLogs()).containsExactly(ABSENT);
+    }
+
+    @Test
+    void aLogThatWasDeletedWithTheCheckpointsIsLost() throws Exception {
+        for (String name : disk.names(Path.of("/b"))) {
+            if (name.endsWith("-checkpoint"))
+                disk.delete(Path.of("/b", name));
+        }
+        assertThat(check(restart("/a", "/b"), true).lostLogs()).containsExactly(ABSENT);
+    }
+
+    @Test
+    void aLogThatMayBeInARemovedDirectoryIsLost() throws Exception {
+        assertThat(check(restart("/a"), false).lostLogs()).containsExactly(ABSENT);
+    }
+
+    /** @param isEligible whether the broker is an eligible leader replica, or only the last known leader */
+    private static LogStore check(LogStore store, boolean isEligible) {
+        AbsentLogs.addToLost(store, ClusterImage.EMPTY.replay(List.of(Events.topic(TOPIC, "t"),
+                Events.created(leaderless(0, isEligible)), Events.created(leaderless(1, isEligible))), 1)
+                .after(), SELF);
+        return store;
+    }
+
+    private static PartitionCreated.Builder leaderless(int number, boolean isEligible) {
+        PartitionCreated.Builder partition = Events.partition(TOPIC, number, SELF, 2).clearIsr()
+                .setLeader(PartitionImage.NO_LEADER).setLastKnownLeader(SELF);
+        return isEligible ? partition.addEligibleLeaderReplicas(SELF) : partition;
+    }
+
+    private LogStore restart(String... directories) throws LogDirectoryRefusedException {
+        disk.processCrash();
+        disk.restart();
+        SimulatedClock clock = new SimulatedClock();
+        FailingFaultHandler faults = new FailingFaultHandler();
+        LogEnvironment owner = new LogEnvironment(disk, clock, random, faults, 10);
+        return LogStore.open(
+                new LogStore.Setup(disk, clock, random, faults, _ -> owner, _ -> LogConfig.DEFAULT, 1),
+                Stream.of(directories).map(Path::of).toList(), SELF, "cluster");
+    }
+}

@@ -1,0 +1,121 @@
+package io.tidemark.broker.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.NodeConfigs;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.replication.directory.LogDirectoryRefusedException;
+import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.LogEnvironment;
+import io.tidemark.sim.FailingFaultHandler;
+import io.tidemark.sim.SeededRandomness;
+import io.tidemark.sim.SimulatedDisk;
+import io.tidemark.sim.SimulatedProcess;
+import io.tidemark.sim.SimulatedScheduler;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which metadata deletes the log that a broker has found at its start. */
+class ReplicaHostTest {
+    private static final int SELF = 1;
+    private static final long EPOCH = 5;
+    private static final Path DATA = Path.of("/data");
+    private static final Uuid FOUND = new Uuid(1, 2);
+
+    private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
+    private final SimulatedDisk disk = new SimulatedDisk(1);
+    private final LogStore store;
+    private final ReplicaHost host;
+    private ClusterImage image = ClusterImage.EMPTY;
+
+    ReplicaHostTest() throws LogDirectoryRefusedException {
+        FailingFaultHandler faults = new FailingFaultHandler();
+        SeededRandomness random = new SeededRandomness(1);
+        LogEnvironment owner = new LogEnvironment(disk, scheduler.clock(), random, faults, 10);
+        store = LogStore.open(new LogStore.Setup(disk, scheduler.clock(), random, faults, _ -> owner,
+                _ -> LogConfig.DEFAULT, 1), List.of(DATA), SELF, "cluster");
+        store.create(new TopicPartition("orders", 0), FOUND);
+        NodeConfig node = NodeConfigs.of("process.roles=broker", "node.id=" + SELF,
+                "listeners=PLAINTEXT://broker:9092",
+                "controller.quorum.voters=9@controller:9093", "controller.listener.names=CONTROLLER");
+        SimulatedProcess process = scheduler.process("broker");
+        host = new ReplicaHost(new ReplicaHost.Dependencies(node, List.of(process.shard("shard")), store,
+                process.pool("io", 1, 10, 1), scheduler.clock(), faults,
+                new MetadataCache(node, new ControllerContact(scheduler.clock(), 1_000)), _ -> _ -> {},
+                (_, _) -> {}));
+    }
+
+    @Test
+    void logsThatTheMetadataDoesNotKnowAreKept() throws IOException {
+        register();
+        assertThat(logs()).containsExactly("orders-0");
+        Uuid other = new Uuid(1, 3);
+        apply(Events.topic(other, "orders"), partition(other));
+        apply(Events.topicDeleted(other));
+        assertThat(logs()).singleElement().asString().endsWith("-stray");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3})
+    void aDeletionDeletesTheLogAlsoIfItsSuccessorComesInTheSameDelta(long successor) throws IOException {
+        apply(Events.topic(FOUND, "orders"), partition(FOUND));
+        register();
+        Uuid other = new Uuid(1, successor);
+        apply(Events.topicDeleted(FOUND), Events.topic(other, "orders"), partition(other));
+        assertThat(logs()).containsExactly("orders-0");
+    }
+
+    @Test
+    void anImageWithoutTheBrokersRegistrationOpensAndDeletesNothing() throws IOException {
+        host.onRegistered(EPOCH);
+        Uuid other = new Uuid(1, 3);
+        apply(Events.topic(FOUND, "orders"), partition(FOUND), Events.topic(other, "other"),
+                partition(other));
+        apply(Events.topicDeleted(FOUND));
+        assertThat(logs()).containsExactly("orders-0");
+    }
+
+    @Test
+    void onlyPartitionsFromBeforeTheRegistrationCanBeLostWithADirectory() {
+        Uuid before = new Uuid(1, 3);
+        Uuid after = new Uuid(1, 4);
+        apply(Events.topic(before, "before"), partition(before));
+        register();
+        apply(Events.topic(after, "after"), partition(after));
+        assertThat(store.lostLogs()).containsExactly(new TopicPartition("before", 0));
+    }
+
+    private void register() {
+        host.onRegistered(EPOCH);
+        apply(Events.registered(SELF, EPOCH));
+    }
+
+    private static MetadataRecord partition(Uuid topicId) {
+        return Events
+                .created(Events.partition(topicId, 0, SELF).clearIsr().setLeader(PartitionImage.NO_LEADER)
+                        .setLastKnownLeader(SELF));
+    }
+
+    private void apply(MetadataRecord... records) {
+        ClusterDelta delta = image.replay(List.of(records), image.endOffset() + 1);
+        image = delta.after();
+        host.onDelta(delta);
+        scheduler.runForMs(1_000, 100_000);
+    }
+
+    private List<String> logs() throws IOException {
+        return disk.names(DATA).stream().filter(name -> name.contains("-0")).toList();
+    }
+}

@@ -1,0 +1,60 @@
+package io.tidemark.replication.directory;
+
+import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Lists the logs that were created since the checkpoints were last written, so that the next start notices if one of
+ * them is missing: the file {@code .tidemark_new_logs}, with a directory's name on each line. Writing the checkpoints
+ * for each new log would make the creation of a large topic slow. The file is not synced; a power failure makes the
+ * broker ineligible anyway. Used by one thread at a time; blocks.
+ */
+final class NewLogsFile {
+    static final String FILE_NAME = ".tidemark_new_logs";
+
+    private static final int MAX_BYTES = 64 << 20;
+
+    private final Disk disk;
+    private final Path path;
+    private boolean exists;
+
+    NewLogsFile(Disk disk, Path logDirectory) throws IOException {
+        this.disk = disk;
+        path = logDirectory.resolve(FILE_NAME);
+        exists = disk.exists(path);
+    }
+
+    void add(TopicPartition partition) throws IOException {
+        exists = true;
+        try (DiskFile file = disk.open(path, Disk.Mode.APPEND)) {
+            file.append(StandardCharsets.UTF_8.encode(PartitionDirectoryName.ofLog(partition) + "\n"));
+        }
+    }
+
+    /** Returns the listed partitions, without lines that a crash has torn. */
+    List<TopicPartition> read() throws IOException {
+        if (!exists)
+            return List.of();
+        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
+            ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(file.size(), MAX_BYTES));
+            file.read(bytes, 0);
+            String text = StandardCharsets.UTF_8.decode(bytes.flip()).toString();
+            return text.substring(0, text.lastIndexOf('\n') + 1).lines().map(PartitionDirectoryName::parse)
+                    .filter(Objects::nonNull).map(PartitionDirectoryName::topicPartition).toList();
+        }
+    }
+
+    /** Deletes the file, once the checkpoints list all logs. */
+    void clear() throws IOException {
+        if (exists)
+            disk.delete(path);
+        exists = false;
+    }
+}

@@ -8,18 +8,22 @@ import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.record.LogRegion;
+import io.tidemark.replication.request.FetchReader;
+import io.tidemark.replication.request.FetchedPartition;
+import io.tidemark.replication.request.PartitionFetch;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the contents of records from the logs of partitions that this broker leads. The partition's shard finds the
- * place, and an I/O thread reads it. Thread-safe.
+ * Reads the contents of records from the logs of partitions that this broker leads, or from their remote storage.
+ * The partition's shard finds the place, and an I/O thread reads it. Thread-safe.
  */
 final class SourceRecords {
     /** How much is read at once, except for a single larger batch. */
@@ -65,7 +69,7 @@ final class SourceRecords {
     }
 
     private void locate(Partition partition, RecordCopier.Wanted wanted, Consumer<Result> callback) {
-        if (partition.isOffline() || partition.log().isOffline()) {
+        if (partition.isOffline() || partition.log().isOffline() || partition.log().isHeld()) {
             callback.accept(new Result.Unavailable());
             return;
         }
@@ -73,7 +77,7 @@ final class SourceRecords {
             switch (partition.log().locate(wanted.first(), READ_BYTES)) {
                 case LogRead.Records(LogRegion region) -> onIo(partition, region, wanted, callback);
                 case LogRead.OutOfRange(long start, long _) when start > wanted.first() ->
-                    callback.accept(new Result.Copied(start, Map.of()));
+                    fetchRemote(partition, wanted, callback);
                 case LogRead.OutOfRange _ -> callback.accept(nothing(wanted));
                 case LogRead.Nothing _ -> callback.accept(nothing(wanted));
                 case LogRead.Damaged(Damage damage) -> repair(partition, damage, wanted, callback);
@@ -81,6 +85,23 @@ final class SourceRecords {
         } catch (LogOfflineException e) {
             callback.accept(new Result.Unavailable());
         }
+    }
+
+    /**
+     * Reads below the local log as a consumer does, which starts a download if one is needed. Only the partition's log
+     * start offset shows that a record is gone: a store that does not answer may still have it.
+     */
+    private void fetchRemote(Partition partition, RecordCopier.Wanted wanted, Consumer<Result> callback) {
+        FetchedPartition fetched = partition
+                .fetchAgain(new PartitionFetch(new FetchReader.Consumer(false, true),
+                        wanted.first(), PartitionFetch.NO_EPOCH, PartitionFetch.NO_EPOCH, READ_BYTES), true);
+        LogRegion region = fetched.records();
+        if (region != null)
+            onIo(partition, region, wanted, callback);
+        else if (fetched.error() == Errors.OFFSET_OUT_OF_RANGE && fetched.logStartOffset() > wanted.first())
+            callback.accept(new Result.Copied(fetched.logStartOffset(), Map.of()));
+        else
+            callback.accept(new Result.Unavailable());
     }
 
     private static Result nothing(RecordCopier.Wanted wanted) {
@@ -129,16 +150,24 @@ final class SourceRecords {
 
     // ---- on the partition's shard
 
-    /** Lets the log be repaired. The caller then reads it again, unless no replica has the records any more. */
+    /**
+     * Lets the log be repaired. The caller then reads it again, unless no replica has the first record any more. The
+     * records after that one may be in intact batches.
+     */
     private static void repair(Partition partition, Damage damage, RecordCopier.Wanted wanted,
             Consumer<Result> callback) {
+        if (wanted.first() < partition.log().logStartOffset()) {
+            // The local log does not have the record, so the damage is in a copy from the remote storage.
+            callback.accept(new Result.Unavailable());
+            return;
+        }
         partition.repair(damage, outcome -> {
             switch (outcome) {
                 case HEALED, UNAVAILABLE -> callback.accept(new Result.Unavailable());
                 case INTACT, NO_COPY -> {
-                    LOG.warn("The dead letters for {} from offset {} to {} have no keys and values: {}",
-                            partition.id().topicPartition(), wanted.first(), wanted.last(), damage);
-                    callback.accept(nothing(wanted));
+                    LOG.warn("The dead letter for {} at offset {} has no key and value: {}",
+                            partition.id().topicPartition(), wanted.first(), damage);
+                    callback.accept(new Result.Copied(wanted.first() + 1, Map.of()));
                 }
             }
         });

@@ -20,18 +20,32 @@ import io.tidemark.common.port.Outcome;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.partition.History;
 import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.partition.SimulatedReplicas;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.LogRead;
+import io.tidemark.replication.repair.DamageListener;
+import io.tidemark.replication.repair.RepairSource;
 import io.tidemark.replication.request.ProduceListener;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
+import io.tidemark.replication.throttle.BackgroundCopyThrottle;
+import io.tidemark.replication.tier.CacheFiles;
+import io.tidemark.replication.tier.DirectoryStore;
+import io.tidemark.replication.tier.FaultyStore;
+import io.tidemark.replication.tier.ObjectStore;
+import io.tidemark.replication.tier.RemoteReads;
+import io.tidemark.replication.tier.ShardTier;
+import io.tidemark.replication.tier.StoreHealth;
+import io.tidemark.replication.tier.Transfers;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedProcess;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -68,6 +82,8 @@ final class DeadLetterFixture {
     static final int SELF = 1;
     static final int OTHER = 2;
     static final Map<String, String> OPEN = Map.of("errors.deadletterqueue.group.enable", "true");
+    private static final Path REMOTE = Path.of("/remote");
+    private static final Path CACHE = Path.of("/cache");
     private static final int MAX_STEPS = 1_000_000;
     private static final int MAX_IO_MS = 5;
 
@@ -82,6 +98,8 @@ final class DeadLetterFixture {
     private final SimulatedProcess process = scheduler.process("broker");
     final SimulatedShard shard = process.shard("shard");
     final SimulatedDisk disk = new SimulatedDisk(1);
+    private final SimulatedDisk remoteDisk = new SimulatedDisk(2);
+    final FaultyStore remote = new FaultyStore(openStore(), 1);
     private final MetadataCache images;
     private final ReplicaHost replicas;
     final DeadLetterWriter writer;
@@ -95,9 +113,15 @@ final class DeadLetterFixture {
     private int done;
 
     DeadLetterFixture() {
+        this(Map.of());
+    }
+
+    /** @param sourceConfig the config of the topic {@code orders} */
+    DeadLetterFixture(Map<String, String> sourceConfig) {
         NodeConfig config = NodeConfigs.of("process.roles=broker", "node.id=1",
                 "listeners=PLAINTEXT://broker1:9092", "controller.quorum.voters=9@controller:9093",
-                "controller.listener.names=CONTROLLER");
+                "controller.listener.names=CONTROLLER", "remote.log.storage.system.enable=true",
+                "remote.log.storage.url=file:///remote");
         FailingFaultHandler faults = new FailingFaultHandler();
         Executor io = process.pool("io", 1, 10, MAX_IO_MS);
         images = new MetadataCache(config);
@@ -105,7 +129,9 @@ final class DeadLetterFixture {
                 List.of(shard, process.shard("other")),
                 SimulatedReplicas.store(SELF, disk, scheduler.clock(), new SeededRandomness(1), faults, 10,
                         LogConfig.DEFAULT, List.of(Path.of("/data"))),
-                io, scheduler.clock(), faults, images, _ -> _ -> {}, (_, _) -> {}));
+                io, scheduler.clock(), faults, images, _ -> _ -> {}, (_, _) -> {}, _ -> RepairSource.NONE,
+                DamageListener.NONE,
+                (context, _) -> withStore(context, io)));
         writer = new DeadLetterWriter(shard, images, replicas, (_, _, body, _, _, callback) -> {
             created.add(body);
             Outcome<ApiMessage> next = creations.poll();
@@ -114,7 +140,27 @@ final class DeadLetterFixture {
         apply(Events.featureLevel("share.version", 2), Events.registered(SELF, 10), Events.unfenced(SELF, 10),
                 Events.registered(OTHER, 20), Events.unfenced(OTHER, 20));
         shard.run(() -> replicas.onRegistered(10));
-        topic(SOURCE, 3, Map.of(), SELF);
+        topic(SOURCE, 3, sourceConfig, SELF);
+    }
+
+    private ReplicaContext withStore(ReplicaContext context, Executor io) {
+        StoreHealth health = new StoreHealth(context.clock());
+        BackgroundCopyThrottle unlimited = new BackgroundCopyThrottle(1, () -> Long.MAX_VALUE, 0);
+        RemoteReads reads = new RemoteReads(context.shard(), context.clock(), new RemoteReads.Settings(remote,
+                health, io, new CacheFiles(remoteDisk, CACHE), () -> 1 << 20, unlimited));
+        return context.with(new ShardTier(context.clock(), new SeededRandomness(2), remote,
+                new Transfers(context.shard(), io, health), unlimited, unlimited, () -> 1 << 20, reads,
+                1_000));
+    }
+
+    private ObjectStore openStore() {
+        try {
+            remoteDisk.createDirectories(CACHE);
+            remoteDisk.createDirectories(REMOTE);
+            return DirectoryStore.open(remoteDisk, REMOTE, scheduler.clock(), new SeededRandomness(3));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Called by the writer for partitions that broker 2 leads. */

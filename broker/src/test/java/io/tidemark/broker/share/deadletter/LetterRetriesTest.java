@@ -164,6 +164,23 @@ class LetterRetriesTest {
         Path log = Path.of("/data", SOURCE + "-0", "00000000000000000000.log");
         fixture.disk.flipBit(log, 8 * (fixture.disk.size(log) - 2));
         fixture.reject(0, 0, 1);
+        assertThat(acceptAllLetters()).containsExactly("0 a=1", "1 null=null");
+        assertThat(damages.messages()).singleElement().asString()
+                .startsWith("The dead letter for orders-0 at offset 1 has no key and value: ");
+    }
+
+    @Test
+    void theRecordsAfterADamagedOneKeepTheirContents() throws IOException {
+        fixture.group("errors.deadletterqueue.copy.record.enable", "true");
+        fixture.append(0, Compression.NONE, fixture.record("a", "1"));
+        Path log = Path.of("/data", SOURCE + "-0", "00000000000000000000.log");
+        fixture.disk.flipBit(log, 8 * (fixture.disk.size(log) - 2));
+        fixture.append(0, Compression.NONE, fixture.record("b", "2"));
+        fixture.reject(0, 0, 1);
+        assertThat(acceptAllLetters()).containsExactly("0 null=null", "1 b=2");
+    }
+
+    private List<String> acceptAllLetters() {
         List<String> letters = new ArrayList<>();
         while (fixture.done() == 0) {
             fixture.passMs(1_000);
@@ -172,8 +189,6 @@ class LetterRetriesTest {
             respond(Errors.NONE);
             fixture.passMs(1);
         }
-        assertThat(letters).containsExactly("0 a=1", "1 null=null");
-        assertThat(damages.messages()).singleElement().asString()
-                .startsWith("The dead letters for orders-0 from offset 1 to 1 have no keys and values: ");
+        return letters;
     }
 }

@@ -39,7 +39,6 @@ final class AccessService implements BrokerService {
 
     private final AuditLog audit;
     private final FetchRule fetch;
-    private final ShareFetchRule shareFetch;
     private final AccessControl control;
     private volatile StandardAuthorizer authorizer;
 
@@ -47,11 +46,10 @@ final class AccessService implements BrokerService {
         authorizer = StandardAuthorizer.of(settings, context.images().get().access());
         TopicNames names = new TopicNames(context.images());
         fetch = new FetchRule(names, () -> authorizer);
-        shareFetch = new ShareFetchRule(names, () -> authorizer);
         List<AccessRule<?, ?>> rules = new ArrayList<>(ClusterAccessRules.all(context.images()));
         rules.add(new MetadataRule(names, context.config().get(ReplicationKeys.AUTO_CREATE_TOPICS_ENABLE)));
         rules.add(fetch);
-        rules.add(shareFetch);
+        rules.add(new ShareFetchRule(names, () -> authorizer));
         rules.add(ShareAcknowledgeRule.create(names));
         rules.addAll(RecordAccessRules.all(names));
         rules.addAll(GroupAccessRules.all(names));
@@ -92,10 +90,15 @@ final class AccessService implements BrokerService {
                 || access.may(AclOperation.CREATE, ResourceType.TOPIC, topic);
     }
 
+    /** Returns whether the client of a request may read a topic. */
+    Predicate<String> readableTopics(ApiRequest<?> request) {
+        ClientAccess access = control.access(request);
+        return topic -> access.may(AclOperation.READ, ResourceType.TOPIC, topic);
+    }
+
     /** Lets the rules forget connections that have closed. */
     void follow(ApiRouter router) {
         router.onConnectionClosed(fetch::onClosed);
-        router.onConnectionClosed(shareFetch::onClosed);
     }
 
     @Override

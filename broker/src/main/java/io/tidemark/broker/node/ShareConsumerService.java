@@ -4,6 +4,7 @@ import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRouter;
 import io.tidemark.broker.api.share.ShareAcknowledgeApi;
 import io.tidemark.broker.api.share.ShareFetchApi;
+import io.tidemark.broker.api.share.TopicReadRights;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.share.DeadLetters;
 import io.tidemark.broker.share.ShareStateStore;
@@ -11,6 +12,7 @@ import io.tidemark.broker.share.partition.SharePartitions;
 import io.tidemark.broker.share.session.ShareSessions;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.config.key.ShareGroupKeys;
+import io.tidemark.common.metadata.image.ClusterDelta;
 import java.util.List;
 
 /** Serves the consumers of share groups from the partitions that this broker leads. */
@@ -18,9 +20,11 @@ final class ShareConsumerService implements BrokerService {
     private final BrokerContext context;
     private final SharePartitions partitions;
     private final ShareSessions sessions;
+    private final TopicReadRights rights;
 
     ShareConsumerService(BrokerContext context, ReplicaHost host, ShareStateStore store,
-            DeadLetters deadLetters) {
+            DeadLetters deadLetters, TopicReadRights rights) {
+        this.rights = rights;
         this.context = context;
         partitions = new SharePartitions(host, context.images(), context.environment().clock(),
                 context.environment().randomness(), store, deadLetters);
@@ -39,9 +43,16 @@ final class ShareConsumerService implements BrokerService {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // The metadata that did not change is the same object.
+    public void onDelta(ClusterDelta delta) {
+        if (delta.before().access() != delta.after().access())
+            sessions.onAccessChanged();
+    }
+
+    @Override
     public List<ApiHandler<?, ?>> handlers() {
         return List.of(
-                new ShareFetchApi(context.images(), sessions, partitions,
+                new ShareFetchApi(context.images(), sessions, partitions, rights,
                         context.config().get(ReplicationKeys.FETCH_MAX_BYTES)),
                 new ShareAcknowledgeApi(context.images(), sessions, partitions));
     }

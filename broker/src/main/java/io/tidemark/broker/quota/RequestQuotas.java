@@ -89,7 +89,7 @@ public final class RequestQuotas {
     private static @Nullable QuotaKind kind(ApiKeys key) {
         return switch (key) {
             case PRODUCE -> QuotaKind.PRODUCED_BYTES;
-            case FETCH -> QuotaKind.CONSUMED_BYTES;
+            case FETCH, SHARE_FETCH -> QuotaKind.CONSUMED_BYTES;
             case CREATE_TOPICS, CREATE_PARTITIONS, DELETE_TOPICS -> QuotaKind.MUTATIONS;
             default -> null;
         };
@@ -100,6 +100,7 @@ public final class RequestQuotas {
         return (QuotaRule<Q, R>) switch (key) {
             case PRODUCE -> new ProducedBytes();
             case FETCH -> new ConsumedBytes();
+            case SHARE_FETCH -> new ShareFetchBytes();
             default -> new ControllerMutations();
         };
     }

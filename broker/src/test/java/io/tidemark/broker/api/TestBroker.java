@@ -67,6 +67,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
@@ -98,7 +99,9 @@ public final class TestBroker implements AutoCloseable {
     public final GroupCoordinators groups;
     public final MemoryShareStates shareStates = new MemoryShareStates();
     private final SharePartitions sharePartitions;
-    private final ShareSessions shareSessions;
+    public final ShareSessions shareSessions;
+    /** The topics that share consumers may not read. */
+    public final Set<String> unreadableTopics = ConcurrentHashMap.newKeySet();
     public final ShareCoordinators shares;
     public final RequestQuotas quotas = new RequestQuotas(new RateWindows(11, 1_000), SystemClock.INSTANCE);
 
@@ -202,7 +205,8 @@ public final class TestBroker implements AutoCloseable {
                 new AlterReplicaLogDirsApi(config, store, images, host),
                 new DescribeTopicPartitionsApi(config, images),
                 new MetadataApi(images, NO_CREATION),
-                new ShareFetchApi(images, shareSessions, sharePartitions, MAX_FETCH_BYTES),
+                new ShareFetchApi(images, shareSessions, sharePartitions,
+                        _ -> topic -> !unreadableTopics.contains(topic), MAX_FETCH_BYTES),
                 new ShareAcknowledgeApi(images, shareSessions, sharePartitions)));
         return handlers;
     }
@@ -289,6 +293,10 @@ public final class TestBroker implements AutoCloseable {
     /** Sets a dynamic config for all brokers. */
     public void setOnBrokers(String key, String value) {
         apply(Events.config(ConfigResourceType.CLUSTER_DEFAULT, "", Map.of(key, value)));
+    }
+
+    public void setShareVersion(int level) {
+        apply(Events.featureLevel("share.version", level));
     }
 
     /** Sets where a share group begins that has no offset. */

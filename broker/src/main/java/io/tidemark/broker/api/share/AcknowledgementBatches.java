@@ -40,6 +40,12 @@ final class AcknowledgementBatches {
         return error;
     }
 
+    /** Prevents that any of it is applied, unless the error is NONE. */
+    void refuse(Errors why) {
+        if (why != Errors.NONE)
+            error = why;
+    }
+
     /** Adds a batch. */
     void add(long first, long last, List<Byte> types) {
         if (error != Errors.NONE)

@@ -11,6 +11,7 @@ import io.tidemark.broker.share.session.ConnectionShareSessions;
 import io.tidemark.broker.share.session.ShareSession;
 import io.tidemark.broker.share.session.ShareSessions;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionImage;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,14 +55,19 @@ public final class ShareAcknowledgeApi
         ShareAcknowledgeRequestData body = request.body();
         String groupId = body.groupId();
         String memberId = body.memberId();
-        if (groupId == null || groupId.isEmpty() || memberId == null) {
+        if (!KnownFeatures.hasShareGroups(images.get()))
+            responder.respond(refusal(Errors.UNSUPPORTED_VERSION));
+        else if (groupId == null || groupId.isEmpty() || memberId == null)
             responder.respond(refusal(Errors.INVALID_REQUEST));
-            return;
-        }
-        if (body.shareSessionEpoch() == ShareRequestMetadata.INITIAL_EPOCH) {
+        else if (body.shareSessionEpoch() == ShareRequestMetadata.INITIAL_EPOCH)
             responder.respond(refusal(Errors.INVALID_SHARE_SESSION_EPOCH));
-            return;
-        }
+        else
+            handle(request, groupId, memberId, responder);
+    }
+
+    private void handle(ApiRequest<ShareAcknowledgeRequestData> request, String groupId, String memberId,
+            Responder<ShareAcknowledgeResponseData> responder) {
+        ShareAcknowledgeRequestData body = request.body();
         ConnectionShareSessions own = sessions.of(request.connection());
         ConnectionShareSessions.SessionLookup found = own.find(groupId, memberId, body.shareSessionEpoch());
         ShareSession session = found.session();

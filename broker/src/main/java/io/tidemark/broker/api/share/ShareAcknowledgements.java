@@ -32,9 +32,9 @@ record ShareAcknowledgements(SharePartitions partitions) {
 
     private void apply(long session, AcknowledgementBatches requested, Consumer<Errors> callback) {
         TopicIdPartition found = partitions.find(requested.partition());
-        Errors error = found == null ? partitions.errorOf(requested.partition()) : requested.error();
-        if (found == null || error != Errors.NONE) {
-            callback.accept(error);
+        if (requested.error() != Errors.NONE || found == null) {
+            callback.accept(requested.error() == Errors.NONE ? partitions.errorOf(requested.partition())
+                    : requested.error());
             return;
         }
         ShardSharePartitions on = partitions.of(found);

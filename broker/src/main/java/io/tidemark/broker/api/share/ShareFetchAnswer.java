@@ -9,9 +9,7 @@ import io.tidemark.broker.share.partition.SharePartitions;
 import io.tidemark.broker.share.partition.TakenRecords;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
@@ -37,7 +35,7 @@ final class ShareFetchAnswer {
     private final SharePartitions partitions;
     private final ApiRequest<ShareFetchRequestData> request;
     private final String groupId;
-    private final List<SharePartitionId> unknown = new ArrayList<>();
+    private Map<SharePartitionId, Errors> refused = Map.of();
     private Map<AcknowledgementBatches, Errors> acknowledged = Map.of();
     private Map<TopicIdPartition, TakenRecords> taken = Map.of();
 
@@ -49,9 +47,9 @@ final class ShareFetchAnswer {
         this.groupId = groupId;
     }
 
-    /** Adds a partition that does not exist. */
-    void unknown(SharePartitionId partition) {
-        unknown.add(partition);
+    /** Sets the partitions that do not exist, or that the client may not read. */
+    void refused(Map<SharePartitionId, Errors> errors) {
+        refused = errors;
     }
 
     void acknowledged(Map<AcknowledgementBatches, Errors> results) {
@@ -64,7 +62,7 @@ final class ShareFetchAnswer {
 
     ShareFetchResponseData build() {
         Map<SharePartitionId, PartitionData> parts = new LinkedHashMap<>();
-        unknown.forEach(each -> part(parts, each).setErrorCode(partitions.errorOf(each).code()));
+        refused.forEach((id, error) -> part(parts, id).setErrorCode(error.code()));
         acknowledged.forEach((batches, error) -> part(parts, batches.partition())
                 .setAcknowledgeErrorCode(error.code()));
         taken.forEach((partition, records) -> part(parts,

@@ -11,11 +11,11 @@ import io.tidemark.broker.share.session.RunningShareFetch;
 import io.tidemark.broker.share.session.ShareSession;
 import io.tidemark.broker.share.session.ShareSessions;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.port.Countdown;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.ShareFetchRequestData.FetchTopic;
@@ -33,17 +33,22 @@ public final class ShareFetchApi implements ApiHandler<ShareFetchRequestData, Sh
     private static final byte BATCH_OPTIMIZED = 0;
     private static final byte RECORD_LIMIT = 1;
 
+    /** A session with more partitions that do not exist is ended: each request could add others. */
+    static final int MAX_UNKNOWN_PARTITIONS = 10_000;
+
     private final Supplier<ClusterImage> images;
     private final ShareSessions sessions;
     private final SharePartitions partitions;
+    private final TopicReadRights rights;
     private final int maxBytes;
 
     /** @param maxBytes {@code fetch.max.bytes} */
     public ShareFetchApi(Supplier<ClusterImage> images, ShareSessions sessions, SharePartitions partitions,
-            int maxBytes) {
+            TopicReadRights rights, int maxBytes) {
         this.images = images;
         this.sessions = sessions;
         this.partitions = partitions;
+        this.rights = rights;
         this.maxBytes = maxBytes;
     }
 
@@ -58,6 +63,10 @@ public final class ShareFetchApi implements ApiHandler<ShareFetchRequestData, Sh
         ShareFetchRequestData body = request.body();
         String groupId = body.groupId();
         String memberId = body.memberId();
+        if (!KnownFeatures.hasShareGroups(images.get())) {
+            responder.respond(refusal(Errors.UNSUPPORTED_VERSION));
+            return;
+        }
         if (groupId == null || groupId.isEmpty() || memberId == null || !isValid(body)) {
             responder.respond(refusal(Errors.INVALID_REQUEST));
             return;
@@ -76,8 +85,15 @@ public final class ShareFetchApi implements ApiHandler<ShareFetchRequestData, Sh
             ShareSession session, Responder<ShareFetchResponseData> responder) {
         ShareFetchRequestData body = request.body();
         List<AcknowledgementBatches> acknowledged = acknowledged(body, session);
+        SessionPartitions named = new SessionPartitions(session.inTurn(), partitions, rights.of(request));
+        if (named.unknownCount() > MAX_UNKNOWN_PARTITIONS) {
+            own.end(session.groupId(), String.valueOf(body.memberId()));
+            responder.respond(refusal(Errors.SHARE_SESSION_LIMIT_REACHED));
+            return;
+        }
         ShareFetchAnswer answer = new ShareFetchAnswer(images, partitions, request, session.groupId());
         Countdown pending = new Countdown(2, () -> responder.respond(answer.build()));
+        acknowledged.forEach(each -> each.refuse(named.errorOf(each.partition())));
         new ShareAcknowledgements(partitions).apply(session.id(), acknowledged, results -> {
             answer.acknowledged(results);
             pending.countDown();
@@ -87,8 +103,9 @@ public final class ShareFetchApi implements ApiHandler<ShareFetchRequestData, Sh
             pending.countDown();
             return;
         }
-        forget(body, session);
-        fetch(request, own, session, answer, pending);
+        forget(body, session, named);
+        partitions.leave(session.id(), named.denied());
+        fetch(request, own, session, named, answer, pending);
     }
 
     private static ShareFetchResponseData refusal(Errors error) {
@@ -127,33 +144,27 @@ public final class ShareFetchApi implements ApiHandler<ShareFetchRequestData, Sh
         return all;
     }
 
-    private void forget(ShareFetchRequestData body, ShareSession session) {
+    private void forget(ShareFetchRequestData body, ShareSession session, SessionPartitions named) {
         List<SharePartitionId> forgotten = new ArrayList<>();
-        for (ForgottenTopic topic : body.forgottenTopicsData())
-            topic.partitions()
-                    .forEach(each -> forgotten
-                            .add(new SharePartitionId(session.groupId(), topic.topicId(), each)));
+        for (ForgottenTopic topic : body.forgottenTopicsData()) {
+            for (int each : topic.partitions())
+                forgotten.add(new SharePartitionId(session.groupId(), topic.topicId(), each));
+        }
         forgotten.forEach(session::remove);
+        forgotten.forEach(named::remove);
         partitions.leave(session.id(), forgotten);
     }
 
     private void fetch(ApiRequest<ShareFetchRequestData> request, ConnectionShareSessions own,
-            ShareSession session,
-            ShareFetchAnswer answer, Countdown pending) {
+            ShareSession session, SessionPartitions named, ShareFetchAnswer answer, Countdown pending) {
         ShareFetchRequestData body = request.body();
-        List<TopicIdPartition> wanted = new ArrayList<>();
-        for (SharePartitionId each : session.inTurn()) {
-            TopicIdPartition found = partitions.find(each);
-            if (found == null)
-                answer.unknown(each);
-            else
-                wanted.add(found);
-        }
+        answer.refused(named.errors());
         int atMost = Math.min(maxBytes, Math.max(0, body.maxBytes()));
         RunningShareFetch.Limits limits = new RunningShareFetch.Limits(Math.max(0, body.maxRecords()),
                 body.shareAcquireMode() == RECORD_LIMIT, Math.max(1, body.batchSize()),
                 Math.min(body.minBytes(), atMost), atMost, body.maxWaitMs());
-        own.start(new RunningShareFetch(request.connection().shard(), partitions, session, wanted, limits,
+        own.start(new RunningShareFetch(request.connection().shard(), partitions, session, named.readable(),
+                limits,
                 taken -> {
                     answer.taken(taken);
                     pending.countDown();

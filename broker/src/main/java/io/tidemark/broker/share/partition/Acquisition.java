@@ -7,5 +7,6 @@ package io.tidemark.broker.share.partition;
  * @param maxRecords the number of records, which may be exceeded so that whole batches are given out
  * @param isStrict whether it must not be exceeded (KIP-1206)
  * @param batchSize the size from which on acquired records are in several ranges of the response
+ * @param isFirst whether the response has no records of other partitions yet
  */
-record Acquisition(long session, int maxRecords, boolean isStrict, int batchSize) {}
+record Acquisition(long session, int maxRecords, boolean isStrict, int batchSize, boolean isFirst) {}

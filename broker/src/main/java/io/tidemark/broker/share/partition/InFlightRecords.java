@@ -1,6 +1,5 @@
 package io.tidemark.broker.share.partition;
 
-import io.tidemark.broker.share.DeliveryState;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
@@ -34,7 +33,7 @@ final class InFlightRecords {
     private long changes;
 
     /** @param randomness spreads the redelivery of released records */
-    InFlightRecords(ShareState state, Randomness randomness) {
+    InFlightRecords(ShareState state, int deliveryLimit, Randomness randomness) {
         this.randomness = randomness;
         startOffset = state.startOffset();
         endOffset = startOffset;
@@ -44,7 +43,7 @@ final class InFlightRecords {
             long first = Math.max(each.firstOffset(), endOffset);
             extendTo(first);
             runs.put(new RecordRun(first, each.lastOffset(),
-                    RecordCondition.of(each.state(), each.deliveryCount()), true));
+                    RecordCondition.of(each.state(), each.deliveryCount(), deliveryLimit), true));
             endOffset = each.lastOffset() + 1;
         }
         advanceStart();
@@ -93,41 +92,49 @@ final class InFlightRecords {
      */
     List<AcquiredRange> acquire(Acquisition wish, long from, List<ReadBatch> read, long nowMs,
             DeliveryRules rules) {
-        List<AcquiredRange> acquired = new ArrayList<>();
-        long left = Math.min(wish.maxRecords(), rules.maxInFlight() - (from < endOffset ? 0 : undecided()));
+        Delivery delivery = new Delivery(wish, rules.deliveryLimit());
+        long room = rules.maxInFlight() - undecided();
         long position = Math.max(from, startOffset);
         for (ReadBatch batch : read) {
-            if (left <= 0)
+            if (delivery.isFull() || (room <= 0 && position >= endOffset))
                 break;
-            extendTo(batch.last() + 1);
-            archiveUndelivered(position, batch.first() - 1);
-            position = Math.max(position, batch.first());
+            long last = lastToRead(batch, room, wish.isStrict());
             if (batch.isDeliverable())
-                left -= acquire(wish, position, batch.last(), left, nowMs, rules, acquired);
-            else
-                archiveUndelivered(position, batch.last());
-            position = Math.max(position, batch.last() + 1);
+                room -= Math.max(0, last + 1 - Math.max(batch.first(), endOffset));
+            extendTo(last + 1);
+            archiveUndelivered(position, batch.isDeliverable() ? Math.min(batch.first() - 1, last) : last);
+            for (RecordRun run : runs.within(position, last)) {
+                if (run.condition().isReady(nowMs))
+                    delivery.offer(run);
+            }
+            position = Math.max(position, last + 1);
         }
+        List<AcquiredRange> acquired = lock(wish, delivery, nowMs, nowMs + rules.lockMs());
         advanceStart();
         return acquired;
     }
 
-    /** Returns how many records it has given out. */
-    private long acquire(Acquisition wish, long first, long last, long left, long nowMs, DeliveryRules rules,
-            List<AcquiredRange> into) {
-        long count = 0;
-        for (RecordRun run : runs.within(first, last)) {
-            if (!run.condition().isReady(nowMs) || (wish.isStrict() && count >= left))
-                continue;
-            RecordRun taken = wish.isStrict()
-                    ? run.part(run.first(), Math.min(run.last(), run.first() + left - count - 1))
-                    : run;
-            RecordCondition to = run.condition().acquired(wish.session(), nowMs, nowMs + rules.lockMs());
-            runs.put(taken.held(to));
-            count += taken.count();
-            add(new AcquiredRange(taken.first(), taken.last(), to.deliveryCount()), wish.batchSize(), into);
+    /**
+     * Returns up to which offset a batch is in flight after a read.
+     *
+     * @param room for records that are not in flight yet; only a whole batch may exceed it
+     */
+    private long lastToRead(ReadBatch batch, long room, boolean isStrict) {
+        if (room <= 0)
+            return Math.min(batch.last(), endOffset - 1);
+        return isStrict && batch.isDeliverable()
+                ? Math.min(batch.last(), Math.max(batch.first(), endOffset) + room - 1)
+                : batch.last();
+    }
+
+    private List<AcquiredRange> lock(Acquisition wish, Delivery delivery, long nowMs, long untilMs) {
+        List<AcquiredRange> acquired = new ArrayList<>();
+        for (RecordRun run : delivery.runs()) {
+            RecordCondition to = run.condition().acquired(wish.session(), delivery.count(), nowMs, untilMs);
+            runs.put(run.held(to));
+            add(new AcquiredRange(run.first(), run.last(), to.deliveryCount()), wish.batchSize(), acquired);
         }
-        return count;
+        return acquired;
     }
 
     private static void add(AcquiredRange range, int batchSize, List<AcquiredRange> into) {
@@ -191,7 +198,7 @@ final class InFlightRecords {
         switch (type) {
             case ACCEPT -> change(run, run.condition().ended(Phase.ACKNOWLEDGED));
             case GAP -> change(run, run.condition().ended(Phase.ARCHIVED));
-            case REJECT -> giveUp(run, rules);
+            case REJECT -> giveUp(run, true, rules);
             case RELEASE -> release(run, nowMs, rules);
             case RENEW -> runs.put(run.held(run.condition().renewed(nowMs + rules.lockMs())));
         }
@@ -200,13 +207,14 @@ final class InFlightRecords {
     private void release(RecordRun run, long nowMs, DeliveryRules rules) {
         int count = run.condition().deliveryCount();
         if (count >= rules.deliveryLimit())
-            giveUp(run, rules);
+            giveUp(run, false, rules);
         else
-            change(run, RecordCondition.available(count, nowMs + rules.backoff().afterMs(count, randomness)));
+            change(run, run.condition().released(nowMs + rules.backoff().afterMs(count, randomness)));
     }
 
-    private void giveUp(RecordRun run, DeliveryRules rules) {
-        change(run, run.condition().ended(rules.hasDeadLetters() ? Phase.ARCHIVING : Phase.ARCHIVED));
+    private void giveUp(RecordRun run, boolean isRejected, DeliveryRules rules) {
+        change(run, rules.hasDeadLetters() ? run.condition().archiving(isRejected)
+                : run.condition().ended(Phase.ARCHIVED));
     }
 
     private void change(RecordRun run, RecordCondition to) {
@@ -313,11 +321,9 @@ final class InFlightRecords {
         changes++;
     }
 
-    /** Returns the records whose dead letters an earlier leader may not have written. */
-    List<StateBatch> archiving() {
-        return runs.all().stream().map(RecordRun::toBatch)
-                .filter(each -> each.state() == DeliveryState.ARCHIVING)
-                .toList();
+    /** Returns the records that wait for their dead letters. */
+    List<RecordRun> archiving() {
+        return runs.all().stream().filter(each -> each.condition().phase() == Phase.ARCHIVING).toList();
     }
 
     /** Returns a summary of what is in flight. */

@@ -33,6 +33,9 @@ final class LeaderLog implements SourceLog, PendingFetch {
     /** How long after its election a leader takes a live replica that does not follow it for a possible leader. */
     private static final int MAX_DOUBT_MS = 1_500;
 
+    /** The most that is read at once, unless a single batch is larger. */
+    private static final int MAX_READ_BYTES = 1 << 20;
+
     private final Partition partition;
     private final Shard shard;
     private final int leaderEpoch;
@@ -91,7 +94,7 @@ final class LeaderLog implements SourceLog, PendingFetch {
     @Override
     public ReadResult read(long offset, int maxBytes, boolean isReadCommitted) {
         PartitionFetch fetch = new PartitionFetch(new FetchReader.Consumer(isReadCommitted, true), offset,
-                leaderEpoch, PartitionFetch.NO_EPOCH, maxBytes);
+                leaderEpoch, PartitionFetch.NO_EPOCH, Math.min(maxBytes, MAX_READ_BYTES));
         FetchedPartition fetched = partition.fetch(fetch, true);
         if (fetched.error() == Errors.OFFSET_OUT_OF_RANGE)
             return new ReadResult.OutOfRange(fetched.logStartOffset(), partition.log().logEndOffset());
@@ -109,7 +112,8 @@ final class LeaderLog implements SourceLog, PendingFetch {
     public int size(long offset, int maxBytes) {
         FetchedPartition fetched = partition
                 .fetchAgain(new PartitionFetch(new FetchReader.Consumer(false, true),
-                        offset, leaderEpoch, PartitionFetch.NO_EPOCH, maxBytes), true);
+                        offset, leaderEpoch, PartitionFetch.NO_EPOCH, Math.min(maxBytes, MAX_READ_BYTES)),
+                        true);
         fetched.release();
         return fetched.bytes();
     }

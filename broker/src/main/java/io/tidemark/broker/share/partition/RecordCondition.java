@@ -9,41 +9,55 @@ import io.tidemark.broker.share.DeliveryState;
  * @param owner the session that has it; 0 if there is none
  * @param sinceMs since when that session has it
  * @param untilMs until when that session has it, or a delayed record waits
+ * @param firstDeliverySize how many records its first delivery by this leader had; 0 if there was none
+ * @param isRejected whether a consumer has rejected a record that waits for its dead letter
  */
-public record RecordCondition(Phase phase, int deliveryCount, long owner, long sinceMs, long untilMs) {
+public record RecordCondition(Phase phase, int deliveryCount, long owner, long sinceMs, long untilMs,
+        int firstDeliverySize, boolean isRejected) {
     /** The phases of a record. */
     public enum Phase {
         AVAILABLE, ACQUIRED, ACKNOWLEDGED, ARCHIVING, ARCHIVED
     }
 
     /** A record that was never delivered. */
-    static final RecordCondition NEW = available(0, 0);
+    static final RecordCondition NEW = new RecordCondition(Phase.AVAILABLE, 0, 0, 0, 0, 0, false);
 
-    static RecordCondition available(int deliveryCount, long notBeforeMs) {
-        return new RecordCondition(Phase.AVAILABLE, deliveryCount, 0, 0, notBeforeMs);
-    }
-
-    static RecordCondition of(DeliveryState state, int deliveryCount) {
-        return new RecordCondition(switch (state) {
+    /** The stored state does not tell why a record was given up. Before its last delivery, only a consumer can have. */
+    static RecordCondition of(DeliveryState state, int deliveryCount, int deliveryLimit) {
+        Phase phase = switch (state) {
             case AVAILABLE -> Phase.AVAILABLE;
             case ACKNOWLEDGED -> Phase.ACKNOWLEDGED;
             case ARCHIVING -> Phase.ARCHIVING;
             case ARCHIVED -> Phase.ARCHIVED;
-        }, deliveryCount, 0, 0, 0);
+        };
+        return new RecordCondition(phase, deliveryCount, 0, 0, 0, 0,
+                phase == Phase.ARCHIVING && deliveryCount < deliveryLimit);
     }
 
     /** Returns the condition once a session has got the record. */
-    RecordCondition acquired(long session, long nowMs, long lockUntilMs) {
-        return new RecordCondition(Phase.ACQUIRED, deliveryCount + 1, session, nowMs, lockUntilMs);
+    RecordCondition acquired(long session, int deliverySize, long nowMs, long lockUntilMs) {
+        return new RecordCondition(Phase.ACQUIRED, deliveryCount + 1, session, nowMs, lockUntilMs,
+                firstDeliverySize > 0 ? firstDeliverySize : deliverySize, false);
     }
 
     RecordCondition renewed(long lockUntilMs) {
-        return new RecordCondition(phase, deliveryCount, owner, sinceMs, lockUntilMs);
+        return new RecordCondition(phase, deliveryCount, owner, sinceMs, lockUntilMs, firstDeliverySize,
+                false);
+    }
+
+    RecordCondition released(long notBeforeMs) {
+        return new RecordCondition(Phase.AVAILABLE, deliveryCount, 0, 0, notBeforeMs, firstDeliverySize,
+                false);
+    }
+
+    /** Returns the condition while the record's dead letter is written. */
+    RecordCondition archiving(boolean isByRejection) {
+        return new RecordCondition(Phase.ARCHIVING, deliveryCount, 0, 0, 0, 0, isByRejection);
     }
 
     /** Returns the condition that ends the record's deliveries. */
     RecordCondition ended(Phase how) {
-        return new RecordCondition(how, deliveryCount, 0, 0, 0);
+        return new RecordCondition(how, deliveryCount, 0, 0, 0, 0, false);
     }
 
     /** Whether the record can be delivered now. */

@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  * ({@code group.share.max.share.sessions}) and by the partitions of this shard. Owned by the shard.
  */
 public final class ShardSharePartitions {
-    /** The most that is read at once from one partition, unless a single batch is larger. */
-    private static final int MAX_READ_BYTES = 1 << 20;
-
     private final ShardReplicas replicas;
     private final ClusterMetadata cluster;
     private final SharePartition.Ports ports;
@@ -55,10 +52,12 @@ public final class ShardSharePartitions {
         for (TopicIdPartition each : wanted.partitions()) {
             if (records <= 0 || bytes <= 0)
                 break;
-            TakenRecords found = take(wanted, each, records, Math.min(bytes, MAX_READ_BYTES));
+            TakenRecords found = take(wanted, each, wanted.wish(records, bytes == wanted.maxBytes()), bytes);
             if (found == null)
                 continue;
             taken.put(each, found);
+            if (found.isIsolated())
+                break;
             bytes -= found.bytes().remaining();
             for (AcquiredRange range : found.acquired())
                 records -= (int) range.count();
@@ -74,16 +73,17 @@ public final class ShardSharePartitions {
             SharePartition partition = find(wanted, each);
             if (partition == null)
                 return true;
-            left -= partition.readableBytes(Math.min(left, MAX_READ_BYTES));
+            left -= partition.readableBytes(left);
         }
         return left <= 0;
     }
 
-    private @Nullable TakenRecords take(ShareFetchPart wanted, TopicIdPartition id, int records, int bytes) {
+    private @Nullable TakenRecords take(ShareFetchPart wanted, TopicIdPartition id, Acquisition wish,
+            int bytes) {
         SharePartition partition = find(wanted, id);
         if (partition == null)
             return TakenRecords.failed(errorOf(id));
-        TakenRecords taken = partition.take(wanted.wish(records), bytes);
+        TakenRecords taken = partition.take(wish, bytes);
         return taken == null && wanted.isLast() ? partition.obstacle() : taken;
     }
 

@@ -8,12 +8,13 @@ import org.apache.kafka.common.TopicIdPartition;
  *
  * @param partitions in the order in which they are asked
  * @param minBytes the size for which it waits
- * @param maxBytes the size that it does not exceed by more than one batch
+ * @param maxBytes the size that only the first batch of a response may exceed
+ * @param isFirst whether the response has no records of other shards yet
  * @param isLast whether it takes what there is, even if that is less
  */
 public record ShareFetchPart(String groupId, long session, List<TopicIdPartition> partitions, int maxRecords,
-        boolean isStrict, int batchSize, int minBytes, int maxBytes, boolean isLast) {
-    Acquisition wish(int records) {
-        return new Acquisition(session, records, isStrict, batchSize);
+        boolean isStrict, int batchSize, int minBytes, int maxBytes, boolean isFirst, boolean isLast) {
+    Acquisition wish(int records, boolean isFirstOfShard) {
+        return new Acquisition(session, records, isStrict, batchSize, isFirst && isFirstOfShard);
     }
 }

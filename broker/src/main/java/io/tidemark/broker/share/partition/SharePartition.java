@@ -2,12 +2,10 @@ package io.tidemark.broker.share.partition;
 
 import io.tidemark.broker.share.DeadLetters;
 import io.tidemark.broker.share.DeadLetters.GivenUp;
-import io.tidemark.broker.share.DeliveryState;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.ShareStateStore;
-import io.tidemark.broker.share.ShareStateStore.ReadResult;
-import io.tidemark.broker.share.StateBatch;
+import io.tidemark.broker.share.ShareStateStore.SummaryResult;
 import io.tidemark.broker.share.StateUpdate;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult.Failed;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult.Found;
@@ -43,7 +41,7 @@ final class SharePartition {
     private static final Logger LOG = LoggerFactory.getLogger(SharePartition.class);
 
     /** The pause before the state is read or written again after the store has given up. */
-    private static final int RETRY_MS = 500;
+    static final int RETRY_MS = 500;
 
     /** How often to look whether earlier leaders have stopped, while acknowledgements wait for that. */
     private static final int SUCCESSION_CHECK_MS = 10;
@@ -60,6 +58,14 @@ final class SharePartition {
         record Ended(Errors why) implements State {}
     }
 
+    /**
+     * A write that is on its way.
+     *
+     * @param givenUp the records whose dead letters follow it
+     * @param changes the number of changes that are stored with it
+     */
+    private record PendingWrite(StateUpdate update, List<RecordRun> givenUp, long changes, long sentMs) {}
+
     private final SharePartitionId id;
     private final SourceLog log;
     private final Ports ports;
@@ -69,11 +75,10 @@ final class SharePartition {
     private final Confirmations confirmations = new Confirmations();
     private State state = new State.Loading();
     private final Succession succession;
-
-    /** Whether the group has no state, which its coordinator initializes before it assigns the partition. */
-    private boolean isWithoutState;
+    private final StateLoader loader;
     private boolean isWriting;
     private long storedChanges;
+    private long storedStartOffset;
 
     /** Whether the state is to be stored although nothing has changed. */
     private boolean isProofWanted;
@@ -91,68 +96,34 @@ final class SharePartition {
         this.ports = ports;
         this.whenEnded = whenEnded;
         succession = new Succession(log);
+        loader = new StateLoader(id, log, ports, this::open);
     }
 
     // ---- from the stored state to the first delivery
 
     void load() {
         log.listen(this::onLogChanged);
-        read();
-    }
-
-    private void read() {
-        if (state instanceof State.Loading)
-            ports.store().read(id, log.leaderEpoch(), result -> ports.shard().execute(() -> loaded(result)));
-    }
-
-    private void loaded(ReadResult result) {
-        if (!(state instanceof State.Loading))
-            return;
-        switch (result) {
-            case ReadResult.Failed(Errors error) -> {
-                LOG.debug("The state of {} cannot be read now: {}", id, error);
-                isWithoutState = error == Errors.INVALID_REQUEST;
-                ports.shard().schedule(RETRY_MS, this::read);
-            }
-            case ReadResult.Found(ShareState found) when found.startOffset() == ShareState.UNDECIDED ->
-                log.find(ports.rules().begin(id.groupId(), ports.clock().wallMs()),
-                        begin -> decided(found, begin.error(), begin.offset()));
-            case ReadResult.Found(ShareState found) -> open(found);
-        }
-    }
-
-    /** Stores where the group begins, so that a later leader does not skip what is written until then. */
-    private void decided(ShareState found, Errors error, long offset) {
-        if (error != Errors.NONE) {
-            ports.shard().schedule(RETRY_MS, this::read);
-            return;
-        }
-        if (offset < 0) {
-            log.find(ShareGroupRules.LATEST, latest -> decided(found, latest.error(), latest.offset()));
-            return;
-        }
-        ShareState begun = new ShareState(found.stateEpoch(), offset, List.of());
-        StateUpdate update = new StateUpdate(found.stateEpoch(), log.leaderEpoch(), offset, 0, List.of());
-        ports.store().write(id, update, written -> ports.shard().execute(() -> {
-            if (written == Errors.NONE && state instanceof State.Loading)
-                open(begun);
-            else
-                loaded(new ReadResult.Failed(written));
-        }));
+        loader.read();
     }
 
     private void open(ShareState found) {
-        InFlightRecords records = new InFlightRecords(found, ports.randomness());
+        InFlightRecords records = new InFlightRecords(found, rules().deliveryLimit(), ports.randomness());
         state = new State.Open(records, found.stateEpoch());
+        storedStartOffset = found.startOffset();
         succession.begin(nowMs());
+        // If the log has lost its end, what is stored for these offsets must not count for the records that get them.
+        if (!found.batches().isEmpty() && log.read(records.endOffset(), 1, false) instanceof OutOfRange range
+                && range.logEndOffset() < records.endOffset())
+            records.lostFrom(range.logEndOffset());
         writeDeadLetters(records.archiving());
         wake();
     }
 
-    /** Whether another leader has read the state, or it was reset or deleted. */
+    /** Whether another leader has read the state, or it was reset or deleted. A write without a state is invalid. */
     private static boolean isFenced(Errors error) {
         return error == Errors.FENCED_LEADER_EPOCH || error == Errors.FENCED_STATE_EPOCH
-                || error == Errors.UNKNOWN_TOPIC_OR_PARTITION || error == Errors.GROUP_ID_NOT_FOUND;
+                || error == Errors.UNKNOWN_TOPIC_OR_PARTITION || error == Errors.GROUP_ID_NOT_FOUND
+                || error == Errors.INVALID_REQUEST;
     }
 
     // ---- sessions
@@ -166,7 +137,20 @@ final class SharePartition {
     }
 
     void join(long session) {
-        sessions.add(session);
+        if (sessions.add(session) && state instanceof State.Open(_, int stateEpoch))
+            verifyState(stateEpoch, storedStartOffset);
+    }
+
+    /**
+     * Ends if the offsets were reset or deleted since the state was read. That needs a group without members, but the
+     * session of a consumer that hangs keeps this object. A group that was deleted and created again repeats its epochs.
+     */
+    private void verifyState(int stateEpoch, long startOffset) {
+        ports.store().summarize(id, result -> {
+            if (result instanceof SummaryResult.Summary stored
+                    && (stored.stateEpoch() != stateEpoch || stored.startOffset() < startOffset))
+                ports.shard().execute(() -> end(Errors.NOT_LEADER_OR_FOLLOWER));
+        });
     }
 
     /** Takes back what a session has, since it has ended or does not read this partition any more. */
@@ -191,7 +175,7 @@ final class SharePartition {
     /**
      * Gives records to a session.
      *
-     * @param maxBytes the size of the batches to read; one batch may exceed it
+     * @param maxBytes the size of the batches to read; only the first batch of a response may exceed it
      * @return null if there is nothing now
      */
     @Nullable
@@ -221,7 +205,7 @@ final class SharePartition {
     /** Returns the error for a session that has waited in vain; null if there were only no records. */
     @Nullable
     TakenRecords obstacle() {
-        return isWithoutState && state instanceof State.Loading
+        return loader.isStateMissing() && state instanceof State.Loading
                 ? TakenRecords.failed(Errors.UNKNOWN_SERVER_ERROR)
                 : null;
     }
@@ -229,7 +213,9 @@ final class SharePartition {
     private @Nullable TakenRecords take(Acquisition wish, int maxBytes, InFlightRecords records, long from,
             DeliveryRules rules) {
         return switch (log.read(from, maxBytes, ports.rules().isReadCommitted(id.groupId()))) {
-            case Found found -> give(records.acquire(wish, from, found.batches(), nowMs(), rules), found);
+            case Found found when !wish.isFirst() && found.bytes().remaining() > maxBytes -> null;
+            case Found found ->
+                give(records.acquire(wish, from, found.batches(), nowMs(), rules), found, rules);
             case Nothing _ -> null;
             case OutOfRange range -> follow(range, records, from);
             case Failed(Errors error) -> TakenRecords.failed(error);
@@ -245,7 +231,7 @@ final class SharePartition {
     }
 
     /** Returns the batches in which a session has records; null if it has got none. */
-    private @Nullable TakenRecords give(List<AcquiredRange> acquired, Found found) {
+    private @Nullable TakenRecords give(List<AcquiredRange> acquired, Found found, DeliveryRules rules) {
         // There may have been only transaction markers, for example.
         if (acquired.isEmpty())
             return laterAgain();
@@ -260,7 +246,8 @@ final class SharePartition {
             end = each.position() + each.bytes();
         }
         log.sent(end - begin);
-        return new TakenRecords(Errors.NONE, found.bytes().slice(begin, end - begin), acquired);
+        return new TakenRecords(Errors.NONE, found.bytes().slice(begin, end - begin), acquired,
+                Delivery.isSuspect(acquired.getFirst().deliveryCount() - 1, rules.deliveryLimit()));
     }
 
     /** Lets the sessions take again in a task of its own: the next read continues elsewhere. */
@@ -388,14 +375,16 @@ final class SharePartition {
     private void write(State.Open open) {
         if (state instanceof State.Ended)
             return;
-        long changes = open.records().changes();
-        long sentMs = nowMs();
-        StateUpdate update = open.records().takeUpdate(open.stateEpoch(), log.leaderEpoch());
-        ports.store().write(id, update,
-                error -> ports.shard().execute(() -> written(open, update, changes, sentMs, error)));
+        InFlightRecords records = open.records();
+        List<RecordRun> givenUp = records.archiving().stream().filter(each -> !each.isStored()).toList();
+        PendingWrite write = new PendingWrite(records.takeUpdate(open.stateEpoch(), log.leaderEpoch()),
+                givenUp,
+                records.changes(), nowMs());
+        ports.store().write(id, write.update(),
+                error -> ports.shard().execute(() -> written(open, write, error)));
     }
 
-    private void written(State.Open open, StateUpdate update, long changes, long sentMs, Errors error) {
+    private void written(State.Open open, PendingWrite write, Errors error) {
         isWriting = false;
         if (!(state instanceof State.Open))
             return;
@@ -405,16 +394,16 @@ final class SharePartition {
         }
         if (error != Errors.NONE) {
             LOG.debug("The state of {} cannot be written now: {}", id, error);
-            open.records().notStored(update);
-            confirmations.answer(changes, Errors.COORDINATOR_NOT_AVAILABLE);
+            open.records().notStored(write.update());
+            confirmations.answer(write.changes(), Errors.COORDINATOR_NOT_AVAILABLE);
             isWriting = true;
             ports.shard().schedule(RETRY_MS, () -> write(open));
             return;
         }
-        storedChanges = changes;
-        succession.stored(sentMs);
-        writeDeadLetters(
-                update.batches().stream().filter(each -> each.state() == DeliveryState.ARCHIVING).toList());
+        storedChanges = write.changes();
+        storedStartOffset = write.update().startOffset();
+        succession.stored(write.sentMs());
+        writeDeadLetters(write.givenUp());
         changed();
         if (isProofWanted) {
             isProofWanted = false;
@@ -423,19 +412,17 @@ final class SharePartition {
         endIfIdle();
     }
 
-    private void writeDeadLetters(List<StateBatch> givenUp) {
-        int limit = rules().deliveryLimit();
-        for (StateBatch each : givenUp)
+    private void writeDeadLetters(List<RecordRun> givenUp) {
+        for (RecordRun each : givenUp)
             ports.deadLetters().write(
-                    new GivenUp(id, log.leaderEpoch(), each.firstOffset(), each.lastOffset(),
-                            each.deliveryCount(),
-                            each.deliveryCount() < limit),
+                    new GivenUp(id, log.leaderEpoch(), each.first(), each.last(),
+                            each.condition().deliveryCount(), each.condition().isRejected()),
                     () -> ports.shard().execute(() -> archived(each)));
     }
 
-    private void archived(StateBatch batch) {
+    private void archived(RecordRun run) {
         if (state instanceof State.Open(InFlightRecords records, _))
-            records.archived(batch.firstOffset(), batch.lastOffset());
+            records.archived(run.first(), run.last());
         changed();
     }
 
@@ -446,6 +433,7 @@ final class SharePartition {
         if (state instanceof State.Ended)
             return;
         state = new State.Ended(why);
+        loader.cancel();
         timer.cancel();
         log.close();
         confirmations.answerAll(why);

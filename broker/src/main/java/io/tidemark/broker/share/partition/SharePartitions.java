@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,12 @@ public final class SharePartitions {
 
     private static boolean hasPartition(TopicImage topic, SharePartitionId id) {
         return id.partition() >= 0 && id.partition() < topic.partitions().size();
+    }
+
+    /** Returns the name of a topic; null if this broker does not know it. */
+    public @Nullable String topicName(Uuid topicId) {
+        TopicImage topic = images.get().topics().topic(topicId);
+        return topic == null ? null : topic.name();
     }
 
     /** Returns why this broker does not know a partition. */

@@ -10,9 +10,10 @@ import org.apache.kafka.common.protocol.Errors;
  * @param error NONE, or why there is nothing
  * @param bytes whole batches, which may have more records than the session has got
  * @param acquired the records that it has got, in order
+ * @param isIsolated whether the response must not have records of other partitions; see {@link Delivery}
  */
-public record TakenRecords(Errors error, ByteBuffer bytes, List<AcquiredRange> acquired) {
+public record TakenRecords(Errors error, ByteBuffer bytes, List<AcquiredRange> acquired, boolean isIsolated) {
     static TakenRecords failed(Errors error) {
-        return new TakenRecords(error, ByteBuffer.allocate(0), List.of());
+        return new TakenRecords(error, ByteBuffer.allocate(0), List.of(), false);
     }
 }

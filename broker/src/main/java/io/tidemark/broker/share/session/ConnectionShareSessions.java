@@ -60,6 +60,7 @@ public final class ConnectionShareSessions {
         ShareSession ended = sessions.remove(new SessionKey(groupId, memberId));
         if (ended == null)
             return;
+        ended.end();
         slots.release();
         partitions.leave(ended.id(), ended.inTurn());
     }
@@ -72,7 +73,7 @@ public final class ConnectionShareSessions {
         fetch.begin(() -> running.remove(fetch));
     }
 
-    /** Called when another request has arrived, whose response would wait for those of the fetches. */
+    /** Ends the wait of all fetches. */
     void answerNow() {
         List.copyOf(running).forEach(RunningShareFetch::answerNow);
     }

@@ -107,7 +107,8 @@ public final class RunningShareFetch {
 
     private void ask(List<ShardSharePartitions> shards, int index, boolean isLastRound) {
         ShareFetchPart part = index == shards.size() ? null : part(shards.get(index), isLastRound);
-        if (part == null || part.maxRecords() <= 0 || part.maxBytes() <= 0) {
+        if (part == null || part.maxRecords() <= 0 || part.maxBytes() <= 0 || session.isEnded()
+                || taken.values().stream().anyMatch(TakenRecords::isIsolated)) {
             asked(isLastRound);
             return;
         }
@@ -130,7 +131,7 @@ public final class RunningShareFetch {
         return new ShareFetchPart(session.groupId(), session.id(), parts.getOrDefault(on, List.of()),
                 (int) Math.max(0, limits.maxRecords() - records), limits.isStrict(), limits.batchSize(),
                 minBytes,
-                limits.maxBytes() - bytes, isLastRound);
+                limits.maxBytes() - bytes, records == 0, isLastRound);
     }
 
     private void found(Map<TopicIdPartition, TakenRecords> found, List<ShardSharePartitions> shards,

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The partitions that a share consumer reads from this broker. Its size is limited by what requests may contain. Owned by
- * the shard of its connection.
+ * The partitions that a share consumer reads from this broker. Its size is limited by the partitions of the
+ * cluster, and a number of unknown ones that ShareFetch limits. Owned by the shard of its connection.
  */
 public final class ShareSession {
     private final long id;
@@ -17,6 +17,7 @@ public final class ShareSession {
     private final Set<SharePartitionId> partitions = new LinkedHashSet<>();
     private int nextEpoch = 1;
     private int fetches;
+    private boolean isEnded;
 
     ShareSession(long id, String groupId) {
         this.id = id;
@@ -40,6 +41,15 @@ public final class ShareSession {
         return true;
     }
 
+    void end() {
+        isEnded = true;
+    }
+
+    /** Whether its records were released. It must take no others: nobody could acknowledge them. */
+    boolean isEnded() {
+        return isEnded;
+    }
+
     public void add(SharePartitionId partition) {
         partitions.add(partition);
     }
@@ -52,7 +62,7 @@ public final class ShareSession {
     public List<SharePartitionId> inTurn() {
         List<SharePartitionId> all = new ArrayList<>(partitions);
         if (!all.isEmpty())
-            Collections.rotate(all, -(fetches++ % all.size()));
+            Collections.rotate(all, -(Math.floorMod(fetches++, all.size())));
         return all;
     }
 }

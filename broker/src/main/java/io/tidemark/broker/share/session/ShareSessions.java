@@ -24,7 +24,18 @@ public final class ShareSessions {
         return byConnection.computeIfAbsent(connection, _ -> new ConnectionShareSessions(partitions, slots));
     }
 
-    /** Called when a request other than Fetch has arrived. Called on the connection's shard. */
+    /** Ends the wait of all fetches, so that none gets later records by a right that is revoked. */
+    public void onAccessChanged() {
+        byConnection
+                .forEach((connection, sessions) -> connection.shard().dispatch(sessions::answerNow, () -> {
+                    // The shard is closed or overloaded; the timers end the waits.
+                }));
+    }
+
+    /**
+     * Called on the connection's shard when a request other than Fetch has arrived, whose response would wait for those
+     * of the fetches.
+     */
     public void onRequest(ClientConnection connection) {
         ConnectionShareSessions sessions = byConnection.get(connection);
         if (sessions != null)

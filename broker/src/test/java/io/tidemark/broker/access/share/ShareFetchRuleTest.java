@@ -25,7 +25,6 @@ import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.ShareFetchRequestData.FetchTopic;
-import org.apache.kafka.common.message.ShareFetchRequestData.ForgottenTopic;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.message.ShareFetchResponseData.PartitionData;
 import org.apache.kafka.common.message.ShareFetchResponseData.ShareFetchableTopicResponse;
@@ -37,6 +36,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Test;
 
+/** ShareFetchApiTest has the rights on the topics of a session, which the handler checks. */
 class ShareFetchRuleTest {
     private static final Uuid OPEN = new Uuid(1, 1);
     private static final Uuid SECRET = new Uuid(1, 2);
@@ -86,51 +86,9 @@ class ShareFetchRuleTest {
     }
 
     @Test
-    void aRefusedTopicIsToldInEachResponseAndComesBackWithItsRight() {
-        var first = restricted(decide(fetch(0, OPEN, SECRET), ON_OPEN));
-        assertThat(first.permitted().topics()).extracting(FetchTopic::topicId).containsExactly(OPEN);
-
-        var second = restricted(decide(fetch(1), ON_OPEN));
-        assertThat(second.permitted().topics()).isEmpty();
-        assertThat(errors(second.completion().apply(new ShareFetchResponseData())))
-                .isEqualTo(Map.of(SECRET, Errors.TOPIC_AUTHORIZATION_FAILED));
-
-        var third = restricted(decide(fetch(2), ON_BOTH));
-        assertThat(third.permitted().topics()).extracting(FetchTopic::topicId).containsExactly(SECRET);
-        assertThat(errors(third.completion().apply(new ShareFetchResponseData()))).isEmpty();
-        assertThat(restricted(decide(fetch(3), ON_BOTH)).permitted()).isEqualTo(fetch(3));
-    }
-
-    @Test
-    void aRevokedTopicLeavesTheSession() {
-        assertThat(restricted(decide(fetch(0, OPEN, SECRET), ON_BOTH)).permitted())
-                .isEqualTo(fetch(0, OPEN, SECRET));
-        assertThat(restricted(decide(fetch(1), ON_OPEN)).permitted().forgottenTopicsData())
-                .containsExactly(new ForgottenTopic().setTopicId(SECRET).setPartitions(List.of(3)));
-        assertThat(restricted(decide(fetch(2), ON_OPEN)).permitted().forgottenTopicsData()).isEmpty();
-    }
-
-    /** The topics of such a session are not known here, so their rights cannot be checked. */
-    @Test
-    void anUnknownSessionIsNotPassedOn() {
-        assertThat(decide(fetch(5), ON_BOTH)).isEqualTo(new AccessDecision.Refused<>(
-                new ShareFetchResponseData().setErrorCode(Errors.SHARE_SESSION_NOT_FOUND.code())));
-    }
-
-    @Test
     void theGroupNeedsARight() {
         assertThat(decide(fetch(0, OPEN), GrantedRights.of(onTopic(AclOperation.READ, "open"))))
                 .isInstanceOf(AccessDecision.Refused.class);
-    }
-
-    @Test
-    void aRequestThatTheHandlerRefusesDoesNotHideTheTopicsOfASession() {
-        decide(fetch(0, SECRET), ON_BOTH);
-        ShareFetchResponseData invalid = new ShareFetchResponseData()
-                .setErrorCode(Errors.INVALID_REQUEST.code());
-        assertThat(restricted(decide(fetch(0), ON_OPEN)).completion().apply(invalid)).isSameAs(invalid);
-        assertThat(decide(fetch(1), ON_OPEN)).isEqualTo(new AccessDecision.Refused<>(
-                new ShareFetchResponseData().setErrorCode(Errors.SHARE_SESSION_NOT_FOUND.code())));
     }
 
     @Test

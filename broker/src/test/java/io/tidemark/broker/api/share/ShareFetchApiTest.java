@@ -8,8 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.net.RawClient;
+import io.tidemark.broker.net.Waits;
+import io.tidemark.broker.share.DeliveryState;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
+import io.tidemark.broker.share.StateBatch;
+import io.tidemark.broker.share.StateUpdate;
+import io.tidemark.common.quota.QuotaKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,6 +60,7 @@ class ShareFetchApiTest {
         broker = new TestBroker(root);
         id = broker.topic("t", 2);
         client = broker.connect();
+        broker.setShareVersion(2);
         broker.resetShareGroups("group", "earliest");
         broker.shareStates.initialize(new SharePartitionId("group", id, 0), 1, ShareState.UNDECIDED, _ -> {});
     }
@@ -248,11 +254,130 @@ class ShareFetchApiTest {
     void aRecordIsGivenUpAfterItsLastDelivery() throws Exception {
         produce(1);
         fetch(request("one", 0));
-        for (int i = 1; i < 5; i++)
-            assertThat(acquired(fetch(request("one", i, said(0, 1, RELEASE)))))
-                    .containsExactly("0-1 x " + (i + 1));
-        send(client, request("one", 5, said(0, 1, RELEASE)));
+        assertThat(acquired(fetch(request("one", 1, said(0, 0, RELEASE), said(1, 1, ACCEPT)))))
+                .containsExactly("0-0 x 2");
+        for (int i = 2; i < 5; i++)
+            assertThat(acquired(fetch(request("one", i, said(0, 0, RELEASE)))))
+                    .containsExactly("0-0 x " + (i + 1));
+        send(client, request("one", 5, said(0, 0, RELEASE)));
         produce(1);
         assertThat(acquired(broker.receive(client, ApiKeys.SHARE_FETCH, VERSION))).containsExactly("2-3 x 1");
+    }
+
+    /** Begins a session with both partitions, each with one batch that was delivered so often, and takes nothing. */
+    private void beginWithTwoPartitions(int... deliveries) throws Exception {
+        ShareFetchRequestData both = request("one", 0).setMaxWaitMs(0);
+        both.topics().find(id).partitions().add(new FetchPartition().setPartitionIndex(1));
+        for (int i = 0; i < 2; i++) {
+            SharePartitionId partition = new SharePartitionId("group", id, i);
+            write(broker, BY_ID_VERSION, "t", id, i, records(T0, T0));
+            broker.shareStates.initialize(partition, 1, 0, _ -> {});
+            broker.shareStates.write(partition, new StateUpdate(1, 0, 0, 0,
+                    List.of(new StateBatch(0, 1, DeliveryState.AVAILABLE, deliveries[i]))), _ -> {});
+        }
+        assertThat(acquired(fetch(both))).as("while the states are read").isEmpty();
+    }
+
+    @Test
+    void aLastDeliveryComesWithoutRecordsOfOtherPartitions() throws Exception {
+        beginWithTwoPartitions(4, 0);
+        List<List<String>> responses = new ArrayList<>();
+        for (int epoch = 1; epoch <= 3; epoch++)
+            responses.add(acquired(fetch(request("one", epoch))));
+        assertThat(responses).containsExactlyInAnyOrder(List.of("0-0 x 5"), List.of("1-1 x 5"),
+                List.of("0-1 x 1"));
+    }
+
+    // ---- limits and rights
+
+    @Test
+    void onlyTheFirstBatchExceedsTheSizeOfAResponse() throws Exception {
+        beginWithTwoPartitions(0, 0);
+        assertThat(acquired(fetch(request("one", 1).setMaxBytes(records(T0, T0).sizeInBytes() + 1))))
+                .containsExactly("0-1 x 1");
+    }
+
+    @Test
+    void aConsumerAboveItsQuotaIsDelayedWhileItHoldsNoRecords() throws Exception {
+        produce(2);
+        broker.limitClients(QuotaKind.CONSUMED_BYTES, 1);
+        ShareFetchResponseData first = fetch(request("one", 0));
+        assertThat(acquired(first)).containsExactly("0-1 x 1");
+        assertThat(first.throttleTimeMs()).isZero();
+
+        ShareFetchResponseData second = fetch(request("one", 1, said(0, 1, ACCEPT)));
+        assertThat(acquired(second)).isEmpty();
+        assertThat(only(second).acknowledgeErrorCode()).isZero();
+        assertThat(second.throttleTimeMs()).isPositive();
+
+        ShareFetchResponseData anew = broker.sendAndReceive(ApiKeys.SHARE_FETCH, VERSION, request("two", 0));
+        assertThat(acquired(anew)).as("on a new connection").isEmpty();
+    }
+
+    @Test
+    void fetchesCountTowardsTheQuotaOnRequestTime() throws Exception {
+        broker.limitClients(QuotaKind.REQUEST_TIME, 0.000_01);
+        assertThat(fetch(request("one", 0).setMaxWaitMs(0)).throttleTimeMs()).isEqualTo(1_000);
+    }
+
+    @Test
+    void aRevokedTopicIsRefusedInEachResponseAndComesBackWithItsRight() throws Exception {
+        produce(1);
+        fetch(request("one", 0));
+        broker.unreadableTopics.add("t");
+        // Requests that fail as a whole must not make the check forget the topic.
+        ShareFetchRequestData forgetting = request("one", 7)
+                .setForgottenTopicsData(
+                        List.of(new ForgottenTopic().setTopicId(id).setPartitions(List.of(0))));
+        assertThat(error(fetch(forgetting))).isEqualTo(Errors.INVALID_SHARE_SESSION_EPOCH);
+        assertThat(error(fetch(request("one", 0).setShareAcquireMode((byte) 9))))
+                .isEqualTo(Errors.INVALID_REQUEST);
+
+        short denied = Errors.TOPIC_AUTHORIZATION_FAILED.code();
+        assertThat(only(fetch(request("one", 1, said(0, 1, ACCEPT)))).acknowledgeErrorCode())
+                .isEqualTo(denied);
+        ShareFetchResponseData refused = fetch(request("one", 2));
+        assertThat(only(refused).errorCode()).isEqualTo(denied);
+        assertThat(only(refused).records().sizeInBytes()).isZero();
+
+        broker.unreadableTopics.clear();
+        assertThat(acquired(fetch(request("one", 3)))).containsExactly("0-1 x 2");
+    }
+
+    @Test
+    void aChangeOfRightsEndsTheWait() throws Exception {
+        send(client, request("one", 0));
+        SharePartitionId partition = new SharePartitionId("group", id, 0);
+        Waits.until("the fetch waits", () -> broker.shareStates.state(partition).startOffset() == 0);
+        broker.shareSessions.onAccessChanged();
+        assertThat(acquired(broker.receive(client, ApiKeys.SHARE_FETCH, VERSION))).isEmpty();
+    }
+
+    @Test
+    void aSessionCannotCollectPartitionsThatDoNotExist() throws Exception {
+        int half = ShareFetchApi.MAX_UNKNOWN_PARTITIONS / 2 + 1;
+        List<Errors> errors = new ArrayList<>();
+        for (int epoch = 0; epoch < 3; epoch++) {
+            FetchTopic unknown = new FetchTopic().setTopicId(new Uuid(5, epoch));
+            for (int i = 0; i < half; i++)
+                unknown.partitions().add(new FetchPartition().setPartitionIndex(i));
+            ShareFetchRequestData request = request("one", epoch).setMaxWaitMs(0);
+            request.topics().add(unknown);
+            errors.add(error(fetch(request)));
+        }
+        assertThat(errors).containsExactly(Errors.NONE, Errors.SHARE_SESSION_LIMIT_REACHED,
+                Errors.SHARE_SESSION_NOT_FOUND);
+    }
+
+    @Test
+    void sessionsAreRefusedWithoutTheFeature() throws Exception {
+        produce(1);
+        fetch(request("one", 0));
+        broker.setShareVersion(0);
+        assertThat(error(fetch(request("one", 1).setMaxWaitMs(0)))).isEqualTo(Errors.UNSUPPORTED_VERSION);
+        ShareAcknowledgeResponseData acknowledged = broker.sendAndReceive(ApiKeys.SHARE_ACKNOWLEDGE, VERSION,
+                new ShareAcknowledgeRequestData().setGroupId("group").setMemberId("one")
+                        .setShareSessionEpoch(1));
+        assertThat(acknowledged.errorCode()).isEqualTo(Errors.UNSUPPORTED_VERSION.code());
     }
 }

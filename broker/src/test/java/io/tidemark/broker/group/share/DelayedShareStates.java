@@ -10,8 +10,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * A store of states whose calls take their time, and fail sometimes, whether they were carried out or not. An
- * initialization may take effect after its coordinator has gone, and twice. A deletion takes effect at once: it has no
- * epoch by which a late one could be refused.
+ * initialization may take effect after its coordinator has gone, and twice. A deletion takes effect at once: the real
+ * store refuses a late one by the epoch of the group's coordinator.
  */
 final class DelayedShareStates implements ShareStateStore {
     private final ShareStateStore states;

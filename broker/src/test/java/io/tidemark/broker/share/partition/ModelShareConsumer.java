@@ -60,7 +60,7 @@ final class ModelShareConsumer {
         }
         at.join(session);
         Acquisition wish = new Acquisition(session, 1 + random.nextInt(12), random.oneIn(2),
-                1 + random.nextInt(5));
+                1 + random.nextInt(5), true);
         TakenRecords taken = at.take(wish, ModelSourceLog.BATCH_BYTES * (1 + random.nextInt(4)));
         if (taken == null) {
             isWaiting = true;

@@ -164,6 +164,8 @@ final class SharePartitionWorld implements ShareGroupRules {
         if (wish.isStrict() && count > wish.maxRecords())
             throw new AssertionError(count + " records instead of " + wish);
         for (AcquiredRange range : taken.acquired()) {
+            if (range.deliveryCount() == rules.deliveryLimit() && rules.deliveryLimit() > 2 && count > 1)
+                throw new AssertionError("the last delivery " + range + " is one of " + count + " records");
             if (range.deliveryCount() < 1 || range.deliveryCount() > rules.deliveryLimit())
                 throw new AssertionError("delivery " + range + " of " + rules.deliveryLimit());
             for (long offset = range.first(); offset <= range.last(); offset++)

@@ -1,0 +1,87 @@
+package io.tidemark.broker.share.partition;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Selects the records that one fetch gets of a share partition.
+ *
+ * <p>A record that crashes its consumer raises the delivery count of all records that came with it. So records whose
+ * deliveries have failed repeatedly come apart from others, in the same steps as with Kafka:
+ *
+ * <pre>
+ *   delivery, of at most 5      1     2     3     4     5
+ *   records in a response     200   200   200   100     1
+ * </pre>
+ *
+ * Used once, on the shard.
+ */
+final class Delivery {
+    /** With fewer failed deliveries than this, a record is never isolated: consumers also restart for other reasons. */
+    private static final int MIN_FAILURES = 2;
+
+    private final Acquisition wish;
+    private final int deliveryLimit;
+    private final List<RecordRun> runs = new ArrayList<>();
+    private long count;
+
+    /** The number of records that is never exceeded. */
+    private long maxCount;
+    private boolean isIsolated;
+
+    Delivery(Acquisition wish, int deliveryLimit) {
+        this.wish = wish;
+        this.deliveryLimit = deliveryLimit;
+        maxCount = wish.isStrict() ? wish.maxRecords() : Long.MAX_VALUE;
+    }
+
+    /** Whether records with so many failed deliveries come apart from others. */
+    static boolean isSuspect(int failures, int deliveryLimit) {
+        return failures >= isolationThreshold(deliveryLimit);
+    }
+
+    private static int isolationThreshold(int deliveryLimit) {
+        return Math.max(MIN_FAILURES, Math.ceilDiv(deliveryLimit, 2));
+    }
+
+    /** Adds as many of some available records as may come with the earlier ones. */
+    void offer(RecordRun run) {
+        int failures = run.condition().deliveryCount();
+        boolean isSuspect = isSuspect(failures, deliveryLimit);
+        if (isSuspect && runs.isEmpty() && wish.isFirst()) {
+            isIsolated = true;
+            maxCount = Math.min(maxCount, isolatedSize(run));
+        } else if (isIsolated ? failures != runs.getFirst().condition().deliveryCount() : isSuspect) {
+            maxCount = count;
+        }
+        long taken = Math.min(run.count(), maxCount - count);
+        if (taken <= 0)
+            return;
+        runs.add(run.part(run.first(), run.first() + taken - 1));
+        count += taken;
+    }
+
+    /** Halves the first delivery for each failure from the threshold on. The last delivery has a single record. */
+    private long isolatedSize(RecordRun run) {
+        int failures = run.condition().deliveryCount();
+        if (failures >= deliveryLimit - 1)
+            return 1;
+        int known = run.condition().firstDeliverySize();
+        long size = known > 0 ? known : Math.min(run.count(), wish.maxRecords());
+        return Math.max(1, size >> (failures - isolationThreshold(deliveryLimit) + 1));
+    }
+
+    /** Whether no further batch is needed. */
+    boolean isFull() {
+        return count >= Math.min(maxCount, wish.maxRecords());
+    }
+
+    /** The selected records, in order. */
+    List<RecordRun> runs() {
+        return runs;
+    }
+
+    int count() {
+        return (int) Math.min(count, Integer.MAX_VALUE);
+    }
+}

@@ -10,10 +10,21 @@ import java.util.List;
  * @param startOffset the first record that may still be delivered
  * @param deliveryCompleteCount how many records from that offset on will never be delivered again
  * @param batches what has changed; it replaces what was stored for the same offsets
+ * @param isRewind whether the start offset may go back, because the log ends before the stored one
  */
 public record StateUpdate(int stateEpoch, int leaderEpoch, long startOffset, int deliveryCompleteCount,
-        List<StateBatch> batches) {
+        List<StateBatch> batches, boolean isRewind) {
     public StateUpdate {
         batches = List.copyOf(batches);
+    }
+
+    public StateUpdate(int stateEpoch, int leaderEpoch, long startOffset, int deliveryCompleteCount,
+            List<StateBatch> batches) {
+        this(stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount, batches, false);
+    }
+
+    /** Returns the start offset after this change. */
+    public long startOffsetAfter(long before) {
+        return isRewind ? startOffset : Math.max(before, startOffset);
     }
 }

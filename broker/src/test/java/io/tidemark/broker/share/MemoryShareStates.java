@@ -88,8 +88,11 @@ public final class MemoryShareStates implements ShareStateStore {
             update.batches().forEach(each -> batches.put(each.firstOffset(), each));
             batches.headMap(update.startOffset()).clear();
             states.put(partition,
-                    new Stored(new ShareState(update.stateEpoch(), update.startOffset(),
-                            new ArrayList<>(batches.values())), update.leaderEpoch(),
+                    new Stored(
+                            new ShareState(update.stateEpoch(),
+                                    update.startOffsetAfter(before.state().startOffset()),
+                                    new ArrayList<>(batches.values())),
+                            update.leaderEpoch(),
                             update.deliveryCompleteCount()));
             return Errors.NONE;
         }));

@@ -8,6 +8,7 @@ import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
 import io.tidemark.broker.share.state.ShareCoordinators;
+import io.tidemark.broker.share.state.StartRewind;
 import io.tidemark.broker.share.state.StateRequest;
 import java.util.List;
 import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
@@ -73,7 +74,8 @@ final class WriteShareGroupStateApi
                 data.stateBatches().stream()
                         .map(each -> new StateBatch(each.firstOffset(), each.lastOffset(),
                                 DeliveryState.of(each.deliveryState()), each.deliveryCount()))
-                        .toList());
+                        .toList(),
+                StartRewind.read(data));
     }
 
     private static @Nullable String mistake(PartitionData data) {

@@ -32,6 +32,9 @@ final class InFlightRecords {
     /** The number of changes that are worth to be stored. */
     private long changes;
 
+    /** Whether the start offset has gone back since the last update. */
+    private boolean isRewound;
+
     /** @param randomness spreads the redelivery of released records */
     InFlightRecords(ShareState state, int deliveryLimit, Randomness randomness) {
         this.randomness = randomness;
@@ -283,8 +286,12 @@ final class InFlightRecords {
             change(run, RecordCondition.NEW);
         if (startOffset <= logEndOffset)
             return;
-        runs.put(new RecordRun(logEndOffset, startOffset - 1, RecordCondition.NEW, false));
+        if (startOffset == endOffset)
+            endOffset = logEndOffset;
+        else
+            runs.put(new RecordRun(logEndOffset, startOffset - 1, RecordCondition.NEW, false));
         startOffset = logEndOffset;
+        isRewound = true;
         changes++;
     }
 
@@ -308,8 +315,10 @@ final class InFlightRecords {
             batches.add(run.toBatch());
             runs.put(run.stored(true));
         }
+        boolean isRewind = isRewound;
+        isRewound = false;
         return new StateUpdate(stateEpoch, leaderEpoch, startOffset,
-                (int) Math.min(complete, Integer.MAX_VALUE), batches);
+                (int) Math.min(complete, Integer.MAX_VALUE), batches, isRewind);
     }
 
     /** Called when an update could not be stored: the next one has its changes, too. */
@@ -318,6 +327,7 @@ final class InFlightRecords {
             for (RecordRun run : runs.within(Math.max(each.firstOffset(), startOffset), each.lastOffset()))
                 runs.put(run.stored(false));
         }
+        isRewound |= update.isRewind();
         changes++;
     }
 

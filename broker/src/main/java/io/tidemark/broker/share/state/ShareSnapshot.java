@@ -22,9 +22,9 @@ record ShareSnapshot(int snapshotEpoch, int stateEpoch, int leaderEpoch, long st
         batches = List.copyOf(batches);
     }
 
-    /** The state after a change. A start offset never goes back. */
+    /** The state after a change. */
     ShareSnapshot with(StateUpdate update) {
-        long start = Math.max(startOffset, update.startOffset());
+        long start = update.startOffsetAfter(startOffset);
         return new ShareSnapshot(snapshotEpoch, stateEpoch, Math.max(leaderEpoch, update.leaderEpoch()),
                 start,
                 update.deliveryCompleteCount() < 0 ? deliveryCompleteCount : update.deliveryCompleteCount(),

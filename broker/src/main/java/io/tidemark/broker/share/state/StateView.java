@@ -97,10 +97,10 @@ final class StateView {
         return new StateUpdate(UNDECIDED, leaderEpoch, UNDECIDED, ShareSnapshot.UNKNOWN_COUNT, List.of());
     }
 
-    /** Changes the state: by a snapshot if there are many updates since the last one. */
+    /** Changes the state: by a snapshot if there are many updates since the last one, and for a rewind. */
     <T> StateDecision<T> change(StateUpdate update, T result) {
         StoredShare stored = stored();
-        return new StateDecision<>(result, stored.updates() < maxUpdates
+        return new StateDecision<>(result, stored.updates() < maxUpdates && !update.isRewind()
                 ? new ShareRecord.Update(partition, stored.state().snapshotEpoch(), update)
                 : new ShareRecord.Snapshot(partition, stored.state().with(update).next(nowMs)));
     }

@@ -41,10 +41,11 @@ final class OrderedWrites {
         }
 
         void add(StateUpdate later, Consumer<Errors> callback) {
-            long start = Math.max(update.startOffset(), later.startOffset());
+            long start = later.startOffsetAfter(update.startOffset());
             update = new StateUpdate(later.stateEpoch(), later.leaderEpoch(), start,
                     later.deliveryCompleteCount(),
-                    StateBatches.replace(update.batches(), later.batches(), start));
+                    StateBatches.replace(update.batches(), later.batches(), start),
+                    update.isRewind() || later.isRewind());
             callbacks.add(callback);
         }
     }

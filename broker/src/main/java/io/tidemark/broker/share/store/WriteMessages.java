@@ -2,6 +2,7 @@ package io.tidemark.broker.share.store;
 
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.StateUpdate;
+import io.tidemark.broker.share.state.StartRewind;
 import io.tidemark.broker.share.state.StateRequest;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +31,7 @@ final class WriteMessages implements StateMessages<Errors> {
 
     private static PartitionData partition(StateRequest.Write request) {
         StateUpdate update = request.update();
-        return new PartitionData().setPartition(request.partition().partition())
+        PartitionData data = new PartitionData().setPartition(request.partition().partition())
                 .setStateEpoch(update.stateEpoch())
                 .setLeaderEpoch(update.leaderEpoch()).setStartOffset(update.startOffset())
                 .setDeliveryCompleteCount(update.deliveryCompleteCount())
@@ -39,6 +40,7 @@ final class WriteMessages implements StateMessages<Errors> {
                                 .setLastOffset(each.lastOffset()).setDeliveryState(each.state().id())
                                 .setDeliveryCount((short) each.deliveryCount()))
                         .toList());
+        return StartRewind.add(update.isRewind(), data);
     }
 
     @Override

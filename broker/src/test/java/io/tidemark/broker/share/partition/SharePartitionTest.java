@@ -171,6 +171,20 @@ class SharePartitionTest implements ShareGroupRules {
         assertThat(take(ALL)).containsExactly(new AcquiredRange(0, 0, 1), new AcquiredRange(10, 19, 1));
     }
 
+    /** Otherwise the next leader would skip what is written until it reads the state. */
+    @Test
+    void aStartOffsetBeyondTheLogGoesBackInTheStoreToo() {
+        store.initialize(ID, 1, 1_000, _ -> {});
+        open(1, 10);
+        store.failWith(Errors.COORDINATOR_NOT_AVAILABLE);
+        assertThat(take(ALL)).isEmpty();
+        store.failWith(Errors.NONE);
+        scheduler.runForMs(SharePartition.RETRY_MS, 10_000);
+        assertThat(store.state(ID).startOffset()).isEqualTo(10);
+        log.append(0, 5, true);
+        assertThat(take(ALL)).containsExactly(new AcquiredRange(10, 14, 1));
+    }
+
     /** A group that was deleted and created again has the first epoch once more. */
     @ParameterizedTest
     @CsvSource({"2, 10", "1, " + ShareState.UNDECIDED})

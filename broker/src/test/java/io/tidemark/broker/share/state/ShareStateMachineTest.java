@@ -147,6 +147,17 @@ class ShareStateMachineTest {
                 .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
+    /** As a snapshot, which a coordinator of any version replays with its offset. */
+    @Test
+    void onlyARewindLowersTheStartOffset() {
+        begin(1, 10, 5);
+        serve(write(1, 5, 4));
+        assertThat(stored().startOffset()).isEqualTo(10);
+        serve(new StateRequest.Write(ID, new StateUpdate(1, 5, 4, 1, List.of(accepted(6, 6)), true)));
+        assertThat(stored()).isEqualTo(new ShareState(1, 4, List.of(accepted(6, 6))));
+        assertThat(Objects.requireNonNull(log.committed().of(ID)).updates()).isZero();
+    }
+
     // ---- results and the log
 
     @Test

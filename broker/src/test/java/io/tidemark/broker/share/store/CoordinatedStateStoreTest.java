@@ -109,6 +109,19 @@ class CoordinatedStateStoreTest {
     }
 
     @Test
+    void aRewindReachesAnotherBrokerAlsoAsAPartOfACombinedWrite() {
+        this.<Errors>resultOf(callback -> store.initialize(id, 1, 100, callback));
+        assertThat(this.<Errors>resultOf(callback -> {
+            store.write(id, new StateUpdate(1, 3, 101, 0, List.of()), _ -> {});
+            store.write(id, new StateUpdate(1, 3, 102, 0, List.of()), _ -> {});
+            store.write(id, new StateUpdate(1, 3, 40, 0, List.of(), true), _ -> {});
+            store.write(id, new StateUpdate(1, 3, 41, 0, List.of()), callback);
+        })).isEqualTo(Errors.NONE);
+        assertThat(this.<ReadResult>resultOf(callback -> store.read(id, 4, callback)))
+                .isEqualTo(new ReadResult.Found(new ShareState(1, 41, List.of())));
+    }
+
+    @Test
     void onlyTheGroupsCoordinatorChangesWhichStatesThereAre() {
         Uuid groups = new Uuid(8, 9);
         images.set(images.get().replay(List.of(Events.topic(groups, Topic.GROUP_METADATA_TOPIC_NAME),

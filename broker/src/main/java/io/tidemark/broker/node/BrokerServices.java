@@ -7,7 +7,6 @@ import io.tidemark.broker.api.TopicCreationRights;
 import io.tidemark.broker.api.TopicVisibility;
 import io.tidemark.broker.api.cluster.ClusterApis;
 import io.tidemark.broker.api.records.RecordApis;
-import io.tidemark.broker.api.share.TopicReadRights;
 import io.tidemark.broker.balance.LoadReporter;
 import io.tidemark.broker.fetch.FetchConnections;
 import io.tidemark.broker.fetch.FetchSessionSlots;
@@ -66,8 +65,7 @@ final class BrokerServices {
                 groups.coordinators(), topicCreator);
         DeadLetterService deadLetters = new DeadLetterService(audited(), replicas.host());
         shareConsumers = new ShareConsumerService(context, replicas.host(), shareStates.store(),
-                deadLetters.letters(),
-                access.<TopicReadRights>map(each -> each::readableTopics).orElse(TopicReadRights.ALL));
+                deadLetters.letters(), access);
         quotas = new QuotaService(context, addresses);
         status = new StatusService(context, replicas, new ThrottleStatus(quotas.requests(), addresses),
                 shareConsumers.partitions(), replicas.loadReporter()::status, isStopping);

@@ -14,6 +14,7 @@ import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.config.key.ShareGroupKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import java.util.List;
+import java.util.Optional;
 
 /** Serves the consumers of share groups from the partitions that this broker leads. */
 final class ShareConsumerService implements BrokerService {
@@ -23,8 +24,8 @@ final class ShareConsumerService implements BrokerService {
     private final TopicReadRights rights;
 
     ShareConsumerService(BrokerContext context, ReplicaHost host, ShareStateStore store,
-            DeadLetters deadLetters, TopicReadRights rights) {
-        this.rights = rights;
+            DeadLetters deadLetters, Optional<AccessService> access) {
+        rights = access.<TopicReadRights>map(each -> each::readableTopics).orElse(TopicReadRights.ALL);
         this.context = context;
         partitions = new SharePartitions(host, context.images(), context.environment().clock(),
                 context.environment().randomness(), store, deadLetters);

@@ -137,8 +137,12 @@ final class SharePartition {
     }
 
     void join(long session) {
-        if (sessions.add(session) && state instanceof State.Open(_, int stateEpoch))
+        if (!sessions.add(session))
+            return;
+        if (state instanceof State.Open(_, int stateEpoch))
             verifyState(stateEpoch, storedStartOffset);
+        else
+            loader.clearStateMissing();
     }
 
     /**

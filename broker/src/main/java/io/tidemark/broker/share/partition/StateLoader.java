@@ -48,6 +48,11 @@ final class StateLoader {
         return isStateMissing;
     }
 
+    /** Forgets that until the next read: the state of a new member may have been initialized since the last one. */
+    void clearStateMissing() {
+        isStateMissing = false;
+    }
+
     private void onRead(ReadResult result) {
         if (isCancelled)
             return;

@@ -201,6 +201,16 @@ class SharePartitionTest implements ShareGroupRules {
     }
 
     @Test
+    void aNewSessionGetsNoErrorForAStateThatWasMissingBeforeIt() {
+        store.delete(ID, _ -> {});
+        open(1, 10);
+        assertThat(partition.obstacle()).isNotNull();
+        store.initialize(ID, 2, 0, _ -> {});
+        run(() -> partition.join(2));
+        assertThat(partition.obstacle()).isNull();
+    }
+
+    @Test
     void writesToADeletedStateAreNotRepeated() {
         open(1, 10);
         take(ALL);

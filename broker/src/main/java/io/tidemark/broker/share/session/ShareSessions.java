@@ -24,7 +24,7 @@ public final class ShareSessions {
         return byConnection.computeIfAbsent(connection, _ -> new ConnectionShareSessions(partitions, slots));
     }
 
-    /** Ends the wait of all fetches, so that none gets later records by a right that is revoked. */
+    /** Ends the wait of all fetches, so that none acquires later records which a revoked right keeps from its client. */
     public void onAccessChanged() {
         byConnection
                 .forEach((connection, sessions) -> connection.shard().dispatch(sessions::answerNow, () -> {

@@ -115,7 +115,11 @@ final class CoordinatorLog<S, R> {
      * @param callback called once with the result, in a task of its own
      */
     void append(List<R> records, Consumer<Errors> callback) {
-        append(AppendOrigin.COORDINATOR, () -> batches.batch(records, clock.wallMs()),
+        appendBatch(records, callback);
+    }
+
+    private boolean appendBatch(List<R> records, Consumer<Errors> callback) {
+        return append(AppendOrigin.COORDINATOR, () -> batches.batch(records, clock.wallMs()),
                 state -> replay(state, records), callback);
     }
 
@@ -151,26 +155,34 @@ final class CoordinatorLog<S, R> {
         return state;
     }
 
-    /** @param change computes the state after the batch */
-    private void append(AppendOrigin origin, Supplier<ByteBuffer> batch, UnaryOperator<S> change,
+    /**
+     * Appends a batch; returns false if it is refused at once.
+     *
+     * @param change computes the state after the batch
+     */
+    private boolean append(AppendOrigin origin, Supplier<ByteBuffer> batch, UnaryOperator<S> change,
             Consumer<Errors> callback) {
         Write write = new Write(partition, shard, callback);
         committed();
         if (partition.isMoveCompleting() || uncommitted.size() >= MAX_UNCOMMITTED) {
             shard.execute(() -> write.report(Errors.COORDINATOR_NOT_AVAILABLE));
-            return;
+            return false;
         }
         partition.append(new ProduceRequest(batch.get(), origin, ProduceRequest.ALL,
                 kind.appendTimeoutMs(), leaderEpoch, write));
         // The partition responds at once only when it refuses the batch. Otherwise the batch is in the log from here
         // on, or this broker does not lead any more.
         if (write.isDone)
-            return;
+            return false;
         newest = change.apply(newest);
         uncommitted.add(new Uncommitted<>(partition.log().nextOffset(), newest, write));
+        return true;
     }
 
-    /** As {@link #append}, in as many batches as necessary; reports the first error. */
+    /**
+     * As {@link #append}, in as many batches as necessary; reports the first error. No batch follows one that is
+     * refused, since later records may depend on it.
+     */
     void appendInParts(List<R> records, Consumer<Errors> callback) {
         List<List<R>> parts = batches.parts(records,
                 partition.log().config().acceptance().maxMessageBytes());
@@ -186,7 +198,13 @@ final class CoordinatorLog<S, R> {
                     callback.accept(first);
             }
         };
-        parts.forEach(part -> append(part, each));
+        boolean isRefused = false;
+        for (List<R> part : parts) {
+            if (isRefused)
+                each.accept(Errors.NONE);
+            else
+                isRefused = !appendBatch(part, each);
+        }
     }
 
     /** Deletes obsolete records, at most up to the high watermark. */

@@ -35,7 +35,7 @@ public interface CoordinatorStep<S, R> {
     void append(List<R> records, AppendCallback<S, R> callback);
 
     /**
-     * Appends records in as many batches as necessary; after a crash the log may have only the first ones.
+     * Appends records in as many batches as necessary; after a crash or an error the log may have only the first ones.
      *
      * @param records at least one
      * @param callback called once: with NONE if all are committed, otherwise with the first error

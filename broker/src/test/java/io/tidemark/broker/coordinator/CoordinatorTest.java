@@ -210,6 +210,16 @@ class CoordinatorTest {
     }
 
     @Test
+    void noPartIsAppendedAfterOneThatIsRefused() {
+        List<String> words = List.of("a", "y".repeat(CoordinatorFixture.MAX_BATCH_BYTES), "b");
+        List<Errors> results = new ArrayList<>();
+        it.submit((machine, step) -> machine.addInParts(words, results::add, step));
+        it.replicate();
+        assertThat(results).containsExactly(Errors.MESSAGE_TOO_LARGE);
+        assertThat(it.states()).containsExactly(List.of("a"), List.of("a"));
+    }
+
+    @Test
     void recordsHaveTheSameOffsetsWhenTheyAreLoaded() {
         it.add("a", "@");
         it.add("@");

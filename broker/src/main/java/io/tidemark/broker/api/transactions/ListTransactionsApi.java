@@ -1,9 +1,9 @@
 package io.tidemark.broker.api.transactions;
 
-import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.coordinator.ClientPattern;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.transaction.coordinator.TransactionCoordinators;
 import io.tidemark.broker.transaction.coordinator.TransactionViews;
@@ -19,8 +19,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ListTransactions (key 66), versions 0 to 2: the transactions that this broker coordinates. Patterns are matched by
- * RE2/J, whose running time is linear in the text, whatever pattern a client sends.
+ * ListTransactions (key 66), versions 0 to 2: the transactions that this broker coordinates. A pattern must match the
+ * whole transactional id.
  */
 public final class ListTransactionsApi
         implements
@@ -46,18 +46,13 @@ public final class ListTransactionsApi
             responder.respond(response);
             return;
         }
-        TransactionViews.Filter filter;
-        try {
-            filter = new TransactionViews.Filter(states, new HashSet<>(body.producerIdFilters()),
-                    body.durationFilter(), pattern(body.transactionalIdPattern()));
-        } catch (PatternSyntaxException e) {
-            responder.respond(response.setErrorCode(Errors.INVALID_REGULAR_EXPRESSION.code()));
-            return;
-        }
+        TransactionViews.Filter filter = new TransactionViews.Filter(states,
+                new HashSet<>(body.producerIdFilters()), body.durationFilter());
         transactions.list(filter, (byShard, error) -> {
             byShard.forEach(response.transactionStates()::addAll);
-            responder.respond(response.setErrorCode(
-                    error == Errors.COORDINATOR_LOAD_IN_PROGRESS ? error.code() : Errors.NONE.code()));
+            response.setErrorCode(
+                    error == Errors.COORDINATOR_LOAD_IN_PROGRESS ? error.code() : Errors.NONE.code());
+            responder.respond(matching(response, body.transactionalIdPattern()));
         });
     }
 
@@ -73,7 +68,16 @@ public final class ListTransactionsApi
         return states;
     }
 
-    private static @Nullable Pattern pattern(@Nullable String text) {
-        return text == null || text.isEmpty() ? null : Pattern.compile(text);
+    private static ListTransactionsResponseData matching(ListTransactionsResponseData all,
+            @Nullable String expression) {
+        if (expression == null || expression.isEmpty())
+            return all;
+        try {
+            ClientPattern pattern = ClientPattern.compile(expression);
+            all.transactionStates().removeIf(each -> !pattern.matches(each.transactionalId()));
+            return all;
+        } catch (PatternSyntaxException e) {
+            return new ListTransactionsResponseData().setErrorCode(Errors.INVALID_REGULAR_EXPRESSION.code());
+        }
     }
 }

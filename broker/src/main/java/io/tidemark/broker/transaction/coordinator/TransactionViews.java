@@ -1,6 +1,5 @@
 package io.tidemark.broker.transaction.coordinator;
 
-import com.google.re2j.Pattern;
 import io.tidemark.broker.transaction.state.StoredTransaction;
 import io.tidemark.broker.transaction.state.TransactionState;
 import io.tidemark.broker.transaction.state.TransactionsState;
@@ -12,7 +11,6 @@ import org.apache.kafka.common.message.DescribeTransactionsResponseData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData.TopicData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 
 /** Builds the responses of DescribeTransactions and ListTransactions. */
 public final class TransactionViews {
@@ -24,15 +22,12 @@ public final class TransactionViews {
      * @param states any if empty
      * @param producerIds any if empty
      * @param openForMs only transactions that have been open for longer; -1 for all
-     * @param pattern matched against the whole transactional id; null for all
      */
-    public record Filter(Set<TransactionState> states, Set<Long> producerIds, long openForMs,
-            @Nullable Pattern pattern) {
-        boolean takes(String transactionalId, StoredTransaction each, long nowMs) {
+    public record Filter(Set<TransactionState> states, Set<Long> producerIds, long openForMs) {
+        boolean takes(StoredTransaction each, long nowMs) {
             return (states.isEmpty() || states.contains(each.state()))
                     && (producerIds.isEmpty() || producerIds.contains(each.producer().id()))
-                    && (openForMs < 0 || (each.startMs() >= 0 && nowMs - each.startMs() > openForMs))
-                    && (pattern == null || pattern.matcher(transactionalId).matches());
+                    && (openForMs < 0 || (each.startMs() >= 0 && nowMs - each.startMs() > openForMs));
         }
     }
 
@@ -40,7 +35,7 @@ public final class TransactionViews {
             long nowMs) {
         List<ListTransactionsResponseData.TransactionState> found = new ArrayList<>();
         state.all().forEach((id, each) -> {
-            if (filter.takes(id, each, nowMs))
+            if (filter.takes(each, nowMs))
                 found.add(new ListTransactionsResponseData.TransactionState().setTransactionalId(id)
                         .setProducerId(each.producer().id()).setTransactionState(each.state().text()));
         });

@@ -5,6 +5,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OffsetCommitResponseBuilder {
     private final boolean byId;
-    private final boolean knowsMissingGroups;
+    private final UnaryOperator<Errors> forVersion;
     private final OffsetCommitResponseData response = new OffsetCommitResponseData();
     private final Map<TopicPartition, OffsetCommitResponsePartition> open = new HashMap<>();
 
@@ -29,11 +30,11 @@ final class OffsetCommitResponseBuilder {
      * Creates an empty response.
      *
      * @param byId whether the request identifies topics by id
-     * @param knowsMissingGroups whether the client supports GROUP_ID_NOT_FOUND; older ones get ILLEGAL_GENERATION
+     * @param forVersion translates an error of the coordinator into one that the request's version supports
      */
-    OffsetCommitResponseBuilder(boolean byId, boolean knowsMissingGroups) {
+    OffsetCommitResponseBuilder(boolean byId, UnaryOperator<Errors> forVersion) {
         this.byId = byId;
-        this.knowsMissingGroups = knowsMissingGroups;
+        this.forVersion = forVersion;
     }
 
     /** Returns the request without partitions that do not exist, with both names and ids of its topics. */
@@ -91,16 +92,10 @@ final class OffsetCommitResponseBuilder {
                 OffsetCommitResponsePartition result = open
                         .get(new TopicPartition(topic.name(), each.partitionIndex()));
                 if (result != null)
-                    result.setErrorCode(forVersion(each.errorCode()));
+                    result.setErrorCode(forVersion.apply(Errors.forCode(each.errorCode())).code());
             }
         }
         return response;
-    }
-
-    private short forVersion(short error) {
-        return !knowsMissingGroups && error == Errors.GROUP_ID_NOT_FOUND.code()
-                ? Errors.ILLEGAL_GENERATION.code()
-                : error;
     }
 
     /** Returns a coordinator's response that gives each partition of a request the same error. */

@@ -33,6 +33,7 @@ public final class TxnOffsetCommitApi
         implements
             ApiHandler<TxnOffsetCommitRequestData, TxnOffsetCommitResponseData> {
     private static final short FIRST_WITH_LOADING = 2;
+    private static final short FIRST_WITH_MEMBER = 3;
     private static final short FIRST_WITH_ABORTABLE = 4;
     private static final short FIRST_THAT_ADDS = 5;
     private static final short FIRST_WITH_IDS = 6;
@@ -58,7 +59,8 @@ public final class TxnOffsetCommitApi
             Responder<TxnOffsetCommitResponseData> responder) {
         short version = request.version();
         boolean byId = version >= FIRST_WITH_IDS;
-        OffsetCommitResponseBuilder results = new OffsetCommitResponseBuilder(byId, byId);
+        OffsetCommitResponseBuilder results = new OffsetCommitResponseBuilder(byId,
+                error -> forVersion(error, version));
         OffsetCommitRequestData known = results.validate(toOffsetCommit(request.body()), images.get());
         if (known.topics().isEmpty())
             responder.respond(toTxnResponse(results.response()));
@@ -85,18 +87,25 @@ public final class TxnOffsetCommitApi
                 // This runs on the coordinator's thread, so the offsets are written before the transaction can end.
                 groups.<OffsetCommitResponseData>submit(known.groupId(),
                         (machine, step, to) -> machine.offsets().commit(known, producer, to, step),
-                        refusal -> OffsetCommitResponseBuilder.refusal(known, whileLoading(refusal, version)),
+                        refusal -> OffsetCommitResponseBuilder.refusal(known, refusal),
                         callback);
             else
-                callback.accept(OffsetCommitResponseBuilder.refusal(known, toClient(error, version)));
+                callback.accept(OffsetCommitResponseBuilder.refusal(known, ofVerification(error, version)));
         });
     }
 
-    /** Older clients treat COORDINATOR_LOAD_IN_PROGRESS as fatal (KAFKA-9656). */
-    private static Errors whileLoading(Errors error, short version) {
-        return error == Errors.COORDINATOR_LOAD_IN_PROGRESS && version < FIRST_WITH_LOADING
-                ? Errors.COORDINATOR_NOT_AVAILABLE
-                : error;
+    /**
+     * Replaces errors that older clients treat as fatal. After ILLEGAL_GENERATION they abort the transaction and
+     * continue (KIP-1319); COORDINATOR_NOT_AVAILABLE they retry (KAFKA-9656).
+     */
+    private static Errors forVersion(Errors error, short version) {
+        return switch (error) {
+            case GROUP_ID_NOT_FOUND, STALE_MEMBER_EPOCH -> version >= FIRST_WITH_IDS ? error
+                    : version >= FIRST_WITH_MEMBER ? Errors.ILLEGAL_GENERATION : Errors.INVALID_GROUP_ID;
+            case COORDINATOR_LOAD_IN_PROGRESS ->
+                version < FIRST_WITH_LOADING ? Errors.COORDINATOR_NOT_AVAILABLE : error;
+            default -> error;
+        };
     }
 
     /**
@@ -104,7 +113,7 @@ public final class TxnOffsetCommitApi
      * the transaction's coordinator cannot be reached, they get an error that they retry after finding the group's
      * coordinator again.
      */
-    private static Errors toClient(Errors error, short version) {
+    private static Errors ofVerification(Errors error, short version) {
         return switch (error) {
             case NOT_LEADER_OR_FOLLOWER, UNKNOWN_TOPIC_OR_PARTITION -> Errors.NOT_COORDINATOR;
             case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, NETWORK_EXCEPTION, REQUEST_TIMED_OUT,

@@ -26,8 +26,6 @@ import org.apache.kafka.common.protocol.Errors;
 public final class AddOffsetsToTxnApi
         implements
             ApiHandler<AddOffsetsToTxnRequestData, AddOffsetsToTxnResponseData> {
-    private static final short FIRST_WITH_FENCED = 2;
-
     private final TransactionCoordinators transactions;
     private final Supplier<ClusterImage> images;
     private final MetadataApi.TopicCreation creation;
@@ -71,6 +69,7 @@ public final class AddOffsetsToTxnApi
 
     private static AddOffsetsToTxnResponseData response(Errors error, short version) {
         return new AddOffsetsToTxnResponseData()
-                .setErrorCode(TransactionErrors.forVersion(error, version, FIRST_WITH_FENCED).code());
+                .setErrorCode(
+                        TransactionErrors.forVersion(error, ApiKeys.ADD_OFFSETS_TO_TXN, version).code());
     }
 }

@@ -33,7 +33,6 @@ import org.apache.kafka.common.protocol.Errors;
 public final class AddPartitionsToTxnApi
         implements
             ApiHandler<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> {
-    private static final short FIRST_WITH_FENCED = 2;
     private static final short FIRST_OF_BROKERS = 4;
 
     private final TransactionCoordinators transactions;
@@ -128,7 +127,9 @@ public final class AddPartitionsToTxnApi
                 topicResult.resultsByPartition()
                         .add(new AddPartitionsToTxnPartitionResult().setPartitionIndex(partition)
                                 .setPartitionErrorCode(TransactionErrors
-                                        .forVersion(errors.get(next++), version, FIRST_WITH_FENCED).code()));
+                                        .forVersion(errors.get(next++), ApiKeys.ADD_PARTITIONS_TO_TXN,
+                                                version)
+                                        .code()));
             results.add(topicResult);
         }
         return results;

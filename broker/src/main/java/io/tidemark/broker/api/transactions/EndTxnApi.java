@@ -14,8 +14,6 @@ import org.apache.kafka.common.protocol.Errors;
  * producer's next epoch (KIP-890).
  */
 public final class EndTxnApi implements ApiHandler<EndTxnRequestData, EndTxnResponseData> {
-    private static final short FIRST_WITH_FENCED = 2;
-
     private final TransactionCoordinators transactions;
 
     public EndTxnApi(TransactionCoordinators transactions) {
@@ -35,6 +33,6 @@ public final class EndTxnApi implements ApiHandler<EndTxnRequestData, EndTxnResp
         }
         transactions.end(request.body(), request.version(),
                 response -> responder.respond(response.setErrorCode(TransactionErrors.forVersion(
-                        Errors.forCode(response.errorCode()), request.version(), FIRST_WITH_FENCED).code())));
+                        Errors.forCode(response.errorCode()), ApiKeys.END_TXN, request.version()).code())));
     }
 }

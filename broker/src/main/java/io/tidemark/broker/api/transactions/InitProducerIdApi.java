@@ -21,7 +21,6 @@ public final class InitProducerIdApi
             ApiHandler<InitProducerIdRequestData, InitProducerIdResponseData> {
     private static final long NO_ID = -1;
     private static final short NO_EPOCH = -1;
-    private static final short FIRST_WITH_FENCED = 4;
 
     private final ProducerIdBlocks ids;
     private final TransactionCoordinators transactions;
@@ -45,7 +44,7 @@ public final class InitProducerIdApi
         else if (request.body().transactionalId() != null)
             transactions.init(request.body(), response -> responder.respond(response
                     .setErrorCode(TransactionErrors.forVersion(Errors.forCode(response.errorCode()),
-                            request.version(), FIRST_WITH_FENCED).code())));
+                            ApiKeys.INIT_PRODUCER_ID, request.version()).code())));
         else
             ids.next(id -> responder.respond(id == ProducerIdBlocks.NONE
                     ? refusal(Errors.COORDINATOR_LOAD_IN_PROGRESS)

@@ -97,6 +97,13 @@ public final class GroupsState {
                 + entry.shares().members().size();
     }
 
+    /** Whether a member has an epoch instead of a generation: it uses the consumer or the streams protocol. */
+    public boolean hasMemberEpoch(String groupId, String memberId) {
+        GroupEntry entry = entry(groupId);
+        ConsumerMember consumer = entry.consumers().members().get(memberId);
+        return consumer == null ? entry.streams().hasMember(memberId) : consumer.classic() == null;
+    }
+
     /** Returns the records that delete a group of any protocol, without its offsets; none if it does not exist. */
     public List<GroupRecord> tombstones(String groupId) {
         GroupEntry entry = entry(groupId);

@@ -3,6 +3,8 @@ package io.tidemark.broker.api.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.group.classic.GroupClient;
+import io.tidemark.broker.group.consumer.ConsumerHeartbeat;
 import io.tidemark.broker.net.Waits;
 import io.tidemark.broker.transaction.TransactionEnd;
 import java.nio.file.Path;
@@ -10,6 +12,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
@@ -111,6 +119,37 @@ class TxnOffsetCommitApiTest {
         }
         assertThat(commit(6, request("g", new Uuid(9, 9), 0))).isEqualTo(Errors.UNKNOWN_TOPIC_ID);
         assertThat(fetch("g", true)).isEqualTo("NONE -1");
+    }
+
+    @Test
+    void olderVersionsGetNoErrorsAboutMemberEpochs() throws Exception {
+        ConsumerGroupHeartbeatRequestData joining = new ConsumerGroupHeartbeatRequestData().setGroupId("g")
+                .setMemberId("m")
+                .setRebalanceTimeoutMs(60_000).setSubscribedTopicNames(List.of("t"))
+                .setTopicPartitions(List.of());
+        CompletableFuture<ConsumerGroupHeartbeatResponseData> joined = new CompletableFuture<>();
+        broker.groups.<ConsumerGroupHeartbeatResponseData>submit(
+                "g", (machine, step, done) -> machine.consumers().heartbeat(
+                        new ConsumerHeartbeat(new GroupClient("client", "/host", (short) 1), joining,
+                                _ -> true, done),
+                        step),
+                error -> new ConsumerGroupHeartbeatResponseData().setErrorCode(error.code()),
+                joined::complete);
+        int stale = joined.join().memberEpoch() - 1;
+
+        for (int version = 3; version <= 6; version++)
+            assertThat(commit(version,
+                    request("g", topicId, 0).setMemberId("m").setGenerationIdOrMemberEpoch(stale)))
+                    .isEqualTo(version < 6 ? Errors.ILLEGAL_GENERATION : Errors.STALE_MEMBER_EPOCH);
+        for (int version = 2; version <= 9; version++) {
+            OffsetCommitResponseData response = broker.sendAndReceive(ApiKeys.OFFSET_COMMIT, version,
+                    new OffsetCommitRequestData().setGroupId("g").setMemberId("m")
+                            .setGenerationIdOrMemberEpoch(stale)
+                            .setTopics(List.of(new OffsetCommitRequestTopic().setName("t")
+                                    .setPartitions(List.of(new OffsetCommitRequestPartition())))));
+            assertThat(Errors.forCode(response.topics().getFirst().partitions().getFirst().errorCode()))
+                    .isEqualTo(version < 9 ? Errors.UNSUPPORTED_VERSION : Errors.STALE_MEMBER_EPOCH);
+        }
     }
 
     @Test

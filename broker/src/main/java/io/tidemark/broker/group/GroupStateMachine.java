@@ -4,6 +4,7 @@ import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.coordinator.StateMachine;
 import io.tidemark.broker.group.classic.ClassicGroups;
 import io.tidemark.broker.group.classic.GroupClient;
+import io.tidemark.broker.group.classic.JoinReply;
 import io.tidemark.broker.group.consumer.ConsumerGroups;
 import io.tidemark.broker.group.offset.Offsets;
 import io.tidemark.broker.group.share.ShareGroups;
@@ -13,9 +14,11 @@ import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredConsumerGroup;
+import io.tidemark.broker.group.state.StoredGroup;
 import io.tidemark.broker.group.streams.StreamsGroups;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.port.Randomness;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -32,8 +35,6 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** The state machine of one partition of {@code __consumer_offsets}: combines groups of all protocols and offsets. */
 public final class GroupStateMachine implements StateMachine<GroupsState, GroupRecord> {
-    private static final short FIRST_WITH_NULLABLE_PROTOCOL = 7;
-
     private final ClassicGroups classic;
     private final ConsumerGroups consumers;
     private final StreamsGroups streams;
@@ -100,14 +101,25 @@ public final class GroupStateMachine implements StateMachine<GroupsState, GroupR
             return;
         }
         if (streams.isInUse(request.groupId())) {
-            reply.accept(new JoinGroupResponseData().setErrorCode(Errors.INCONSISTENT_GROUP_PROTOCOL.code())
-                    .setProtocolName(client.version() >= FIRST_WITH_NULLABLE_PROTOCOL ? null : ""));
+            new JoinReply(client.version(), reply).refuse(Errors.INCONSISTENT_GROUP_PROTOCOL, "");
             return;
         }
-        GroupKind before = step.newest().kind(request.groupId());
-        if (before == GroupKind.CONSUMER || before == GroupKind.STREAMS)
-            step.appendInParts(step.newest().tombstones(request.groupId()), (_, _) -> {});
         classic.join(client, request, reply, step);
+        GroupKind before = step.newest().kind(request.groupId());
+        if ((before == GroupKind.CONSUMER || before == GroupKind.STREAMS)
+                && classic.hasMembers(request.groupId()))
+            replaceByClassicGroup(request, step);
+    }
+
+    /** Stores an empty classic group with the tombstones, so that the log always has the start of the retention. */
+    private static void replaceByClassicGroup(JoinGroupRequestData request,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        List<GroupRecord> records = new ArrayList<>(step.newest().tombstones(request.groupId()));
+        if (step.newest().group(request.groupId()) == null)
+            records.add(new GroupRecord.GroupStored(request.groupId(),
+                    new StoredGroup(request.protocolType(), 0, null, null, step.wallMs(), List.of())));
+        // After an error the member's commits fail, so it joins again.
+        step.appendInParts(records, (_, _) -> {});
     }
 
     /** Handles SyncGroup. */

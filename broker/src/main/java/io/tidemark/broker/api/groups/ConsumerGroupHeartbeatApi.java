@@ -10,6 +10,7 @@ import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -47,9 +48,11 @@ public final class ConsumerGroupHeartbeatApi
         }
         GroupClient client = new GroupClient(Objects.requireNonNullElse(request.clientId(), ""),
                 request.connection().remoteAddress().toString(), request.version());
+        // Evaluated for each topic, so that a heartbeat which waits for a search does not keep outdated ACLs.
+        Predicate<String> isVisible = topic -> visibility.of(request).test(topic);
         groups.<ConsumerGroupHeartbeatResponseData>submit(request.body().groupId(),
                 (machine, step, callback) -> machine.consumers().heartbeat(
-                        new ConsumerHeartbeat(client, request.body(), visibility.of(request), callback),
+                        new ConsumerHeartbeat(client, request.body(), isVisible, callback),
                         step),
                 ConsumerGroupHeartbeatApi::refusal, responder::respond);
     }

@@ -3,6 +3,7 @@ package io.tidemark.broker.group.classic;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupMembers;
+import io.tidemark.broker.group.state.GroupMembers.Committer;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.GroupsState;
@@ -74,17 +75,34 @@ public final class ClassicGroups implements GroupMembers {
         return group != null && !group.members().isEmpty();
     }
 
-    /** Returns a group with members as it would be stored now. */
-    public StoredGroup snapshot(String groupId, long wallMs) {
-        ClassicGroup group = Objects.requireNonNull(groups.get(groupId));
-        return group.toStored(Member::assignment, wallMs);
+    public GroupSettings settings() {
+        return settings;
     }
 
-    /** Takes a group over whose members used the newer protocol together with this one. They join again. */
-    public void adopt(String groupId, StoredGroup stored, CoordinatorStep<GroupsState, GroupRecord> step) {
-        ClassicGroup group = ClassicGroup.restored(groupId, stored, step);
+    /** Returns a group with members as it is now. */
+    public ConvertedGroup snapshot(String groupId, long wallMs) {
+        ClassicGroup group = Objects.requireNonNull(groups.get(groupId));
+        Map<String, Protocols> protocols = new HashMap<>();
+        group.members().all().forEach(each -> protocols.put(each.id(), each.metadata().protocols()));
+        return new ConvertedGroup(group.toStored(Member::assignment, wallMs), protocols,
+                group.state() instanceof ClassicGroupState.Stable);
+    }
+
+    /** Takes over a consumer group whose members all use this protocol. They join again unless it is stable. */
+    public void adopt(String groupId, ConvertedGroup converted,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        ClassicGroup group = ClassicGroup.restored(groupId, converted.stored(), step);
+        for (Member member : group.members().all())
+            group.members().update(member, member.metadata().with(converted.protocols(member.id())));
         groups.put(groupId, group);
-        rebalances.prepare(group, new RebalanceReason("it has the classic protocol now"), step);
+        if (!converted.isStable())
+            rebalances.prepare(group, new RebalanceReason("it has the classic protocol now"), step);
+    }
+
+    /** Returns the JoinGroup response for a static member that keeps its assignment in a group just adopted. */
+    public JoinGroupResponseData keptAssignment(String groupId, String memberId, JoinReply reply) {
+        ClassicGroup group = Objects.requireNonNull(groups.get(groupId));
+        return StaticMembers.response(group, group.members().get(memberId), reply, "");
     }
 
     /** Gives a group up that has another protocol now. Its members have to join again. */

@@ -44,7 +44,8 @@ final class JoinGroups {
             CoordinatorStep<GroupsState, GroupRecord> step) {
         ClassicGroup group = groups.get(request.groupId());
         MemberMetadata metadata = MemberMetadata.of(client, request);
-        Errors error = check(group, request, metadata);
+        Errors invalid = JoinFields.check(client, request, settings);
+        Errors error = invalid == Errors.NONE ? check(group, request, metadata) : invalid;
         switch (error) {
             case NONE -> joinOrAssignId(group, client.version(), request, metadata, reply, step);
             case GROUP_MAX_SIZE_REACHED -> refuseFullGroup(group, request, reply, step);
@@ -72,18 +73,13 @@ final class JoinGroups {
 
     private Errors check(@Nullable ClassicGroup group, JoinGroupRequestData request,
             MemberMetadata metadata) {
-        if (request.groupId().isEmpty())
-            return Errors.INVALID_GROUP_ID;
-        if (request.sessionTimeoutMs() < settings.minSessionTimeoutMs()
-                || request.sessionTimeoutMs() > settings.maxSessionTimeoutMs())
-            return Errors.INVALID_SESSION_TIMEOUT;
         boolean isNew = request.memberId().isEmpty();
         if (!isNew && group == null && !pending.has(request.groupId(), request.memberId()))
             return Errors.UNKNOWN_MEMBER_ID;
         Member before = group == null ? null
                 : isNew ? group.members().findStatic(metadata.instanceId())
                         : group.members().find(request.memberId());
-        if (group != null && !hasRoom(group, before, metadata))
+        if (group == null ? metadata.bytes() > MAX_GROUP_BYTES : !hasRoom(group, before, metadata))
             return Errors.GROUP_MAX_SIZE_REACHED;
         return fits(group, before, request.protocolType(), metadata.protocols())
                 ? Errors.NONE

@@ -9,15 +9,15 @@ import org.apache.kafka.common.protocol.Errors;
  *
  * @param version of the request
  */
-record JoinReply(short version, Consumer<JoinGroupResponseData> to) {
+public record JoinReply(short version, Consumer<JoinGroupResponseData> to) {
     private static final short NULLABLE_PROTOCOL_NAME = 7;
     private static final short SKIPPED_ASSIGNMENT = 9;
 
-    void accept(JoinGroupResponseData response) {
+    public void accept(JoinGroupResponseData response) {
         to.accept(response);
     }
 
-    void refuse(Errors error, String memberId) {
+    public void refuse(Errors error, String memberId) {
         to.accept(new JoinGroupResponseData().setErrorCode(error.code()).setMemberId(memberId)
                 .setProtocolName(version >= NULLABLE_PROTOCOL_NAME ? null : ""));
     }

@@ -17,10 +17,8 @@ record MemberMetadata(String clientId, String clientHost, @Nullable String insta
     private static final int OVERHEAD_BYTES = 1_000;
 
     static MemberMetadata of(GroupClient client, JoinGroupRequestData request) {
-        // Version 0 has no rebalance timeout, and with 0 no member could join or sync in time.
-        boolean hasRebalanceTimeout = client.version() > 0 && request.rebalanceTimeoutMs() > 0;
         return new MemberMetadata(client.clientId(), client.host(), request.groupInstanceId(),
-                hasRebalanceTimeout ? request.rebalanceTimeoutMs() : request.sessionTimeoutMs(),
+                JoinFields.rebalanceTimeoutMs(client, request),
                 request.sessionTimeoutMs(), Protocols.of(request.protocols()));
     }
 
@@ -36,5 +34,10 @@ record MemberMetadata(String clientId, String clientHost, @Nullable String insta
                 stored.rebalanceTimeoutMs(),
                 stored.sessionTimeoutMs(),
                 Protocols.of(protocol == null ? "" : protocol, stored.subscription()));
+    }
+
+    MemberMetadata with(Protocols supported) {
+        return new MemberMetadata(clientId, clientHost, instanceId, rebalanceTimeoutMs, sessionTimeoutMs,
+                supported);
     }
 }

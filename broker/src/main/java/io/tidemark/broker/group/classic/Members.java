@@ -1,5 +1,6 @@
 package io.tidemark.broker.group.classic;
 
+import io.tidemark.broker.group.state.ConsumerMember.Protocol;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -108,7 +109,7 @@ final class Members {
     private void count(MemberMetadata metadata, int change) {
         changes++;
         bytes += change * metadata.bytes();
-        for (Protocols.Protocol protocol : metadata.protocols().all())
+        for (Protocol protocol : metadata.protocols().all())
             supporters.merge(protocol.name(), change,
                     (before, more) -> before + more == 0 ? null : before + more);
     }
@@ -152,7 +153,7 @@ final class Members {
      */
     boolean supportsAnyOf(Protocols protocols, @Nullable Member excluded) {
         int others = excluded == null ? size() : size() - 1;
-        for (Protocols.Protocol protocol : protocols.all()) {
+        for (Protocol protocol : protocols.all()) {
             boolean isCounted = excluded != null && excluded.metadata().protocols().has(protocol.name());
             if (supporters.getOrDefault(protocol.name(), 0) - (isCounted ? 1 : 0) == others)
                 return true;
@@ -165,7 +166,7 @@ final class Members {
     String selectProtocol() {
         Map<String, Integer> votes = new LinkedHashMap<>();
         for (Member member : byId.values())
-            for (Protocols.Protocol protocol : member.metadata().protocols().all())
+            for (Protocol protocol : member.metadata().protocols().all())
                 if (supporters.getOrDefault(protocol.name(), 0) == size()) {
                     votes.merge(protocol.name(), 1, Integer::sum);
                     break;

@@ -2,6 +2,7 @@ package io.tidemark.broker.group.classic;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.tidemark.broker.group.state.ConsumerMember.Protocol;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,22 +15,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param all the preferred one first; names are unique
  */
-record Protocols(List<Protocol> all) {
+public record Protocols(List<Protocol> all) {
     /** The approximate memory that the bookkeeping of one protocol takes. */
     private static final int OVERHEAD_BYTES = 100;
 
-    /**
-     * An assignment protocol.
-     *
-     * @param subscription the member's metadata for the leader; opaque to the broker
-     */
-    record Protocol(String name, ByteString subscription) {}
-
-    Protocols {
+    public Protocols {
         all = List.copyOf(all);
     }
 
-    static Protocols of(JoinGroupRequestProtocolCollection requested) {
+    public static Protocols of(JoinGroupRequestProtocolCollection requested) {
         Map<String, Protocol> byName = new LinkedHashMap<>();
         for (JoinGroupRequestProtocol protocol : requested)
             byName.putIfAbsent(protocol.name(),
@@ -41,12 +35,12 @@ record Protocols(List<Protocol> all) {
         return new Protocols(List.of(new Protocol(name, subscription)));
     }
 
-    boolean has(String name) {
+    public boolean has(String name) {
         return all.stream().anyMatch(protocol -> protocol.name().equals(name));
     }
 
     /** The subscription for a protocol; if the member does not support it, the one for its preferred protocol. */
-    ByteString subscription(@Nullable String name) {
+    public ByteString subscription(@Nullable String name) {
         for (Protocol protocol : all)
             if (protocol.name().equals(name))
             return protocol.subscription();

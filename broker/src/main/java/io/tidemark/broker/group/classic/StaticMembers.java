@@ -69,7 +69,7 @@ final class StaticMembers {
      * The leader must not compute assignments now. Old clients lack that flag, and get the old member's id as the
      * leader.
      */
-    private static JoinGroupResponseData response(ClassicGroup group, Member member, JoinReply reply,
+    static JoinGroupResponseData response(ClassicGroup group, Member member, JoinReply reply,
             @Nullable String leaderBefore) {
         JoinGroupResponseData joined = group.joinResponse(member);
         if (reply.maySkipAssignment())

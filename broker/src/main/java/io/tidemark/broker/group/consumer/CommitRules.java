@@ -20,7 +20,8 @@ final class CommitRules {
      */
     static Errors mayCommit(StoredConsumerGroup group, Committer committer, TopicsImage topics) {
         Errors error = mayFetch(group, committer);
-        if (error != Errors.STALE_MEMBER_EPOCH || committer.topics().isEmpty())
+        boolean isOtherEpoch = error == Errors.STALE_MEMBER_EPOCH || error == Errors.ILLEGAL_GENERATION;
+        if (!isOtherEpoch || committer.topics().isEmpty())
             return error;
         MemberAssignment assignment = group.assignment(committer.memberId());
         for (OffsetCommitRequestTopic topic : committer.topics()) {
@@ -31,7 +32,7 @@ final class CommitRules {
                                 assignment.revoking().epoch(known.id(), partition.partitionIndex()));
                 if (since < 0 || committer.generation() < since
                         || committer.generation() > assignment.epoch())
-                    return Errors.STALE_MEMBER_EPOCH;
+                    return error;
             }
         }
         return Errors.NONE;

@@ -5,7 +5,6 @@ import io.tidemark.broker.group.state.ConsumerMember;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.MemberAssignment;
-import io.tidemark.broker.group.state.MemberAssignment.Phase;
 import io.tidemark.broker.group.state.PartitionSet;
 import io.tidemark.broker.group.state.StoredConsumerGroup;
 import io.tidemark.broker.replica.MetadataCache;
@@ -77,9 +76,7 @@ final class ConsumerDescriptions {
             return "Empty";
         if (group.epoch() > group.targetEpoch())
             return "Assigning";
-        boolean isStable = group.members().keySet().stream().map(group::assignment).allMatch(
-                each -> each.phase() == Phase.STABLE && each.epoch() == group.targetEpoch());
-        return isStable ? "Stable" : "Reconciling";
+        return Reconciliation.isComplete(group) ? "Stable" : "Reconciling";
     }
 
     List<ListedGroup> list(CoordinatorStep<GroupsState, GroupRecord> step) {

@@ -6,6 +6,7 @@ import io.tidemark.broker.group.assignor.RangeAssignor;
 import io.tidemark.broker.group.assignor.UniformAssignor;
 import io.tidemark.broker.group.classic.ClassicGroups;
 import io.tidemark.broker.group.classic.GroupClient;
+import io.tidemark.broker.group.classic.JoinReply;
 import io.tidemark.broker.group.config.GroupConfigs;
 import io.tidemark.broker.group.consumer.ConsumerTimer.Revocation;
 import io.tidemark.broker.group.member.GroupRefusal;
@@ -13,12 +14,12 @@ import io.tidemark.broker.group.member.SenderIdentity;
 import io.tidemark.broker.group.state.ConsumerMember;
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupMembers;
+import io.tidemark.broker.group.state.GroupMembers.Committer;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.MemberAssignment;
 import io.tidemark.broker.group.state.MemberAssignment.Phase;
 import io.tidemark.broker.group.state.StoredConsumerGroup;
-import io.tidemark.broker.group.state.StoredGroup;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.GroupKeys;
@@ -52,10 +53,11 @@ public final class ConsumerGroups implements GroupMembers {
     private final MemberSessions sessions;
     private final ExpressionSearches searches;
     private final MemberHeartbeats heartbeats;
+    private final ClassicJoins classicJoins;
     private final ClassicMembers classicMembers;
     private final Departures departures;
     private final ConsumerDescriptions descriptions;
-    private final MigrationPolicy migration;
+    private final GroupConversions conversions;
 
     /**
      * Creates the groups of a coordinator that is starting.
@@ -69,7 +71,7 @@ public final class ConsumerGroups implements GroupMembers {
         this.classic = classic;
         NodeConfig config = metadata.settings().broker().file();
         List<String> names = config.get(GroupKeys.GROUP_CONSUMER_ASSIGNORS);
-        migration = MigrationPolicy.of(config.get(GroupKeys.GROUP_CONSUMER_MIGRATION_POLICY));
+        GroupAdmission admission = new GroupAdmission(metadata, classic.settings());
         fields = new HeartbeatFields(names);
         GroupConfigs configs = GroupConfigs.ofConsumers(metadata);
         sessions = new MemberSessions(configs);
@@ -78,11 +80,12 @@ public final class ConsumerGroups implements GroupMembers {
                 names.stream().map(ConsumerGroups::assignor).toList());
         searches = new ExpressionSearches(metadata, this::heartbeat);
         MemberUpdates updates = new MemberUpdates(metadata, sessions, rebalance, searches);
-        heartbeats = new MemberHeartbeats(configs, sessions, updates, searches, writer,
-                config.get(GroupKeys.GROUP_CONSUMER_MAX_SIZE));
-        classicMembers = new ClassicMembers(metadata, randomness, sessions, updates, writer);
-        departures = new Departures(metadata, sessions, rebalance, searches, classic, writer,
-                migration.mayDowngrade());
+        conversions = new GroupConversions(metadata, classic, sessions, admission);
+        heartbeats = new MemberHeartbeats(configs, sessions, updates, searches, writer, admission);
+        classicJoins = new ClassicJoins(metadata, randomness, admission, updates, conversions, writer,
+                sessions);
+        classicMembers = new ClassicMembers(metadata, sessions);
+        departures = new Departures(sessions, rebalance, searches, conversions, writer);
         descriptions = new ConsumerDescriptions(metadata, rebalance);
     }
 
@@ -135,47 +138,19 @@ public final class ConsumerGroups implements GroupMembers {
         }
         String groupId = heartbeat.body().groupId();
         GroupKind kind = step.newest().kind(groupId);
-        if (kind == GroupKind.SHARE || kind == GroupKind.STREAMS) {
+        boolean isClassic = classic.hasMembers(groupId);
+        if (kind == GroupKind.SHARE || kind == GroupKind.STREAMS || (isClassic && !heartbeat.isJoining())) {
             heartbeat.refuse(Errors.GROUP_ID_NOT_FOUND, "Group " + groupId + " is not a consumer group.");
             return;
         }
         if (heartbeat.body().memberId().isEmpty())
             heartbeat.body().setMemberId(new Uuid(randomness.nextLong(), randomness.nextLong()).toString());
-        if (classic.hasMembers(groupId))
-            upgrade(heartbeat, step);
+        if (isClassic)
+            conversions.upgrade(heartbeat, step, later -> heartbeat(heartbeat, later));
         else if (heartbeat.body().memberEpoch() < SenderIdentity.JOINING)
             departures.leave(heartbeat, step);
         else
             heartbeats.handle(heartbeat, step);
-    }
-
-    /** Turns a classic group into one with this protocol, since a member with this protocol joins. */
-    private void upgrade(ConsumerHeartbeat heartbeat, CoordinatorStep<GroupsState, GroupRecord> step) {
-        String groupId = heartbeat.body().groupId();
-        if (!heartbeat.isJoining() || !migration.mayUpgrade()) {
-            heartbeat.refuse(Errors.GROUP_ID_NOT_FOUND, "Group " + groupId + " is not a consumer group.");
-            return;
-        }
-        StoredGroup stored = classic.snapshot(groupId, step.wallMs());
-        GroupChange change = ProtocolConversion.toConsumers(groupId, stored, step.newest(),
-                metadata.get().topics());
-        if (change == null) {
-            heartbeat.refuse(Errors.GROUP_ID_NOT_FOUND, "Cannot upgrade classic group " + groupId
-                    + " to consumer group because the embedded consumer protocol is malformed.");
-            return;
-        }
-        classic.release(groupId, step);
-        begin(groupId, change.group(), step);
-        step.appendInParts(change.records(), (error, later) -> {
-            if (later.newest().consumerGroup(groupId) == null) {
-                change.group().members().keySet().forEach(each -> sessions.end(groupId, each, later));
-                classic.adopt(groupId, stored, later);
-            }
-            if (error == Errors.NONE)
-                heartbeat(heartbeat, later);
-            else
-                heartbeat.refuse(GroupRefusal.notStored(error));
-        });
     }
 
     // ---- members with the classic protocol, in a group that has this one
@@ -183,13 +158,14 @@ public final class ConsumerGroups implements GroupMembers {
     /** Handles JoinGroup for a group with members. */
     public void join(GroupClient client, JoinGroupRequestData request, Consumer<JoinGroupResponseData> reply,
             CoordinatorStep<GroupsState, GroupRecord> step) {
-        classicMembers.join(client, group(request.groupId(), step), request, reply, step);
+        classicJoins.join(client, group(request.groupId(), step), request,
+                new JoinReply(client.version(), reply), step);
     }
 
     /** Handles SyncGroup for a group with members. */
     public SyncGroupResponseData sync(SyncGroupRequestData request,
             CoordinatorStep<GroupsState, GroupRecord> step) {
-        return classicMembers.sync(group(request.groupId(), step), request);
+        return classicMembers.sync(group(request.groupId(), step), request, step);
     }
 
     /** Handles Heartbeat for a group with members. */
@@ -247,10 +223,9 @@ public final class ConsumerGroups implements GroupMembers {
         return group != null && group.subscribes(topic);
     }
 
-    /** Empty, since the log does not have that time; an offset expires by the time of its commit. */
     @Override
     public OptionalLong emptySinceMs(String groupId, GroupsState state) {
-        return OptionalLong.empty();
+        return Objects.requireNonNull(state.consumerGroup(groupId)).emptySinceMs();
     }
 
     /** Nothing to do: all that is left of a group is in the log. */

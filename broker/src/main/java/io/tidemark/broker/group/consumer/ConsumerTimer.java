@@ -8,7 +8,7 @@ sealed interface ConsumerTimer {
     /** Removes a member that has not given up partitions in time. */
     record Revocation(String groupId, String memberId, int epoch) implements ConsumerTimer {}
 
-    /** Removes a member with the classic protocol that has not joined again in time. */
+    /** Removes a member with the classic protocol that has not joined again, or not synced, in time. */
     record Rejoin(String groupId, String memberId) implements ConsumerTimer {}
 
     /** Continues the search for the topics of a regular expression. */

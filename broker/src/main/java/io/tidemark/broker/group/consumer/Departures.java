@@ -3,7 +3,6 @@ package io.tidemark.broker.group.consumer;
 import io.tidemark.broker.coordinator.AppendCallback;
 import io.tidemark.broker.coordinator.AppendErrors;
 import io.tidemark.broker.coordinator.CoordinatorStep;
-import io.tidemark.broker.group.classic.ClassicGroups;
 import io.tidemark.broker.group.classic.RebalanceReason;
 import io.tidemark.broker.group.consumer.ConsumerTimer.Rejoin;
 import io.tidemark.broker.group.consumer.ConsumerTimer.Revocation;
@@ -12,16 +11,17 @@ import io.tidemark.broker.group.consumer.ConsumerTimer.Session;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.member.SenderIdentity;
 import io.tidemark.broker.group.member.SenderIdentity.Claim;
+import io.tidemark.broker.group.state.AssignedPartitions;
 import io.tidemark.broker.group.state.ConsumerGroupRecord.AssignmentChanged;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.MemberAssignment;
 import io.tidemark.broker.group.state.MemberAssignment.Phase;
 import io.tidemark.broker.group.state.StoredConsumerGroup;
-import io.tidemark.broker.group.state.StoredGroup;
-import io.tidemark.broker.replica.MetadataCache;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -41,24 +41,19 @@ final class Departures {
     private static final short FIRST_WITH_SEVERAL_MEMBERS = 3;
     private static final Logger LOG = LoggerFactory.getLogger(Departures.class);
 
-    private final MetadataCache metadata;
     private final MemberSessions sessions;
     private final GroupRebalance rebalance;
     private final ExpressionSearches searches;
-    private final ClassicGroups classic;
+    private final GroupConversions conversions;
     private final GroupWriter writer;
-    private final boolean mayDowngrade;
 
-    /** @param mayDowngrade whether a group becomes a classic one if only members with that protocol are left */
-    Departures(MetadataCache metadata, MemberSessions sessions, GroupRebalance rebalance,
-            ExpressionSearches searches, ClassicGroups classic, GroupWriter writer, boolean mayDowngrade) {
-        this.metadata = metadata;
+    Departures(MemberSessions sessions, GroupRebalance rebalance, ExpressionSearches searches,
+            GroupConversions conversions, GroupWriter writer) {
         this.sessions = sessions;
         this.rebalance = rebalance;
         this.searches = searches;
-        this.classic = classic;
+        this.conversions = conversions;
         this.writer = writer;
-        this.mayDowngrade = mayDowngrade;
     }
 
     void leave(ConsumerHeartbeat heartbeat, CoordinatorStep<GroupsState, GroupRecord> step) {
@@ -74,29 +69,30 @@ final class Departures {
         if (body.memberEpoch() == MemberAssignment.LEFT_FOR_A_WHILE)
             pause(change, body.memberId());
         else
-            remove(change, body.memberId(), step);
+            remove(change, Set.of(body.memberId()), step);
         ConsumerGroupHeartbeatResponseData response = new ConsumerGroupHeartbeatResponseData()
                 .setMemberId(body.memberId()).setMemberEpoch(body.memberEpoch());
         writer.append(change, step, heartbeat.respondingWith(response));
     }
 
-    /** Keeps the partitions of a static member that will return within its session. */
+    /** Keeps the partitions of a static member that will return within its session, but for those that it had to give up. */
     private static void pause(GroupChange change, String memberId) {
         MemberAssignment now = change.group().assignment(memberId);
         change.add(new AssignmentChanged(change.groupId(), memberId,
                 new MemberAssignment(MemberAssignment.LEFT_FOR_A_WHILE, MemberAssignment.LEFT_FOR_A_WHILE,
-                        now.phase(), now.assigned(), now.revoking())));
+                        Phase.STABLE, now.assigned(), AssignedPartitions.NONE)));
     }
 
-    private void remove(GroupChange change, String memberId, CoordinatorStep<GroupsState, GroupRecord> step) {
-        change.remove(memberId);
+    private void remove(GroupChange change, Set<String> memberIds,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        for (String memberId : memberIds) {
+            change.remove(memberId);
+            sessions.end(change.groupId(), memberId, step);
+        }
         change.dropUnusedExpressions()
                 .forEach(each -> searches.forget(new Search(change.groupId(), each)));
-        sessions.end(change.groupId(), memberId, step);
-        if (mayDowngrade && ProtocolConversion.isClassic(change.group())) {
-            downgrade(change, step);
+        if (conversions.downgradeAfterDeparture(change, step))
             return;
-        }
         SortedSet<String> topics = LiveGroup.subscribed(change.group());
         rebalance.update(change, true, topics, step.wallMs());
         LiveGroup left = sessions.group(change.groupId());
@@ -104,42 +100,38 @@ final class Departures {
             left.subscribe(topics);
     }
 
-    /** Turns the group into a classic one, whose members distribute the partitions anew. */
-    private void downgrade(GroupChange change, CoordinatorStep<GroupsState, GroupRecord> step) {
-        StoredGroup stored = ProtocolConversion.toClassic(change.group(), metadata.get().topics(),
-                step.wallMs());
-        change.group().members().keySet().forEach(each -> sessions.end(change.groupId(), each, step));
-        change.become(stored);
-        classic.adopt(change.groupId(), stored, step);
-    }
-
     /** Handles LeaveGroup, by which members with the classic protocol leave and operators remove static ones. */
     void leave(StoredConsumerGroup group, LeaveGroupRequestData request, short version,
             Consumer<LeaveGroupResponseData> reply, CoordinatorStep<GroupsState, GroupRecord> step) {
         List<MemberIdentity> named = version >= FIRST_WITH_SEVERAL_MEMBERS ? request.members()
                 : List.of(new MemberIdentity().setMemberId(request.memberId()));
-        GroupChange change = new GroupChange(request.groupId(), group);
+        Set<String> leaving = new LinkedHashSet<>();
         LeaveGroupResponseData response = new LeaveGroupResponseData();
         for (MemberIdentity each : named) {
             String memberId = each.memberId().isEmpty()
-                    ? Objects.requireNonNullElse(change.group().memberOf(each.groupInstanceId()), "")
+                    ? Objects.requireNonNullElse(group.memberOf(each.groupInstanceId()), "")
                     : each.memberId();
-            boolean isKnown = change.group().members().containsKey(memberId);
-            if (isKnown)
-                remove(change, memberId, step);
-            Errors error = isKnown ? Errors.NONE : Errors.UNKNOWN_MEMBER_ID;
+            Errors error = ClassicMembers.identify(group, memberId, each.groupInstanceId());
+            if (error == Errors.NONE)
+                leaving.add(memberId);
             if (version >= FIRST_WITH_SEVERAL_MEMBERS)
                 response.members().add(new MemberResponse().setMemberId(each.memberId())
                         .setGroupInstanceId(each.groupInstanceId()).setErrorCode(error.code()));
             else
                 response.setErrorCode(error.code());
         }
-        if (change.records().isEmpty())
+        if (leaving.isEmpty())
             reply.accept(response);
         else
-            writer.append(change, step, (error, _) -> reply.accept(error == Errors.NONE ? response
-                    : new LeaveGroupResponseData().setErrorCode(
-                            AppendErrors.toClient(error, Errors.UNKNOWN_SERVER_ERROR).code())));
+            leave(new GroupChange(request.groupId(), group), leaving, response, reply, step);
+    }
+
+    private void leave(GroupChange change, Set<String> memberIds, LeaveGroupResponseData response,
+            Consumer<LeaveGroupResponseData> reply, CoordinatorStep<GroupsState, GroupRecord> step) {
+        remove(change, memberIds, step);
+        writer.append(change, step, (error, _) -> reply.accept(error == Errors.NONE ? response
+                : new LeaveGroupResponseData().setErrorCode(
+                        AppendErrors.toClient(error, Errors.UNKNOWN_SERVER_ERROR).code())));
     }
 
     /** Removes a member whose session has expired. */
@@ -161,11 +153,11 @@ final class Departures {
                     });
     }
 
-    /** Removes a member with the classic protocol that was told to join again, and has not in time. */
+    /** Removes a member with the classic protocol that has not joined again, or not synced, in time. */
     void onRejoin(Rejoin timer, CoordinatorStep<GroupsState, GroupRecord> step) {
         LiveGroup group = sessions.group(timer.groupId());
         if (group != null && group.endRejoin(timer.memberId()))
-            expel(timer.groupId(), timer.memberId(), "a member did not join again in time", step,
+            expel(timer.groupId(), timer.memberId(), "a member did not join again or sync in time", step,
                     (_, _) -> {});
     }
 
@@ -178,7 +170,7 @@ final class Departures {
         }
         LOG.info("Group {}: {}", new RebalanceReason(groupId), new RebalanceReason(why, memberId, null));
         GroupChange change = new GroupChange(groupId, group);
-        remove(change, memberId, step);
+        remove(change, Set.of(memberId), step);
         writer.append(change, step, then);
     }
 }

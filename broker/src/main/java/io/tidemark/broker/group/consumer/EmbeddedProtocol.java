@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * have names; those that do not exist are left out.
  */
 final class EmbeddedProtocol {
+    /** The protocol type of consumers. */
+    static final String TYPE = "consumer";
+
     /** All clients read this version of an assignment; later ones have the same fields. */
     private static final short ASSIGNMENT_VERSION = 0;
 
@@ -30,6 +33,13 @@ final class EmbeddedProtocol {
      * @param owned the partitions that the member keeps while it joins again
      */
     record Subscribed(List<String> topics, PartitionSet owned, @Nullable String rackId) {}
+
+    /**
+     * An assignment.
+     *
+     * @param hasUserData whether the assignor has added data of its own, which the coordinator cannot compute
+     */
+    record Assigned(PartitionSet partitions, boolean hasUserData) {}
 
     private EmbeddedProtocol() {}
 
@@ -53,18 +63,20 @@ final class EmbeddedProtocol {
     }
 
     /** Reads an assignment; null if it is not one of a consumer. */
-    static @Nullable PartitionSet partitions(ByteString assignment, TopicsImage topics) {
+    static @Nullable Assigned partitions(ByteString assignment, TopicsImage topics) {
         if (assignment.isEmpty())
-            return PartitionSet.EMPTY;
+            return new Assigned(PartitionSet.EMPTY, false);
         ByteBuffer bytes = assignment.asReadOnlyByteBuffer();
         try {
             if (bytes.getShort() < 0)
                 return null;
             Map<Uuid, List<Integer>> assigned = new HashMap<>();
-            new ConsumerProtocolAssignment(new ByteBufferAccessor(bytes), ASSIGNMENT_VERSION)
-                    .assignedPartitions()
+            ConsumerProtocolAssignment read = new ConsumerProtocolAssignment(new ByteBufferAccessor(bytes),
+                    ASSIGNMENT_VERSION);
+            read.assignedPartitions()
                     .forEach(each -> add(assigned, each.topic(), each.partitions(), topics));
-            return PartitionSet.of(assigned);
+            return new Assigned(PartitionSet.of(assigned),
+                    read.userData() != null && read.userData().hasRemaining());
         } catch (RuntimeException damaged) {
             return null;
         }

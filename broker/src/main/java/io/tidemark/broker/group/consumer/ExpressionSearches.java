@@ -1,6 +1,7 @@
 package io.tidemark.broker.group.consumer;
 
-import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+import io.tidemark.broker.coordinator.ClientPattern;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.group.consumer.ConsumerTimer.Search;
 import io.tidemark.broker.group.member.GroupRefusal;
@@ -8,6 +9,8 @@ import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.ResolvedExpression;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.config.key.GroupKeys;
+import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicsImage;
 import java.util.ArrayList;
@@ -21,30 +24,45 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the topics that match the regular expressions of members. A search goes on in slices, so that a cluster with
+ * Finds the topics that match the regular expressions of members, again after topics or ACLs have changed. A search goes on in slices, so that a cluster with
  * many topics does not keep the shard from its other work; the heartbeats that need its result wait for it.
  */
 final class ExpressionSearches {
-    /** How many names are compared in one step; it takes some milliseconds. */
+    /** The most names that are compared in one step; it takes some milliseconds. */
     static final int NAMES_PER_STEP = 10_000;
 
-    /** How old a result may be in a cluster with more topics than one step can compare. */
+    /** The most work of one step, as names times the size of the expression. */
+    static final int WORK_PER_STEP = 500_000;
+
+    /** How long the result of a search that took several steps is used, although topics or ACLs have changed. */
     static final long MAX_AGE_MS = 10_000;
 
-    /** The result of a search, and the metadata in which it was made. */
-    private record Found(ResolvedExpression result, TopicsImage topics, long atMs) {}
+    /**
+     * The result of a search, and the metadata in which it was made.
+     *
+     * @param tookSteps whether the search took more than one step
+     */
+    private record Found(ResolvedExpression result, TopicsImage topics, AccessImage access, long atMs,
+            boolean tookSteps) {
+        @SuppressWarnings("ReferenceEquality") // An unchanged image is the same object.
+        private boolean isCurrent(ClusterImage newest) {
+            return topics.hasSameNames(newest.topics()) && access == newest.access();
+        }
+    }
 
     /** A search that has not ended. */
     private static final class Running {
-        private final Pattern pattern;
+        private final ClientPattern pattern;
+        private final int namesPerStep;
         private final ClusterImage image;
         private final Predicate<String> isVisible;
         private final Iterator<String> names;
         private final List<String> matches = new ArrayList<>();
         private final List<ConsumerHeartbeat> waiting = new ArrayList<>();
 
-        private Running(String expression, ClusterImage image, Predicate<String> isVisible) {
-            this.pattern = Pattern.compile(expression);
+        private Running(ClientPattern pattern, ClusterImage image, Predicate<String> isVisible) {
+            this.pattern = pattern;
+            this.namesPerStep = Math.clamp(WORK_PER_STEP / pattern.size(), 1, NAMES_PER_STEP);
             this.image = image;
             this.isVisible = isVisible;
             this.names = image.topics().names().iterator();
@@ -52,7 +70,7 @@ final class ExpressionSearches {
 
         /** Compares the next names; returns whether these were the last ones. */
         private boolean advance() {
-            for (int i = 0; i < NAMES_PER_STEP && names.hasNext(); i++) {
+            for (int i = 0; i < namesPerStep && names.hasNext(); i++) {
                 String name = names.next();
                 if (pattern.matches(name) && isVisible.test(name))
                     matches.add(name);
@@ -62,6 +80,7 @@ final class ExpressionSearches {
     }
 
     private final MetadataCache metadata;
+    private final int refreshIntervalMs;
     private final BiConsumer<ConsumerHeartbeat, CoordinatorStep<GroupsState, GroupRecord>> resume;
     private final Map<Search, Running> running = new HashMap<>();
     private final Map<Search, Found> found = new HashMap<>();
@@ -71,6 +90,8 @@ final class ExpressionSearches {
             BiConsumer<ConsumerHeartbeat, CoordinatorStep<GroupsState, GroupRecord>> resume) {
         this.metadata = metadata;
         this.resume = resume;
+        refreshIntervalMs = metadata.settings().broker().file()
+                .get(GroupKeys.GROUP_CONSUMER_REGEX_REFRESH_INTERVAL_MS);
     }
 
     /** Returns the topics that match; null if they must be searched first. */
@@ -79,9 +100,9 @@ final class ExpressionSearches {
         Found last = found.get(search);
         if (last == null)
             return null;
-        ClusterImage newest = metadata.get();
-        boolean isCurrent = last.topics().hasSameNames(newest.topics());
-        boolean isRecent = newest.topics().size() > NAMES_PER_STEP && nowMs - last.atMs() < MAX_AGE_MS;
+        // A search has the rights of one member, which may have left since.
+        boolean isCurrent = last.isCurrent(metadata.get()) && nowMs - last.atMs() < refreshIntervalMs;
+        boolean isRecent = last.tookSteps() && nowMs - last.atMs() < MAX_AGE_MS;
         return isCurrent || isRecent ? last.result() : null;
     }
 
@@ -92,9 +113,14 @@ final class ExpressionSearches {
             known.waiting.add(heartbeat);
             return;
         }
-        Running begun = new Running(search.expression(), metadata.get(), heartbeat.isVisible());
-        begun.waiting.add(heartbeat);
-        running.put(search, begun);
+        try {
+            Running begun = new Running(ClientPattern.compile(search.expression()), metadata.get(),
+                    heartbeat.isVisible());
+            begun.waiting.add(heartbeat);
+            running.put(search, begun);
+        } catch (PatternSyntaxException e) {
+            heartbeat.refuse(HeartbeatFields.invalidExpression(search.expression(), e.getDescription()));
+        }
         advance(search, step);
     }
 
@@ -103,14 +129,21 @@ final class ExpressionSearches {
         Running current = running.get(search);
         if (current == null)
             return;
-        if (!current.advance()) {
-            step.setTimer(search, 0);
+        try {
+            if (!current.advance()) {
+                step.setTimer(search, 0);
+                return;
+            }
+        } catch (PatternSyntaxException e) {
+            running.remove(search);
+            current.waiting.forEach(each -> each
+                    .refuse(HeartbeatFields.invalidExpression(search.expression(), e.getDescription())));
             return;
         }
         running.remove(search);
-        found.put(search, new Found(
-                new ResolvedExpression(current.matches, current.image.endOffset(), step.wallMs()),
-                current.image.topics(), step.nowMs()));
+        ClusterImage image = current.image;
+        found.put(search, new Found(new ResolvedExpression(current.matches, image.endOffset(), step.wallMs()),
+                image.topics(), image.access(), step.nowMs(), image.topics().size() > current.namesPerStep));
         current.waiting.forEach(each -> resume.accept(each, step));
     }
 

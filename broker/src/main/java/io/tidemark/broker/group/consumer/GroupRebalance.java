@@ -14,7 +14,6 @@ import io.tidemark.broker.group.state.PartitionSet;
 import io.tidemark.broker.group.state.ResolvedExpression;
 import io.tidemark.broker.group.state.StoredConsumerGroup;
 import io.tidemark.broker.replica.MetadataCache;
-import io.tidemark.common.metadata.image.ClusterImage;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -48,9 +47,7 @@ final class GroupRebalance {
      */
     void update(GroupChange change, boolean hasChanged, SortedSet<String> names, long wallMs) {
         StoredConsumerGroup group = change.group();
-        ClusterImage image = metadata.get();
-        SubscribedPartitions partitions = SubscribedPartitions.of(image, names,
-                group.members().values().stream().anyMatch(each -> each.rackId() != null));
+        SubscribedPartitions partitions = SubscribedPartitions.of(metadata.get(), names, group);
         long hash = partitions.hash();
         boolean isNew = group.epoch() == 0;
         if (isNew || hasChanged || hash != group.topicsHash()) {

@@ -1,7 +1,7 @@
 package io.tidemark.broker.group.consumer;
 
-import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.tidemark.broker.coordinator.ClientPattern;
 import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.member.SenderIdentity;
@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the fields of a heartbeat, without regard to the group. */
 final class HeartbeatFields {
-    /** The longest regular expression; a compiled one takes a multiple of that. */
-    static final int MAX_EXPRESSION_CHARS = 1_000;
-
     /** From this version on the client generates the member id. */
     private static final short FIRST_WITH_OWN_ID = 1;
 
@@ -78,18 +75,19 @@ final class HeartbeatFields {
     private static Optional<GroupRefusal> checkExpression(@Nullable String expression) {
         if (expression == null || expression.isEmpty())
             return Optional.empty();
-        if (expression.length() > MAX_EXPRESSION_CHARS)
-            return invalid("The SubscribedTopicRegex has more than " + MAX_EXPRESSION_CHARS + " characters.");
+        if (!FieldWriter.fits(expression))
+            return Optional
+                    .of(invalidExpression(expression, "it has more than " + Short.MAX_VALUE + " bytes"));
         try {
-            Pattern.compile(expression);
+            ClientPattern.compile(expression);
             return Optional.empty();
         } catch (PatternSyntaxException e) {
-            return invalid("SubscribedTopicRegex `" + expression + "` is not a valid regular expression: "
-                    + e.getDescription() + ".");
+            return Optional.of(invalidExpression(expression, e.getDescription()));
         }
     }
 
-    private static Optional<GroupRefusal> invalid(String why) {
-        return Optional.of(new GroupRefusal(Errors.INVALID_REGULAR_EXPRESSION, why));
+    static GroupRefusal invalidExpression(String expression, String why) {
+        return new GroupRefusal(Errors.INVALID_REGULAR_EXPRESSION,
+                "SubscribedTopicRegex `" + expression + "` is not a valid regular expression: " + why + ".");
     }
 }

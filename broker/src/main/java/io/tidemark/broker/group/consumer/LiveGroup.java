@@ -27,12 +27,12 @@ final class LiveGroup {
         return reports;
     }
 
-    /** Notes that a member with the classic protocol must join again; returns false if that is known. */
+    /** Notes that a member with the classic protocol must join again or sync; returns false if that is known. */
     boolean beginRejoin(String memberId) {
         return rejoining.add(memberId);
     }
 
-    /** Notes that a member has joined again; returns false if it did not have to. */
+    /** Notes that a member has joined again or synced; returns false if it did not have to. */
     boolean endRejoin(String memberId) {
         return rejoining.remove(memberId);
     }

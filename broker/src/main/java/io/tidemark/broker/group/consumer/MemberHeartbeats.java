@@ -30,17 +30,16 @@ final class MemberHeartbeats {
     private final MemberUpdates updates;
     private final ExpressionSearches searches;
     private final GroupWriter writer;
-    private final int maxSize;
+    private final GroupAdmission admission;
 
-    /** @param maxSize the most members of a group */
     MemberHeartbeats(GroupConfigs configs, MemberSessions sessions, MemberUpdates updates,
-            ExpressionSearches searches, GroupWriter writer, int maxSize) {
+            ExpressionSearches searches, GroupWriter writer, GroupAdmission admission) {
         this.configs = configs;
         this.sessions = sessions;
         this.updates = updates;
         this.searches = searches;
         this.writer = writer;
-        this.maxSize = maxSize;
+        this.admission = admission;
     }
 
     void handle(ConsumerHeartbeat heartbeat, CoordinatorStep<GroupsState, GroupRecord> step) {
@@ -92,9 +91,7 @@ final class MemberHeartbeats {
             return new GroupRefusal(Errors.GROUP_ID_NOT_FOUND, "Consumer group " + groupId + " not found.");
         if (sender.refusal() != null)
             return sender.refusal();
-        return before != null || group.members().size() < maxSize ? null
-                : new GroupRefusal(Errors.GROUP_MAX_SIZE_REACHED,
-                        "The consumer group has reached its maximum capacity of " + maxSize + " members.");
+        return before != null ? null : admission.refusalToGrow(group.members().size());
     }
 
     /** Returns the member as its heartbeat describes it; what that leaves out is as before. */

@@ -9,6 +9,7 @@ import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredConsumerGroup;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The sessions of members: one that sends no heartbeat for its session timeout is removed. */
@@ -48,6 +49,19 @@ final class MemberSessions {
         deadlines.end(groupId, memberId, step);
         if (deadlines.count(groupId) == 0)
             groups.remove(groupId);
+    }
+
+    /** Gives a classic member with a session its rebalance timeout for its next step, unless that time runs already. */
+    void beginDeadline(String groupId, String memberId, ConsumerMember member,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        if (Objects.requireNonNull(groups.get(groupId)).beginRejoin(memberId))
+            step.setTimer(new ConsumerTimer.Rejoin(groupId, memberId), member.rebalanceTimeoutMs());
+    }
+
+    /** Called when a classic member with a session has joined or synced. */
+    void endDeadline(String groupId, String memberId, CoordinatorStep<GroupsState, GroupRecord> step) {
+        if (Objects.requireNonNull(groups.get(groupId)).endRejoin(memberId))
+            step.cancelTimer(new ConsumerTimer.Rejoin(groupId, memberId));
     }
 
     /** Gives sessions to all members of a group that have none, after a change of the group has failed. */

@@ -38,16 +38,19 @@ final class MemberUpdates {
     MemberAssignment add(GroupChange change, MemberUpdate update,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         String memberId = update.memberId();
-        ConsumerMember before = change.group().members()
-                .get(Objects.requireNonNullElse(update.replaced(), memberId));
+        StoredConsumerGroup group = change.group();
+        ConsumerMember before = group.members().get(Objects.requireNonNullElse(update.replaced(), memberId));
+        ConsumerMember after = update.member();
+        // The member's record comes first: if it is too large for the log, nothing else changes.
+        if (!after.equals(group.members().get(memberId)))
+            change.add(new MemberChanged(change.groupId(), memberId, after));
         if (update.replaced() != null)
             replace(change, update.replaced(), memberId, step);
-        ConsumerMember after = update.member();
-        if (!after.equals(change.group().members().get(memberId)))
-            change.add(new MemberChanged(change.groupId(), memberId, after));
         boolean hasNewTopics = hasNewTopics(change, update);
         boolean hasChanged = before == null ? !after.topics().isEmpty() || !after.expression().isEmpty()
-                : !before.hasSubscriptionOf(after) || !Objects.equals(before.rackId(), after.rackId());
+                : !before.hasSubscriptionOf(after) || !Objects.equals(before.rackId(), after.rackId())
+                        || (!Objects.equals(before.assignor(), after.assignor())
+                                && !rebalance.assignor(group).equals(rebalance.assignor(change.group())));
         LiveGroup live = sessions.renew(change.groupId(), memberId, after, step);
         if (update.owned() != null)
             live.reports().report(memberId, update.owned());

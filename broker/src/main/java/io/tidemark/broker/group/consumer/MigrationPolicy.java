@@ -20,4 +20,9 @@ enum MigrationPolicy {
     boolean mayDowngrade() {
         return this == DOWNGRADE || this == BIDIRECTIONAL;
     }
+
+    /** Whether a member may join a consumer group with the classic protocol. */
+    boolean admitsClassicMembers() {
+        return this != DISABLED;
+    }
 }

@@ -1,5 +1,7 @@
 package io.tidemark.broker.group.consumer;
 
+import io.tidemark.broker.group.classic.ConvertedGroup;
+import io.tidemark.broker.group.classic.Protocols;
 import io.tidemark.broker.group.consumer.EmbeddedProtocol.Subscribed;
 import io.tidemark.broker.group.state.AssignedPartitions;
 import io.tidemark.broker.group.state.ConsumerGroupRecord.AssignmentChanged;
@@ -19,35 +21,34 @@ import io.tidemark.broker.group.state.PartitionSet;
 import io.tidemark.broker.group.state.StoredConsumerGroup;
 import io.tidemark.broker.group.state.StoredGroup;
 import io.tidemark.broker.group.state.StoredMember;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicsImage;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Turns a group with members from the classic protocol to the newer one, and back. The members keep their ids, their
  * partitions and the group's offsets. Pure functions.
  */
 final class ProtocolConversion {
-    private static final String CONSUMERS = "consumer";
-
     private ProtocolConversion() {}
 
-    /** Returns the records that turn a classic group to the newer protocol; null if its members are not consumers. */
-    static @Nullable GroupChange toConsumers(String groupId, StoredGroup classic, GroupsState newest,
-            TopicsImage topics) {
-        if (!classic.protocolType().equals(CONSUMERS))
-            return null;
-        int epoch = Math.max(1, classic.generation());
+    /** Returns the records that convert a classic group which {@link GroupAdmission} has accepted. */
+    static GroupChange toConsumers(String groupId, ConvertedGroup classic, GroupsState newest,
+            ClusterImage image) {
+        int epoch = Math.max(1, classic.stored().generation());
         GroupChange change = GroupChange.begin(groupId, StoredConsumerGroup.NOTHING, newest);
-        for (StoredMember each : classic.members()) {
-            Subscribed subscribed = EmbeddedProtocol.subscription(each.subscription(), topics);
-            PartitionSet assigned = EmbeddedProtocol.partitions(each.assignment(), topics);
-            if (subscribed == null || assigned == null)
-                return null;
-            Classic protocols = new Classic(each.sessionTimeoutMs(), List.of(
-                    new Protocol(Objects.requireNonNullElse(classic.protocol(), ""), each.subscription())));
+        for (StoredMember each : classic.stored().members()) {
+            Subscribed subscribed = Objects
+                    .requireNonNull(EmbeddedProtocol.subscription(each.subscription(), image.topics()));
+            PartitionSet assigned = Objects
+                    .requireNonNull(EmbeddedProtocol.partitions(each.assignment(), image.topics()))
+                    .partitions();
+            Classic protocols = new Classic(each.sessionTimeoutMs(),
+                    classic.protocols(each.memberId()).all());
             change.add(new MemberChanged(groupId, each.memberId(), new ConsumerMember(each.instanceId(),
                     subscribed.rackId(), each.clientId(), each.clientHost(), subscribed.topics(), "",
                     each.rebalanceTimeoutMs(), null, protocols)));
@@ -55,34 +56,52 @@ final class ProtocolConversion {
             change.add(new AssignmentChanged(groupId, each.memberId(), new MemberAssignment(epoch, epoch,
                     Phase.STABLE, AssignedPartitions.since(epoch, assigned), AssignedPartitions.NONE)));
         }
-        change.add(new EpochChanged(groupId, new GroupEpoch(epoch, 0)));
+        long hash = classic.isStable() ? hashIfComplete(change.group(), image) : 0;
+        change.add(new EpochChanged(groupId, new GroupEpoch(epoch, hash)));
         change.add(new TargetCompleted(groupId, new TargetEpoch(epoch, 0)));
         return change;
     }
 
-    /** Whether all members of a group use the classic protocol. */
-    static boolean isClassic(StoredConsumerGroup group) {
-        return !group.members().isEmpty()
-                && group.members().values().stream().allMatch(each -> each.classic() != null);
+    /**
+     * Returns the hash of the subscribed topics if each of their partitions has a member, so that the group keeps its
+     * assignment. Otherwise returns 0, which makes the next heartbeat distribute them.
+     */
+    private static long hashIfComplete(StoredConsumerGroup group, ClusterImage image) {
+        SubscribedPartitions subscribed = SubscribedPartitions.of(image, LiveGroup.subscribed(group), group);
+        PartitionSet assigned = group.members().keySet().stream().map(group::target)
+                .reduce(PartitionSet.EMPTY, PartitionSet::plus);
+        boolean isComplete = subscribed.topics().values().stream()
+                .allMatch(each -> assigned.numbers(each.id()).size() == each.partitions().size());
+        return isComplete ? subscribed.hash() : 0;
     }
 
     /**
      * Returns a group whose members all use the classic protocol as a classic group. Its generation is the newest epoch
      * that a member knows, so that the member joins again in an orderly way.
      */
-    static StoredGroup toClassic(StoredConsumerGroup group, TopicsImage topics, long wallMs) {
+    static ConvertedGroup toClassic(StoredConsumerGroup group, String leader, TopicsImage topics,
+            long wallMs) {
+        Map<String, Protocols> protocols = new HashMap<>();
+        group.members().keySet()
+                .forEach(each -> protocols.put(each, new Protocols(classic(group, each).protocols())));
+        List<String> preferred = classic(group, leader).protocols().stream().map(Protocol::name).toList();
+        String common = preferred.stream()
+                .filter(name -> protocols.values().stream().allMatch(each -> each.has(name)))
+                .findFirst().orElse(preferred.getFirst());
         List<StoredMember> members = new ArrayList<>();
-        group.members().forEach((memberId, member) -> {
-            Classic classic = Objects.requireNonNull(member.classic());
-            members.add(new StoredMember(memberId, member.instanceId(), member.clientId(),
-                    member.clientHost(), member.rebalanceTimeoutMs(), classic.sessionTimeoutMs(),
-                    classic.protocols().getFirst().subscription(),
-                    EmbeddedProtocol.assignment(group.assignment(memberId).assigned().all(), topics)));
-        });
-        Classic first = Objects.requireNonNull(group.members().firstEntry().getValue().classic());
-        int generation = group.members().keySet().stream().mapToInt(each -> group.assignment(each).epoch())
-                .max().orElse(1);
-        return new StoredGroup(CONSUMERS, generation, first.protocols().getFirst().name(),
-                group.members().firstKey(), wallMs, members);
+        group.members().forEach((memberId,
+                member) -> members.add(new StoredMember(memberId, member.instanceId(), member.clientId(),
+                        member.clientHost(), member.rebalanceTimeoutMs(),
+                        classic(group, memberId).sessionTimeoutMs(),
+                        Objects.requireNonNull(protocols.get(memberId)).subscription(common),
+                        EmbeddedProtocol.assignment(group.assignment(memberId).assigned().all(), topics))));
+        int generation = group.members().keySet().stream().mapToInt(group::memberEpoch).max().orElse(1);
+        return new ConvertedGroup(
+                new StoredGroup(EmbeddedProtocol.TYPE, generation, common, leader, wallMs, members),
+                protocols, Reconciliation.isComplete(group));
+    }
+
+    private static Classic classic(StoredConsumerGroup group, String memberId) {
+        return Objects.requireNonNull(Objects.requireNonNull(group.members().get(memberId)).classic());
     }
 }

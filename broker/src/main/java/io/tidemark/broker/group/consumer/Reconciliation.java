@@ -39,6 +39,12 @@ final class Reconciliation {
                 AssignedPartitions.NONE);
     }
 
+    /** Whether all members have their targets of the group's newest epoch. */
+    static boolean isComplete(StoredConsumerGroup group) {
+        return group.members().keySet().stream().map(group::assignment)
+                .allMatch(each -> each.phase() == Phase.STABLE && each.epoch() == group.epoch());
+    }
+
     /** Whether the member has any of these partitions, as far as it is known. */
     private static boolean has(@Nullable PartitionSet owned, AssignedPartitions partitions) {
         return !partitions.all().isEmpty() && (owned == null || !owned.and(partitions.all()).isEmpty());

@@ -1,6 +1,7 @@
 package io.tidemark.broker.group.consumer;
 
 import io.tidemark.broker.group.assignor.Subscriptions.Partitions;
+import io.tidemark.broker.group.state.StoredConsumerGroup;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -34,6 +35,11 @@ public record SubscribedPartitions(ClusterImage image, SortedMap<String, TopicIm
                 topics.put(name, topic);
         }
         return new SubscribedPartitions(image, topics, hasRacks);
+    }
+
+    /** As above, for the members of a consumer group. */
+    static SubscribedPartitions of(ClusterImage image, SortedSet<String> names, StoredConsumerGroup group) {
+        return of(image, names, group.members().values().stream().anyMatch(each -> each.rackId() != null));
     }
 
     /**

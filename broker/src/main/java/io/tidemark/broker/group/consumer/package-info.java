@@ -9,6 +9,9 @@
  *       {@code GroupRebalance}  members or topics have changed: a new epoch, and a new target for each member
  *       {@code Reconciliation}  the member's next step from what it has to what it should have
  *     -> records -> broker.coordinator -> response, once they are committed
+ *
+ *   JoinGroup, SyncGroup, Heartbeat -> {@code ClassicJoins}, {@code ClassicMembers}: classic members of such a group
+ *       {@code GroupAdmission}  limits and migration policy      {@code GroupConversions}  upgrade and downgrade
  * </pre>
  *
  * <p><b>State.</b> All of it is in the log ({@link io.tidemark.broker.group.state.StoredConsumerGroup}), except the

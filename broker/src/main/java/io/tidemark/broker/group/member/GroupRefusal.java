@@ -10,6 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param why a sentence, which is Kafka's, since operators search for it; null if the error says all
  */
 public record GroupRefusal(Errors error, @Nullable String why) {
+    /** The most characters of a sentence, which may quote ids that alone fill a string of the protocol. */
+    private static final int MAX_CHARS = 2_000;
+
+    public GroupRefusal {
+        if (why != null && why.length() > MAX_CHARS)
+            why = why.substring(0, MAX_CHARS / 2) + "..." + why.substring(why.length() - MAX_CHARS / 2);
+    }
+
     public static GroupRefusal invalid(String why) {
         return new GroupRefusal(Errors.INVALID_REQUEST, why);
     }

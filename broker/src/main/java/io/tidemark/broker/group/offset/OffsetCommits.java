@@ -127,7 +127,7 @@ final class OffsetCommits {
 
     /** The setting's name says bytes, but Kafka compares characters, too. */
     private boolean isMetadataTooLarge(OffsetCommitRequestPartition partition) {
-        return metadata(partition).length() > metadataMaxBytes;
+        return metadata(partition).length() > metadataMaxBytes || !FieldWriter.fits(metadata(partition));
     }
 
     private Errors partitionError(OffsetCommitRequestPartition partition, Errors ofRecords) {

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,11 @@ public final class StoredConsumerGroup implements Roster {
     /** The wall-clock time of that distribution. */
     public long targetTimestampMs() {
         return target.timestampMs();
+    }
+
+    /** The wall-clock time at which the last member left, which always completes a distribution; empty with members. */
+    public OptionalLong emptySinceMs() {
+        return members.isEmpty() ? target.timestamp() : OptionalLong.empty();
     }
 
     @Override

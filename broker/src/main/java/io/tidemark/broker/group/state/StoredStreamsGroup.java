@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,11 @@ public record StoredStreamsGroup(StreamsEpoch groupEpoch, TargetEpoch target,
     /** The group's epoch for which the tasks have been distributed. */
     public int targetEpoch() {
         return target.epoch();
+    }
+
+    /** The wall-clock time at which the last member left, which always completes a distribution; empty with members. */
+    public OptionalLong emptySinceMs() {
+        return members.isEmpty() ? target.timestamp() : OptionalLong.empty();
     }
 
     @Override

@@ -13,6 +13,8 @@ import io.tidemark.common.metadata.image.TopicsImage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.EndpointToPartitions;
@@ -41,6 +43,7 @@ final class LiveApplication {
     }
 
     private final Map<String, StateOffsets> offsets = new HashMap<>();
+    private final Map<String, WarmupProgress> warmups = new HashMap<>();
     private final MemberReports<Tasks> reports = new MemberReports<>();
     private @Nullable Planned planned;
     private @Nullable Endpoints endpoints;
@@ -79,17 +82,22 @@ final class LiveApplication {
     }
 
     /**
-     * Notes what a member says of its state.
+     * Notes what a member says of its state; what its heartbeat leaves out is as before.
      *
-     * @param told null if it is as before
-     * @param ends null if they are as before
+     * @param assigned the tasks that the member has been given
      */
-    void report(String memberId, @Nullable Map<TaskId, Long> told, @Nullable Map<TaskId, Long> ends) {
-        if (told == null && ends == null)
-            return;
+    void report(StreamsHeartbeat heartbeat, Tasks assigned, long acceptableLag, long nowMs) {
+        String memberId = heartbeat.body().memberId();
         StateOffsets before = offsets(memberId);
-        offsets.put(memberId, new StateOffsets(told == null ? before.told() : told,
-                ends == null ? before.ends() : ends));
+        StateOffsets reported = new StateOffsets(
+                Objects.requireNonNullElse(StreamsHeartbeat.offsets(heartbeat.body().taskOffsets()),
+                        before.told()),
+                Objects.requireNonNullElse(StreamsHeartbeat.offsets(heartbeat.body().taskEndOffsets()),
+                        before.ends()));
+        Set<TaskId> ended = warmups.computeIfAbsent(memberId, _ -> new WarmupProgress()).update(assigned,
+                reported, acceptableLag, nowMs);
+        offsets.put(memberId, new StateOffsets(reported.told(), reported.ends(),
+                heartbeat.reportsOffsets() ? ended::contains : _ -> true));
     }
 
     StateOffsets offsets(String memberId) {
@@ -99,6 +107,7 @@ final class LiveApplication {
     /** Forgets a member. */
     void remove(String memberId) {
         offsets.remove(memberId);
+        warmups.remove(memberId);
         reports.forget(memberId);
     }
 

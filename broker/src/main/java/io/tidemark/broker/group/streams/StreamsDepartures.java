@@ -17,6 +17,7 @@ import io.tidemark.broker.group.streams.StreamsTimer.FirstMembers;
 import io.tidemark.broker.group.streams.StreamsTimer.Revocation;
 import io.tidemark.broker.group.streams.StreamsTimer.Session;
 import io.tidemark.broker.group.topology.StreamsTopology;
+import io.tidemark.broker.group.topology.Tasks;
 import io.tidemark.broker.replica.MetadataCache;
 import java.util.List;
 import java.util.Objects;
@@ -64,12 +65,12 @@ final class StreamsDepartures {
                 heartbeat.respondingWith(new StreamsHeartbeat.Result(response, List.of())));
     }
 
-    /** Keeps the tasks of a static member that will return within its session. */
+    /** Keeps the tasks of a static member that will return within its session, but for those that it had to give up. */
     private static void pause(StreamsChange change, String memberId) {
         MemberTasks now = change.group().tasks(memberId);
         change.add(new MemberTasksChanged(change.groupId(), memberId,
                 new MemberTasks(MemberAssignment.LEFT_FOR_A_WHILE, MemberAssignment.LEFT_FOR_A_WHILE,
-                        now.phase(), now.assigned(), now.revoking(), now.activeSince())));
+                        Phase.STABLE, now.assigned(), Tasks.NONE, now.activeSince())));
     }
 
     private void remove(StreamsChange change, String memberId,

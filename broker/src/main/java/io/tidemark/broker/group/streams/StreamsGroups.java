@@ -5,6 +5,7 @@ import io.tidemark.broker.group.classic.ClassicGroups;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.member.SenderIdentity;
 import io.tidemark.broker.group.state.GroupMembers;
+import io.tidemark.broker.group.state.GroupMembers.Committer;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.MemberAssignment.Phase;
@@ -132,10 +133,9 @@ public final class StreamsGroups implements GroupMembers {
         return sessions.count(groupId) > 0 && sessions.group(groupId).reads(topic);
     }
 
-    /** Empty, since the log does not have that time; an offset expires by the time of its commit. */
     @Override
     public OptionalLong emptySinceMs(String groupId, GroupsState state) {
-        return OptionalLong.empty();
+        return Objects.requireNonNull(state.streamsGroup(groupId)).emptySinceMs();
     }
 
     /** Nothing to do: all that is left of a group is in the log. */

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record StreamsHeartbeat(GroupClient client, StreamsGroupHeartbeatRequestData body,
         Consumer<Result> callback) implements MemberRequest<StreamsHeartbeat.Result> {
+    private static final short FIRST_WITH_OFFSETS = 1;
+
     /**
      * The response, and what must be done for the group before it can work.
      *
@@ -42,6 +44,11 @@ public record StreamsHeartbeat(GroupClient client, StreamsGroupHeartbeatRequestD
 
     boolean isJoining() {
         return body.memberEpoch() == SenderIdentity.JOINING;
+    }
+
+    /** Whether the client reports the offsets of its state. Kafka Streams before 4.4 has the fields, but never sets them. */
+    boolean reportsOffsets() {
+        return client.version() >= FIRST_WITH_OFFSETS;
     }
 
     /** Whether the client has said what it has, as it does after a request without a response. */

@@ -171,8 +171,8 @@ final class StreamsMemberHeartbeats {
         live.reports().confirm(memberId, heartbeat.body().memberEpoch());
         if (update.owned() != null)
             live.reports().report(memberId, update.owned());
-        live.report(memberId, StreamsHeartbeat.offsets(heartbeat.body().taskOffsets()),
-                StreamsHeartbeat.offsets(heartbeat.body().taskEndOffsets()));
+        live.report(heartbeat, change.group().tasks(memberId).assigned(),
+                configs.acceptableRecoveryLag(groupId), step.nowMs());
         if (heartbeat.body().shutdownApplication())
             live.requestShutdown(memberId);
         if (isFirst)

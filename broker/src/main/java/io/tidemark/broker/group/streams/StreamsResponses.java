@@ -39,7 +39,8 @@ final class StreamsResponses {
         StreamsGroupHeartbeatResponseData response = new StreamsGroupHeartbeatResponseData()
                 .setMemberId(memberId).setMemberEpoch(tasks.epoch())
                 .setHeartbeatIntervalMs(intervalMs(groupId, group, tasks, planned, live, nowMs))
-                .setTaskOffsetIntervalMs(configs.taskOffsetIntervalMs(groupId))
+                .setTaskOffsetIntervalMs(tasks.assigned().roles().containsValue(TaskRole.WARMUP)
+                        ? WarmupProgress.REPORT_INTERVAL_MS : configs.taskOffsetIntervalMs(groupId))
                 .setStatus(statuses(group, heartbeat, planned, live));
         if (heartbeat.client().version() >= FIRST_WITH_TAGS)
             response.setAcceptableRecoveryLag(configs.acceptableRecoveryLag(groupId));

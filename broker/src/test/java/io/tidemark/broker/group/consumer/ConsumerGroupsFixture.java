@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.DescribedGroup;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -33,6 +34,9 @@ final class ConsumerGroupsFixture {
     final MetadataCache metadata;
     final GroupStateMachine groups;
     final SteppedMachine<GroupsState, GroupRecord> machine;
+
+    /** The topics that members may describe. */
+    Predicate<String> isVisible = _ -> true;
 
     ConsumerGroupsFixture(String... config) {
         this(new MetadataCache(NodeConfigs.of(config)), GroupsState.EMPTY, 0);
@@ -83,7 +87,7 @@ final class ConsumerGroupsFixture {
     ConsumerGroupHeartbeatResponseData send(ConsumerGroupHeartbeatRequestData request) {
         AtomicReference<@Nullable ConsumerGroupHeartbeatResponseData> response = new AtomicReference<>();
         machine.step(step -> groups.consumers().heartbeat(new ConsumerHeartbeat(
-                new GroupClient("client", "/10.0.0.7", (short) 1), request, _ -> true, response::set), step));
+                new GroupClient("client", "/10.0.0.7", (short) 1), request, isVisible, response::set), step));
         machine.passMs(0);
         ConsumerGroupHeartbeatResponseData given = response.get();
         if (given == null)

@@ -207,4 +207,24 @@ class ConsumerGroupsTest {
         assertThat(fixture.machine.committed().groupIds()).isEmpty();
         assertThat(Errors.forCode(fixture.describe().errorCode())).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
     }
+
+    @Test
+    void aStaticMemberThatLeavesReleasesWhatItHadToGiveUp() {
+        fixture.topic("a", 4);
+        fixture.send(joining("one", "a").setInstanceId("s"));
+        fixture.send(joining("two", "a"));
+        fixture.send(staying("one", 2, 0, 1, 2, 3));
+
+        fixture.send(staying("one", -2).setInstanceId("s"));
+
+        assertThat(assigned(fixture.send(staying("two", 3)))).isEqualTo(Map.of(id("a"), List.of(2, 3)));
+    }
+
+    @Test
+    void anotherPreferredAssignorBeginsAnEpoch() {
+        begin();
+
+        assertThat(fixture.send(staying("one", 2).setServerAssignor("uniform")).memberEpoch()).isEqualTo(2);
+        assertThat(fixture.send(staying("one", 2).setServerAssignor("range")).memberEpoch()).isEqualTo(3);
+    }
 }

@@ -34,7 +34,8 @@ public final class TestTopics {
         replay(metadata, List.of(Events.topicDeleted(id(topic))));
     }
 
-    private static void replay(MetadataCache metadata, List<MetadataRecord> records) {
+    /** Applies any changes of the metadata. */
+    public static void replay(MetadataCache metadata, List<MetadataRecord> records) {
         ClusterImage image = metadata.get();
         for (MetadataRecord each : records)
             image = image.replay(each);

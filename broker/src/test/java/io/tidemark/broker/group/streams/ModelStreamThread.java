@@ -55,7 +55,10 @@ final class ModelStreamThread extends HeartbeatingMember<Tasks> {
         owned().bySubtopology(TaskRole.WARMUP).forEach((subtopologyId, partitions) -> partitions
                 .forEach(each -> offsets.add(new TaskOffset().setSubtopologyId(subtopologyId)
                         .setPartition(each).setOffset(CHANGES))));
-        request.setTaskOffsets(offsets).setTaskEndOffsets(offsets);
+        request.setTaskOffsets(offsets)
+                .setTaskEndOffsets(world.hasEmptyStore()
+                        ? offsets.stream().map(each -> each.duplicate().setOffset(Long.MAX_VALUE)).toList()
+                        : offsets);
     }
 
     @Override

@@ -32,6 +32,7 @@ import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitReque
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.DescribedGroup;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.Endpoint;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.TaskOffset;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.EndpointToPartitions;
 import org.apache.kafka.common.protocol.Errors;
@@ -44,11 +45,12 @@ class StreamsGroupsTest {
 
     private final MetadataCache metadata = new MetadataCache(NodeConfigs.of());
     private SteppedGroups groups = SteppedGroups.start(metadata, GroupsState.EMPTY, 0);
+    private short version = 1;
 
     private StreamsHeartbeat.@Nullable Result sendAnyhow(StreamsGroupHeartbeatRequestData request) {
         AtomicReference<StreamsHeartbeat.@Nullable Result> result = new AtomicReference<>();
         groups.machine().step(step -> groups.groups().streams().heartbeat(
-                new StreamsHeartbeat(new GroupClient("client", "/host", (short) 1), request, result::set),
+                new StreamsHeartbeat(new GroupClient("client", "/host", version), request, result::set),
                 step));
         return result.get();
     }
@@ -178,6 +180,74 @@ class StreamsGroupsTest {
         assertThat(given(back)).isEqualTo(all);
         assertThat(back.memberEpoch()).isEqualTo(2);
         assertThat(error(staying("one", 2).setInstanceId("i"))).isEqualTo(Errors.FENCED_INSTANCE_ID);
+    }
+
+    /** Lets a second process join, which is to get one task of each subtopology; returns its first response. */
+    private StreamsGroupHeartbeatResponseData scaleOut() {
+        send(owning(staying("one", 2), begin(2)));
+        groups.machine().passMs(DELAY_MS);
+        return send(joining("two", "p2"));
+    }
+
+    private Tasks target(String memberId) {
+        return Objects.requireNonNull(groups.machine().committed().streamsGroup(GROUP)).target(memberId);
+    }
+
+    @Test
+    void aTaskWithAnEmptyStoreMovesAfterAShortWarmUp() {
+        TaskId task = new TaskId("1", 1);
+        StreamsGroupHeartbeatResponseData joined = scaleOut();
+        assertThat(given(joined).has(task, TaskRole.WARMUP)).isTrue();
+        assertThat(joined.taskOffsetIntervalMs()).isEqualTo(WarmupProgress.REPORT_INTERVAL_MS);
+
+        TaskOffset nothing = new TaskOffset().setSubtopologyId("1").setPartition(1);
+        send(staying("two", 3).setTaskOffsets(List.of(nothing))
+                .setTaskEndOffsets(List.of(nothing.duplicate().setOffset(Long.MAX_VALUE))));
+        assertThat(target("two").has(task, TaskRole.WARMUP)).isTrue();
+        groups.machine().passMs(WarmupProgress.SETTLE_MS);
+        send(staying("two", 3));
+
+        assertThat(target("two").has(task, TaskRole.ACTIVE)).isTrue();
+    }
+
+    @Test
+    void clientsThatReportNoOffsetsGetTheirTasksWithoutAWarmUp() {
+        version = 0;
+
+        scaleOut();
+
+        assertThat(target("two").roles().values()).containsExactly(TaskRole.ACTIVE, TaskRole.ACTIVE);
+    }
+
+    @Test
+    void aStaticMemberThatLeavesReleasesWhatItHadToGiveUp() {
+        createAll(1);
+        send(joining("one", "p1").setInstanceId("i"));
+        groups.machine().passMs(DELAY_MS);
+        Tasks all = given(send(staying("one", 1)));
+        groups.machine().passMs(DELAY_MS);
+        send(joining("two", "p2"));
+        send(owning(staying("one", 2), all));
+
+        send(staying("one", -2).setInstanceId("i"));
+
+        assertThat(given(send(staying("two", 3))).roles()).hasSize(1);
+    }
+
+    @Test
+    void theRetentionOfOffsetsBeginsWhenTheLastMemberLeaves() {
+        begin(1);
+        groups.commit(GROUP, "one", 2);
+        while (groups.machine().nowMs() < 2 * SteppedGroups.RETENTION_MS) {
+            groups.machine().passMs(30_000);
+            send(staying("one", 2));
+        }
+        send(staying("one", -1));
+
+        groups.machine().passMs(SteppedGroups.RETENTION_MS - 1);
+        assertThat(groups.machine().committed().offsets(GROUP)).hasSize(1);
+        groups.machine().passMs(SteppedGroups.CHECK_INTERVAL_MS);
+        assertThat(groups.machine().committed().groupIds()).isEmpty();
     }
 
     @Test

@@ -40,18 +40,20 @@ final class StreamsWorld extends GroupSimulation<Tasks, ModelStreamThread> {
     private static final int MAX_PARTITIONS = 12;
 
     private final int standbys;
+    private final boolean hasEmptyStore;
     private final int repartitions;
     private int partitions;
     private @Nullable StoredStreamsGroup checked;
 
     StreamsWorld(long seed) {
-        this(new SeededRandomness(seed), (int) (seed % 3));
+        this(new SeededRandomness(seed), (int) (seed % 3), seed % 4 == 1);
     }
 
-    private StreamsWorld(SeededRandomness random, int standbys) {
+    private StreamsWorld(SeededRandomness random, int standbys, boolean hasEmptyStore) {
         super(random, new MetadataCache(NodeConfigs.of("group.streams.num.standby.replicas=" + standbys,
                 "group.streams.initial.rebalance.delay.ms=" + random.nextInt(2) * 3_000)));
         this.standbys = standbys;
+        this.hasEmptyStore = hasEmptyStore;
         repartitions = random.nextInt(5);
         partitions = 1 + random.nextInt(6);
         TestTopics.createPartitions(metadata(), "a", 0, partitions);
@@ -61,6 +63,11 @@ final class StreamsWorld extends GroupSimulation<Tasks, ModelStreamThread> {
             for (int i = 0; i < count; i++)
                 add(new ModelStreamThread(this, "p" + process + "t" + i, "p" + process, random.oneIn(4)));
         }
+    }
+
+    /** Whether a store is empty, so that members never know the lag of a warm-up. */
+    boolean hasEmptyStore() {
+        return hasEmptyStore;
     }
 
     Topology topology() {

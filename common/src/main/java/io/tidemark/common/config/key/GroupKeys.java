@@ -94,6 +94,10 @@ public final class GroupKeys {
             .list("group.consumer.assignors", "uniform", "range")
             .served()
             .doc("The ways to share out partitions that the broker offers, the preferred one first.");
+    public static final ConfigKey<Integer> GROUP_CONSUMER_REGEX_REFRESH_INTERVAL_MS = TABLE
+            .ms("group.consumer.regex.refresh.interval.ms", 600_000)
+            .atLeast(10_000).served()
+            .doc("How often a regular expression is matched again although no topic or ACL has changed.");
     public static final ConfigKey<String> GROUP_CONSUMER_MIGRATION_POLICY = TABLE
             .text("group.consumer.migration.policy", "bidirectional")
             .oneOfAnyCase("DISABLED", "DOWNGRADE", "UPGRADE", "BIDIRECTIONAL")

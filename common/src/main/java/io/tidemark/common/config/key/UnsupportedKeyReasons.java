@@ -26,7 +26,7 @@ public final class UnsupportedKeyReasons {
         put("it tunes a part of Kafka that does not exist here", """
                 controller.performance.always.log.threshold.ms controller.performance.sample.period.ms
                 controller.socket.timeout.ms delete.records.purgatory.purge.interval.requests
-                fetch.purgatory.purge.interval.requests group.consumer.regex.refresh.interval.ms
+                fetch.purgatory.purge.interval.requests
                 group.coordinator.append.linger.ms group.coordinator.background.threads
                 group.coordinator.cached.buffer.max.bytes group.coordinator.threads
                 group.share.initialize.retry.interval.ms internal.metadata.delete.delay.millis

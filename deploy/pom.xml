@@ -215,6 +215,54 @@
               </artifactItems>
             </configuration>
           </execution>
+          <execution>
+            <!-- The other releases with the consumer protocol, for ClientReleasesIT: they use the libraries in lib/. -->
+            <id>kafka-clients-releases</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>3.7.2</version>
+                  <outputDirectory>${project.build.directory}/clients/kafka-clients-3.7</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>3.8.1</version>
+                  <outputDirectory>${project.build.directory}/clients/kafka-clients-3.8</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>4.0.1</version>
+                  <outputDirectory>${project.build.directory}/clients/kafka-clients-4.0</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>4.1.1</version>
+                  <outputDirectory>${project.build.directory}/clients/kafka-clients-4.1</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>4.2.0</version>
+                  <outputDirectory>${project.build.directory}/clients/kafka-clients-4.2</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-clients</artifactId>
+                  <version>4.3.1</version>
+                  <outputDirectory>${project.build.directory}/clients/kafka-clients-4.3</outputDirectory>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

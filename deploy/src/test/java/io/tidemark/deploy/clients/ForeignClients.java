@@ -23,9 +23,12 @@ final class ForeignClients {
     private static final List<String> DEBIAN = List.of("kcat", "python3-kafka", "python3-confluent-kafka",
             "python3-snappy", "python3-lz4", "python3-zstandard");
 
+    private static final String OUR_RELEASE = "4.4";
+
     /** What Kafka's client needs of all that the distribution has. */
-    private static final Pattern OURS = Pattern
-            .compile("(kafka-clients|zstd-jni|lz4-java|snappy-java|slf4j-api)-.*\\.jar");
+    private static final Pattern LIBRARIES = Pattern
+            .compile("(zstd-jni|lz4-java|snappy-java|slf4j-api)-.*\\.jar");
+    private static final Pattern CLIENT = Pattern.compile("kafka-clients-.*\\.jar");
 
     /** What it also needs to log in with an access token, in all releases that can read one from a file. */
     private static final Pattern TOKENS = Pattern.compile("(jackson-.*|jose4j)-.*\\.jar");
@@ -57,9 +60,9 @@ final class ForeignClients {
 
     ForeignClient get(Library library) throws IOException, InterruptedException, NotInstalled {
         return switch (library) {
-            case KAFKA_CLIENTS_4_4 -> kafkaClients(distribution.resolve("lib"), OURS);
-            case KAFKA_CLIENTS_3_9 -> kafkaClients(folder.resolve("kafka-clients-3.9"), ALL);
-            case KAFKA_CLIENTS_2_8 -> kafkaClients(folder.resolve("kafka-clients-2.8"), ALL);
+            case KAFKA_CLIENTS_4_4 -> new ClientProgram(kafkaProgram(OUR_RELEASE, KafkaClientMain.class));
+            case KAFKA_CLIENTS_3_9 -> new ClientProgram(kafkaProgram("3.9", KafkaClientMain.class));
+            case KAFKA_CLIENTS_2_8 -> new ClientProgram(kafkaProgram("2.8", KafkaClientMain.class));
             case KCAT -> new Kcat(
                     Command.in(debian().root(), debian().program("kcat")).withEnvironment(
                             debian().environment()));
@@ -70,18 +73,22 @@ final class ForeignClients {
         };
     }
 
-    private ForeignClient kafkaClients(Path directory, Pattern names) throws NotInstalled {
+    /** Returns the command for a program with a release of Kafka's client. Libraries that it lacks are those of ours. */
+    Command kafkaProgram(String release, Class<?> main) throws NotInstalled {
+        Path lib = distribution.resolve("lib");
+        Path directory = release.equals(OUR_RELEASE) ? lib : folder.resolve("kafka-clients-" + release);
         if (!Files.isDirectory(directory))
             throw new NotInstalled("The build did not put Kafka's client into " + directory);
-        String jars = Stream.concat(jars(directory, names), jars(distribution.resolve("lib"), TOKENS))
-                .collect(Collectors.joining(File.pathSeparator));
-        Path program = Path
-                .of(KafkaClientMain.class.getProtectionDomain().getCodeSource().getLocation().getPath());
-        return new ClientProgram(Command.in(folder,
+        String jars = Stream
+                .of(jars(directory, directory.equals(lib) ? CLIENT : ALL), jars(lib, LIBRARIES),
+                        jars(lib, TOKENS))
+                .flatMap(each -> each).collect(Collectors.joining(File.pathSeparator));
+        Path program = Path.of(main.getProtectionDomain().getCodeSource().getLocation().getPath());
+        return Command.in(folder,
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC", "-Xmx256m", "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow", "-cp",
-                jars + File.pathSeparator + program, KafkaClientMain.class.getName()));
+                jars + File.pathSeparator + program, main.getName());
     }
 
     private static Stream<String> jars(Path directory, Pattern names) {

@@ -25,7 +25,7 @@ record VisibleStatus(ClientAccess client, TopicsImage topics) {
 
     /** The fields of text that never name a topic. */
     private static final Set<String> WITHOUT_TOPICS = Set.of("not_ready_because", "version", "missing_right",
-            "directory", "group", "user", "client_id", "address", "quota");
+            "directory", "group", "user", "client_id", "address", "quota", "listener", "subject");
 
     /** The places where a name can begin or end in a text, such as in {@code prefix/orders_eu-0}. */
     private static final Pattern WORD = Pattern.compile("[a-zA-Z0-9]+|[._-]");

@@ -5,7 +5,9 @@ import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.HostCounts;
 import io.tidemark.common.config.key.ListenerKeys;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Validates the effective values of a broker together: they must leave a way to connect and change them again. */
 final class BrokerRules {
@@ -14,15 +16,37 @@ final class BrokerRules {
 
     private BrokerRules() {}
 
-    /** Returns what is invalid, in a sentence; empty if nothing is. */
-    static Optional<String> problem(DynamicBrokerConfig broker) {
-        for (ConfigKey<Integer> key : POSITIVE) {
-            if (broker.dynamicValue(key).filter(value -> value == 0).isPresent())
-                return Optional.of(key + " cannot be 0 while brokers run: nobody could connect to undo it.");
-        }
-        boolean isAnyoneNamed = !broker.currentValue(ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES).isEmpty();
+    /**
+     * Returns what is invalid, in sentences.
+     *
+     * @param listeners the names of the broker's listeners; empty for the defaults of all brokers
+     */
+    static Stream<String> problems(DynamicBrokerConfig broker, List<String> listeners) {
+        return Stream.of(closedBroker(broker), closedListeners(broker, listeners), closedAddresses(broker),
+                mistypedHost(broker)).flatMap(Optional::stream);
+    }
+
+    private static Optional<String> closedBroker(DynamicBrokerConfig broker) {
+        return POSITIVE.stream().filter(key -> broker.dynamicValue(key).equals(Optional.of(0))).findFirst()
+                .map(key -> key + " cannot be 0 while brokers run: nobody could connect to undo it.");
+    }
+
+    private static Optional<String> closedListeners(DynamicBrokerConfig broker, List<String> listeners) {
+        boolean isClosed = !listeners.isEmpty() && listeners.stream().allMatch(listener -> POSITIVE.stream()
+                .anyMatch(key -> broker.listenerOverride(listener, key).equals(Optional.of(0))));
+        return isClosed
+                ? Optional.of(
+                        "The connection limits cannot be 0 on all listeners of a broker: nobody could connect"
+                                + " to undo it.")
+                : Optional.empty();
+    }
+
+    private static Optional<String> closedAddresses(DynamicBrokerConfig broker) {
+        boolean isAnyoneNamed = HostCounts
+                .parse(broker.currentValue(ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES))
+                .orElse(Map.of()).values().stream().anyMatch(count -> count > 0);
         return isAnyoneNamed || broker.currentValue(ListenerKeys.MAX_CONNECTIONS_PER_IP) > 0
-                ? mistypedHost(broker)
+                ? Optional.empty()
                 : Optional.of(ListenerKeys.MAX_CONNECTIONS_PER_IP + " cannot be 0 while "
                         + ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES + " names nobody who may connect.");
     }

@@ -8,6 +8,7 @@ import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.record.ConfigChanged;
 import io.tidemark.common.metadata.record.ConfigEntry;
 import io.tidemark.common.metadata.record.ConfigResourceType;
+import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.decision.BoundedBatch;
 import io.tidemark.controller.decision.DecisionContext;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -139,17 +141,28 @@ final class ConfigAlteration {
 
     /** A value that was invalid before does not block other changes. */
     private Optional<Refusal> refuseOfBroker(ConfigResource broker, Map<String, String> result) {
-        Optional<String> before = brokerProblem(broker, image.configs().of(broker).values());
-        return brokerProblem(broker, result).filter(problem -> !before.equals(Optional.of(problem)))
+        List<String> before = brokerProblems(broker, image.configs().of(broker).values()).toList();
+        return brokerProblems(broker, result).filter(problem -> !before.contains(problem)).findFirst()
                 .map(problem -> new Refusal(Errors.INVALID_REQUEST, problem));
     }
 
-    private Optional<String> brokerProblem(ConfigResource broker, Map<String, String> values) {
-        boolean isOfAll = broker.equals(ConfigResource.CLUSTER_DEFAULT);
-        Map<String, String> ofAll = isOfAll ? values
-                : image.configs().of(ConfigResource.CLUSTER_DEFAULT).values();
-        return BrokerRules
-                .problem(new DynamicBrokerConfig(context.config(), isOfAll ? Map.of() : values, ofAll));
+    /** A default of all brokers is also checked together with the values that each broker has of its own. */
+    private Stream<String> brokerProblems(ConfigResource changed, Map<String, String> values) {
+        Function<ConfigResource, Map<String, String>> configs = each -> each.equals(changed) ? values
+                : image.configs().of(each).values();
+        Map<String, String> ofAll = configs.apply(ConfigResource.CLUSTER_DEFAULT);
+        boolean isOfAll = changed.equals(ConfigResource.CLUSTER_DEFAULT);
+        Stream<String> ofBrokers = image.brokers().all().stream()
+                .filter(each -> isOfAll || changed.equals(ConfigResource.broker(each.id())))
+                .flatMap(each -> BrokerRules.problems(
+                        new DynamicBrokerConfig(context.config(),
+                                configs.apply(ConfigResource.broker(each.id())), ofAll),
+                        each.listeners().stream().map(Listener::getName).toList()));
+        return isOfAll
+                ? Stream.concat(ofBrokers,
+                        BrokerRules.problems(new DynamicBrokerConfig(context.config(), Map.of(), ofAll),
+                                List.of()))
+                : ofBrokers;
     }
 
     private Optional<Refusal> commit(ConfigResource resource, ConfigChanged.Builder event) {

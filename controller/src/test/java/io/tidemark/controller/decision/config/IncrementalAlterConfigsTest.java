@@ -122,6 +122,17 @@ class IncrementalAlterConfigsTest {
     }
 
     @Test
+    void aDefaultCannotBlockTheConnectionsOfOneBroker() {
+        AlterConfigsResource named = of(BROKER, "");
+        op(named, SET, "max.connections.per.ip.overrides", "10.0.0.1:5");
+        ClusterImage after = ClusterImages.replayed(image, decide(named).records())
+                .replay(Events.config(ConfigResourceType.BROKER, "1", Map.of("max.connections.per.ip", "0")));
+        AlterConfigsResource nobody = of(BROKER, "");
+        op(nobody, SET, "max.connections.per.ip.overrides", "10.0.0.1:0");
+        assertRefused(decide(after, nobody), Errors.INVALID_REQUEST, "names nobody who may connect");
+    }
+
+    @Test
     void anInvalidValueDoesNotBlockOtherChanges() {
         ClusterImage with = image.replay(Events.config(ConfigResourceType.CLUSTER_DEFAULT, "",
                 Map.of("max.connections", "0", "log.retention.ms", "5")));
@@ -191,6 +202,7 @@ class IncrementalAlterConfigsTest {
         "BROKER | 1 | SET | ssl.keystore.location | /k | INVALID_REQUEST | cannot be changed while brokers run",
         "BROKER | 1 | SET | listeners | A://:1 | INVALID_REQUEST | cannot be changed while brokers run",
         "BROKER | 1 | SET | max.connections | 0 | INVALID_REQUEST | nobody could connect to undo it",
+        "BROKER | 1 | SET | listener.name.plaintext.max.connections | 0 | INVALID_REQUEST | on all listeners",
         "BROKER | '' | SET | max.connections.per.ip | 0 | INVALID_REQUEST | names nobody who may connect",
         "BROKER | '' | SET | max.connections.per.ip.overrides | a:b | INVALID_REQUEST | HOST:COUNT",
         "BROKER | '' | SET | max.connections.per.ip.overrides | 10.0.0.0/8:1 | INVALID_REQUEST | matches no client",

@@ -131,6 +131,14 @@ groups:
           summary: "Requests of {{ $labels.instance }} to the remote storage keep failing"
           description: "Consumers of old records wait, and segments pile up on the disk. 'tidemark tier status' shows the cause, and how far the uploads are behind."
 
+      - alert: TidemarkRemoteSegmentsDamaged
+        expr: tidemark_remote_storage_damaged_segments{job="tidemark"} > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has found {{ $value }} segments missing or damaged in the remote storage"
+          description: "Consumers cannot read their records. 'tidemark tier status' names the objects; restore them from a backup or an earlier version."
+
       - alert: TidemarkFewFilesLeft
         expr: process_open_fds{job="tidemark"} / process_max_fds{job="tidemark"} > 0.8
         for: 5m

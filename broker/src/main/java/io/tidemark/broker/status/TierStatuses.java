@@ -10,6 +10,7 @@ import io.tidemark.common.status.RemoteStorageStatus;
 import io.tidemark.common.status.TieredPartition;
 import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.tier.DamagedSegments;
 import io.tidemark.replication.tier.RemoteLog;
 import io.tidemark.replication.tier.StoreHealth;
 import io.tidemark.replication.tier.StoreHealth.Outage;
@@ -71,9 +72,20 @@ public final class TierStatuses {
     private static void add(Partition partition, boolean evenIfWell, Queue<TieredPartition> found) {
         LeaderTiering tiering = partition.tiering();
         TierStatus status = tiering == null ? null : tiering.status();
-        if (tiering != null && status != null
-                && (evenIfWell || status.problem() != null || tiering.isRefusing()))
-            found.add(describe(partition, status).setRefusesRecords(tiering.isRefusing()).build());
+        if (tiering == null || status == null)
+            return;
+        DamagedSegments.Summary damage = tiering.damage();
+        if (!evenIfWell && status.problem() == null && !tiering.isRefusing() && damage == null)
+            return;
+        TieredPartition.Builder described = describe(partition, status)
+                .setRefusesRecords(tiering.isRefusing());
+        if (damage != null)
+            described.setDamagedSegments(damage.segments()).setDamage(shortened(damage.first()));
+        found.add(described.build());
+    }
+
+    private static String shortened(String problem) {
+        return problem.substring(0, Math.min(problem.length(), NodeStatusApi.MAX_PROBLEM_CHARS));
     }
 
     private static TieredPartition.Builder describe(Partition partition, TierStatus status) {
@@ -89,8 +101,7 @@ public final class TierStatuses {
                     .setRemoteBytes(remote.sizeInBytes()).setRemoteSegments(remote.segmentCount());
         String problem = status.problem();
         if (problem != null)
-            described.setProblem(
-                    problem.substring(0, Math.min(problem.length(), NodeStatusApi.MAX_PROBLEM_CHARS)));
+            described.setProblem(shortened(problem));
         return described;
     }
 }

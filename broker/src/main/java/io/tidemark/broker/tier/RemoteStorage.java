@@ -151,6 +151,9 @@ public final class RemoteStorage implements MetricSource {
                 .add(health.pendingBytes());
         page.counter("tidemark_remote_storage_failures_total", "Requests to remote storage that failed.")
                 .add(health.failures());
+        page.gauge("tidemark_remote_storage_damaged_segments",
+                "Segments in remote storage that the leaders have found missing or damaged.")
+                .add(health.damagedSegments());
         page.gauge("tidemark_remote_storage_up", "Whether the last request to remote storage was successful.")
                 .add(health.outage() == null ? 1 : 0);
     }

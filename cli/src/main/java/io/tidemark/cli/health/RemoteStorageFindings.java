@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 
-/** Names the brokers whose remote storage fails, with the partitions that they lead there. */
+/** Names the brokers whose remote storage fails or has damaged segments, with the partitions that they lead there. */
 final class RemoteStorageFindings {
     private static final String REMEDY = "Check the store, the network and the node's credentials; the broker tries again "
             + "by itself, and 'tidemark tier status' shows how far it is behind.";
@@ -30,16 +30,29 @@ final class RemoteStorageFindings {
             if (status == null)
                 continue;
             RemoteStorageStatus store = status.getRemoteStorage();
-            List<TieredPartition> affected = store.getPartitionsList().stream()
-                    .filter(each -> read.containsKey(partitionOf(each))).toList();
-            List<TieredPartition> refusing = affected.stream().filter(TieredPartition::getRefusesRecords)
-                    .toList();
-            if (!refusing.isEmpty())
-                findings.add(refusing(node.id(), names.apply(refusing)));
-            String problem = problemOf(store, affected);
-            if (!problem.isEmpty())
-                findings.add(failing(node.id(), store, problem, affected, names.apply(affected)));
+            findings.addAll(of(node.id(), store,
+                    store.getPartitionsList().stream().filter(each -> read.containsKey(partitionOf(each)))
+                            .toList(),
+                    names));
         }
+        return findings;
+    }
+
+    private static List<HealthFinding> of(int broker, RemoteStorageStatus store, List<TieredPartition> listed,
+            Function<List<TieredPartition>, PartitionNames> names) {
+        List<HealthFinding> findings = new ArrayList<>();
+        List<TieredPartition> refusing = listed.stream().filter(TieredPartition::getRefusesRecords).toList();
+        if (!refusing.isEmpty())
+            findings.add(refusing(broker, names.apply(refusing)));
+        List<TieredPartition> damaged = listed.stream().filter(each -> each.getDamagedSegments() > 0)
+                .toList();
+        if (!damaged.isEmpty())
+            findings.add(damaged(broker, damaged, names.apply(damaged)));
+        List<TieredPartition> affected = listed.stream().filter(each -> !store.getProblem().isEmpty()
+                || !each.getProblem().isEmpty() || each.getRefusesRecords()).toList();
+        String problem = problemOf(store, affected);
+        if (!problem.isEmpty())
+            findings.add(failing(broker, store, problem, affected, names.apply(affected)));
         return findings;
     }
 
@@ -70,6 +83,17 @@ final class RemoteStorageFindings {
                         : "Consumers of old records of %s wait, and %s stay on the disks until they are uploaded."
                                 .formatted(names.counted("partition"), Wording.bytes(pendingBytes)),
                 REMEDY).about(List.of(broker)).affecting(names);
+    }
+
+    private static HealthFinding damaged(int broker, List<TieredPartition> damaged, PartitionNames names) {
+        TieredPartition first = damaged.getFirst();
+        return new HealthFinding("remoteSegmentsDamaged", Severity.DEGRADED, Subject.broker(broker), null,
+                "Segments of " + names.counted("partition")
+                        + " are missing or damaged in the remote storage.",
+                "Consumers get CORRUPT_MESSAGE in " + partitionOf(first) + " at " + first.getDamage() + ".",
+                "Restore the objects from a backup or an earlier version; the broker reads them again by itself. "
+                        + "Otherwise move the consumers past these offsets, or delete the records up to there.")
+                .about(List.of(broker)).affecting(names);
     }
 
     private static HealthFinding refusing(int broker, PartitionNames names) {

@@ -195,6 +195,16 @@ class ClusterDiagnosisTest {
     }
 
     @Test
+    void damagedRemoteSegmentsAreNamedWithTheirPartitionAndOffsets() {
+        ClusterFixture fixture = new ClusterFixture().topic("orders", 2, 1, 1, 2, 3);
+        fixture.status(1).getRemoteStorageBuilder().addPartitionsBuilder().setTopic("orders").setPartition(1)
+                .setDamagedSegments(1).setDamage("offsets 5 to 9: missing object a.log");
+        HealthFinding finding = only(ClusterDiagnosis.of(fixture.build()).partitionFindings());
+        assertThat(finding.code()).isEqualTo("remoteSegmentsDamaged");
+        assertThat(finding.text()).contains("in orders-1 at offsets 5 to 9: missing object a.log.");
+    }
+
+    @Test
     void clocksAreComparedByMoreThanTheErrorOfTheReading() {
         ClusterFixture fixture = new ClusterFixture();
         NodeStatusResponse.Builder status = fixture.status(2);

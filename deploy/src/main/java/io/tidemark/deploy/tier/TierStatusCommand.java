@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 
 /** Shows for each partition what its leader has in remote storage and on its disk. */
 @Command(name = "status", description = "Shows which offsets of each partition are in remote storage and on its leader's "
-        + "disk, and how much waits for its upload. Exits with 2 if the store fails or a broker does not answer.", footer = {
+        + "disk, and how much waits for its upload. Exits with 2 if the store fails, segments are damaged, or a broker does not answer.", footer = {
             "", "Examples:", "  tidemark tier status", "  tidemark tier status orders --json"})
 final class TierStatusCommand implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -103,6 +103,11 @@ final class TierStatusCommand implements Callable<Integer> {
             store.getPartitionsList().stream().filter(each -> !each.getProblem().isEmpty()).findFirst()
                     .ifPresent(each -> problems.add("%s-%d on broker %d: %s".formatted(each.getTopic(),
                             each.getPartition(), broker, each.getProblem())));
+        store.getPartitionsList().stream().filter(each -> each.getDamagedSegments() > 0)
+                .forEach(each -> problems
+                        .add("%s-%d has %d damaged %s in the remote storage, first at %s".formatted(
+                                each.getTopic(), each.getPartition(), each.getDamagedSegments(),
+                                each.getDamagedSegments() == 1 ? "segment" : "segments", each.getDamage())));
         if (store.getPartitionCount() > store.getPartitionsCount())
             problems.add("Broker %d leads %d more partitions; name the topics that you want to see".formatted(
                     broker,
@@ -139,6 +144,8 @@ final class TierStatusCommand implements Callable<Integer> {
             return "refusing";
         if (!partition.getProblem().isEmpty())
             return "failing";
+        if (partition.getDamagedSegments() > 0)
+            return "damaged";
         if (!partition.hasRemoteStartOffset())
             return "loading";
         return partition.getPendingBytes() > 0 ? "behind" : "current";
@@ -162,5 +169,9 @@ final class TierStatusCommand implements Callable<Integer> {
         line.writeNumberField("pendingBytes", partition.getPendingBytes());
         if (!partition.getProblem().isEmpty())
             line.writeStringField("problem", partition.getProblem());
+        if (partition.getDamagedSegments() > 0) {
+            line.writeNumberField("damagedSegments", partition.getDamagedSegments());
+            line.writeStringField("damage", partition.getDamage());
+        }
     }
 }

@@ -1,7 +1,7 @@
 /**
  * Fetches over several partitions of one shard, which complete or wait together ({@link
  * io.tidemark.replication.fetch.ShardFetchSession}). A request with partitions of several shards has one for each; the
- * caller joins their results.
+ * caller joins their results. {@link io.tidemark.replication.fetch.OffsetLookup} waits for an offset in the same way.
  *
  * <p>Everything is owned by the shard of the partitions. Records are returned as regions of files, which the receiver
  * releases.

@@ -4,13 +4,13 @@ import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.log.LogConfig.Tiering;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.record.Damage;
-import io.tidemark.replication.record.TimestampedOffset;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.FetchedPartition.Rest;
 import io.tidemark.replication.request.FoundOffset;
 import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.ProduceResult;
+import io.tidemark.replication.tier.DamagedSegments;
 import io.tidemark.replication.tier.LeaderTier;
 import io.tidemark.replication.tier.ObjectNames;
 import io.tidemark.replication.tier.RemoteLog;
@@ -19,7 +19,6 @@ import io.tidemark.replication.tier.ShardTier;
 import io.tidemark.replication.tier.TierStatus;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +36,7 @@ public final class LeaderTiering {
     /** One object, so that it waits once for a download that many readers need. */
     private final Runnable wakeReaders;
     private @Nullable LeaderTier tier;
+    private @Nullable DamagedSegments damage;
 
     /** @param retention applies the retention of the replica's log */
     LeaderTiering(LocalReplica local, PendingFetches pendingFetches, int leaderEpoch, Runnable retention) {
@@ -56,6 +56,8 @@ public final class LeaderTiering {
         Tiering config = local.log.config().tiering();
         if (tier == null && shared != null && (config.isOn() || config.isDeletedWhenOff()))
             tier = new LeaderTier(shared, local.partition, leaderEpoch, epochStartOffset, new Callbacks());
+        if (damage == null && shared != null && isOn())
+            damage = new DamagedSegments(shared, local.partition, leaderEpoch, this::remote, wakeReaders);
         if (tier != null)
             tier.step();
     }
@@ -64,6 +66,9 @@ public final class LeaderTiering {
         if (tier != null)
             tier.end();
         tier = null;
+        if (damage != null)
+            damage.close();
+        damage = null;
     }
 
     /** Deletes everything from the remote storage, because the topic was deleted. */
@@ -71,6 +76,7 @@ public final class LeaderTiering {
         if (tier != null)
             tier.deleteAll();
         tier = null;
+        end();
     }
 
     private boolean isOn() {
@@ -89,6 +95,11 @@ public final class LeaderTiering {
     /** Returns the state of the remote part; null if the topic has none. */
     public @Nullable TierStatus status() {
         return tier != null && isOn() ? tier.status() : null;
+    }
+
+    /** Returns which remote segments are missing or damaged; null if none is known to be. */
+    public DamagedSegments.@Nullable Summary damage() {
+        return damage == null ? null : damage.summary();
     }
 
     // ---- the leader's requests
@@ -136,6 +147,8 @@ public final class LeaderTiering {
                 atLeastOneBatch, wakeReaders);
         if (found == null)
             return nothing(Rest.NONE);
+        if (found.isDamaged())
+            return FetchedPartition.failed(Errors.CORRUPT_MESSAGE);
         if (found.isAtEnd())
             return PartitionReads.read(local, new PartitionFetch(fetch.reader(), local.log.logStartOffset(),
                     fetch.leaderEpoch(), PartitionFetch.NO_EPOCH, fetch.maxBytes()), atLeastOneBatch);
@@ -160,8 +173,9 @@ public final class LeaderTiering {
         if (!isOn() || timestampMs == OffsetQuery.LATEST || timestampMs == OffsetQuery.EARLIEST_LOCAL)
             return inOwnLog.get();
         RemoteLog remote = remote();
-        if (remote == null)
-            return FoundOffset.failed(Errors.OFFSET_NOT_AVAILABLE); // clients ask again
+        boolean isByTime = timestampMs >= 0 || timestampMs == OffsetQuery.MAX_TIMESTAMP;
+        if (remote == null) // clients repeat other queries, as after any change of the leader
+            return isByTime ? FoundOffset.PENDING : FoundOffset.failed(Errors.OFFSET_NOT_AVAILABLE);
         if (timestampMs >= 0)
             return find(remote, timestampMs, inOwnLog);
         if (timestampMs == OffsetQuery.MAX_TIMESTAMP)
@@ -186,12 +200,9 @@ public final class LeaderTiering {
     }
 
     private FoundOffset find(RemoteLog remote, long timestampMs, Supplier<FoundOffset> inOwnLog) {
-        Optional<TimestampedOffset> found = reads().find(folder(), remote, local.log.logStartOffset(),
-                timestampMs);
-        if (found == null)
-            return FoundOffset.failed(Errors.OFFSET_NOT_AVAILABLE); // clients ask again
-        return found.map(each -> FoundOffset.of(each.timestampMs(), each.offset(), each.leaderEpoch()))
-                .orElseGet(inOwnLog);
+        FoundOffset found = reads().find(folder(), remote, local.log.logStartOffset(), timestampMs,
+                wakeReaders);
+        return found == null ? inOwnLog.get() : found;
     }
 
     private String folder() {
@@ -228,12 +239,14 @@ public final class LeaderTiering {
 
         @Override
         public void changed() {
+            if (damage != null)
+                damage.logChanged();
             wakeReaders.run();
         }
 
         @Override
-        public void damaged(Damage damage) {
-            local.repair.isAwaited(damage);
+        public void damaged(Damage found) {
+            local.repair.isAwaited(found);
         }
     }
 }

@@ -91,7 +91,7 @@ final class OffsetQueries {
                     : FoundOffset.of(-1, -1, -1);
         } catch (DamagedLogException e) {
             if (local.repair.isAwaited(e.damage()))
-                return FoundOffset.failed(Errors.OFFSET_NOT_AVAILABLE); // clients ask again
+                return FoundOffset.PENDING;
             LOG.error("A timestamp cannot be looked up in {}: {}", log.directory(), e.getMessage());
             return FoundOffset.failed(Errors.CORRUPT_MESSAGE);
         }

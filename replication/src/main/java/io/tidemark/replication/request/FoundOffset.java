@@ -17,12 +17,23 @@ public record FoundOffset(Errors error, long timestampMs, long offset, int leade
     public static final FoundOffset SEARCH_UNFINISHED = new FoundOffset(Errors.OFFSET_NOT_AVAILABLE, -2, -2,
             -2);
 
+    /**
+     * Records must be downloaded or repaired first. The caller repeats the query when the partition wakes its pending
+     * fetches.
+     */
+    public static final FoundOffset PENDING = new FoundOffset(Errors.OFFSET_NOT_AVAILABLE, -3, -3, -3);
+
     public static FoundOffset failed(Errors error) {
         return new FoundOffset(error, -1, -1, -1);
     }
 
     public static FoundOffset of(long timestampMs, long offset, int leaderEpoch) {
         return new FoundOffset(Errors.NONE, timestampMs, offset, leaderEpoch);
+    }
+
+    /** Returns whether the query must be repeated later. */
+    public boolean isPending() {
+        return equals(PENDING);
     }
 
     /** Returns whether the query must be repeated at once. */

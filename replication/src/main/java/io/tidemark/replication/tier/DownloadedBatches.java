@@ -1,9 +1,13 @@
 package io.tidemark.replication.tier;
 
+import static io.tidemark.common.id.OffsetAndEpoch.NO_EPOCH;
+
+import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.tier.SegmentIndex.Chunk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -15,29 +19,63 @@ record DownloadedBatches(ByteBuffer bytes) {
     /**
      * Downloads a chunk, without the batches from the segment's end offset on. Blocks.
      *
+     * @param logStartOffset the partition's; only there a segment may begin within a batch
      * @param memory has room for the chunk, and holds the result
      */
-    static DownloadedBatches read(ObjectStore store, String folder, RemoteSegment segment, Chunk chunk,
-            ByteBuffer memory) throws IOException {
-        String name = folder + segment.name() + ObjectNames.LOG;
+    static DownloadedBatches read(ObjectStore store, String folder, SegmentPart part, SegmentIndex index,
+            long logStartOffset, ByteBuffer memory) throws IOException {
+        String name = folder + part.segment().name() + ObjectNames.LOG;
+        Chunk chunk = index.chunks().get(part.chunk());
         ByteBuffer bytes = memory.slice(0, chunk.size());
         store.read(name, chunk.position(), bytes);
-        bytes.flip();
+        if (bytes.flip().limit() < chunk.size())
+            throw new DamagedObjectException(
+                    "the object " + name + " has fewer than " + part.segment().size() + " bytes");
+        int end = sizeBefore(part.segment().endOffset(), bytes, name, chunk);
+        DownloadedBatches all = new DownloadedBatches(bytes);
+        boolean isSound = index.checksums().isEmpty() ? all.isPlausible(part, index, logStartOffset)
+                : index.matches(part.chunk(), all);
+        if (!isSound)
+            throw new DamagedObjectException("the object " + name + " has a damaged batch header in the "
+                    + chunk.size() + " bytes from " + chunk.position());
+        return new DownloadedBatches(bytes.limit(end));
+    }
+
+    /** Checks that a chunk consists of intact batches, and returns the size of those before an offset. */
+    private static int sizeBefore(long endOffset, ByteBuffer bytes, String name, Chunk chunk)
+            throws DamagedObjectException {
         RecordBatch batch = new RecordBatch();
-        long next = 0;
-        int end = 0;
+        int size = 0;
         for (int position = 0; position < chunk.size(); position += batch.sizeInBytes()) {
-            // The checksum of a batch does not cover its base offset.
-            if (!isWhole(batch, bytes, position) || !batch.isIntact() || batch.baseOffset() < next
-                    || (batch.nextOffset() > chunk.endOffset() && !batch.isEmptied()))
+            if (!isWhole(batch, bytes, position) || !batch.isIntact())
                 throw new DamagedObjectException(
                         "the object " + name + " has a damaged batch at byte "
                                 + (chunk.position() + position));
-            next = batch.nextOffset();
-            if (batch.baseOffset() < segment.endOffset())
-                end += batch.sizeInBytes();
+            if (batch.baseOffset() < endOffset)
+                size += batch.sizeInBytes();
         }
-        return new DownloadedBatches(bytes.limit(end));
+        return size;
+    }
+
+    /** For an index without checksums: returns whether offsets and leader epochs fit the index and the manifest. */
+    private boolean isPlausible(SegmentPart part, SegmentIndex index, long logStartOffset) {
+        RemoteSegment segment = part.segment();
+        LeaderEpochs epochs = RemoteLog.leaderEpochsOf(List.of(segment));
+        long recordsEnd = part.chunk() == 0 ? 0 : index.chunks().get(part.chunk() - 1).endOffset();
+        long next = Math.max(recordsEnd, segment.baseOffset() > logStartOffset ? segment.baseOffset() : 0);
+        RecordBatch batch = new RecordBatch();
+        for (int position = 0; position < bytes.limit(); position += batch.sizeInBytes()) {
+            long base = batch.wrap(bytes, position).baseOffset();
+            int epoch = base < segment.endOffset() ? epochs.epochFor(base) : NO_EPOCH;
+            boolean isOfOtherEpoch = epoch != NO_EPOCH && batch.leaderEpoch() != NO_EPOCH
+                    && batch.leaderEpoch() != epoch;
+            if (base < next || batch.nextOffset() <= segment.baseOffset() || isOfOtherEpoch)
+                return false;
+            next = batch.nextOffset();
+            if (!batch.isEmptied())
+                recordsEnd = next;
+        }
+        return recordsEnd == index.chunks().get(part.chunk()).endOffset();
     }
 
     private static boolean isWhole(RecordBatch batch, ByteBuffer bytes, int position) {

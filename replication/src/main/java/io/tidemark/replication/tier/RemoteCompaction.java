@@ -80,7 +80,7 @@ final class RemoteCompaction implements AutoCloseable {
             newest = new KeyOffsets(plan.tableBytes, endOffset - scannedUpTo);
         List<RemoteSegment> dirty = scannedUpTo < endOffset ? log.between(scannedUpTo, endOffset) : List.of();
         if (!dirty.isEmpty()) {
-            scan(dirty.getFirst(), newest);
+            scan(dirty.getFirst(), log.startOffset(), newest);
             return log;
         }
         if (filter == null)
@@ -97,10 +97,10 @@ final class RemoteCompaction implements AutoCloseable {
 
     // ---- reading the keys
 
-    private void scan(RemoteSegment segment, KeyOffsets table) throws IOException {
+    private void scan(RemoteSegment segment, long logStartOffset, KeyOffsets table) throws IOException {
         SegmentDownload download = scanned;
         if (download == null || !download.segment().equals(segment)) {
-            download = new SegmentDownload(store, objects.folder(), segment);
+            download = new SegmentDownload(store, objects.folder(), segment, logStartOffset);
             download.skipTo(scannedUpTo);
             scanned = download;
         }
@@ -149,7 +149,7 @@ final class RemoteCompaction implements AutoCloseable {
     private RemoteLog rewrite(RemoteLog log, RemoteRewrite current, RemoteRecordFilter records, int unique)
             throws IOException {
         if (!current.isComplete()) {
-            processedBytes += current.step(records, log.endOffset() - 1);
+            processedBytes += current.step(records, log);
             hasRemoved |= records.takeHasRemoved();
             return log;
         }

@@ -6,6 +6,7 @@ import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.SharedFile;
 import io.tidemark.replication.record.TimestampedOffset;
+import io.tidemark.replication.request.FoundOffset;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import io.tidemark.replication.tier.SegmentIndex.Chunk;
@@ -19,10 +20,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +33,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads records from the store for the partitions of one shard. Downloaded chunks stay in a cache on the local disk for a
  * while, and each is downloaded once for all readers. A reader that finds nothing here is called when it can read again.
- * Owned by the shard, which it never blocks.
+ * One that needs a damaged part gets an error ({@link DamagedSegments}). Owned by the shard, which it never blocks.
  */
 public final class RemoteReads {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteReads.class);
@@ -47,7 +50,6 @@ public final class RemoteReads {
     /** How many chunks are downloaded ahead of a reader, as far as the cache has room for that. */
     private static final int READ_AHEAD = 4;
     private static final int SCRATCH_BYTES = 6 << 10;
-    private static final int INDEX = -1;
     private static final int LOAD_FACTOR_ENTRIES = 16;
     private static final float LOAD_FACTOR = 0.75f;
 
@@ -74,6 +76,15 @@ public final class RemoteReads {
         /** The store has no record from the offset on. */
         static final Found AT_END = new Found(null, List.of());
 
+        /** The objects with the records are missing or damaged. */
+        static final Found DAMAGED = new Found(null, List.of());
+
+        /** Whether the objects with the records are missing or damaged. */
+        @SuppressWarnings("ReferenceEquality") // There is one.
+        public boolean isDamaged() {
+            return this == DAMAGED;
+        }
+
         /** Whether the store has no record from the offset on. */
         @SuppressWarnings("ReferenceEquality") // There is one.
         public boolean isAtEnd() {
@@ -81,8 +92,16 @@ public final class RemoteReads {
         }
     }
 
-    /** A chunk of a segment, or with the number {@link #INDEX} its index. */
-    private record Source(String folder, RemoteSegment segment, int chunk) {}
+    /** A chunk of a segment, or with the number {@link SegmentPart#INDEX} its index. */
+    private record Source(String folder, RemoteSegment segment, int chunk) {
+        static Source indexOf(String folder, RemoteSegment segment) {
+            return new Source(folder, segment, SegmentPart.INDEX);
+        }
+
+        SegmentPart part() {
+            return new SegmentPart(segment, chunk);
+        }
+    }
 
     /**
      * A download that runs, or a load from the local disk.
@@ -102,9 +121,12 @@ public final class RemoteReads {
     private final ChunkCache<Source> chunks;
     private final Map<Source, Download> downloads = new HashMap<>();
 
-    /** Readers that are called again after a pause. */
-    private final Set<Runnable> waiting = new LinkedHashSet<>();
-    private @Nullable Source lastMissing;
+    /** The damage of each partition that this shard leads, by its folder. */
+    private final Map<String, DamagedSegments> damage = new HashMap<>();
+
+    /** Readers that are called again after a pause, or one by one as downloads end. */
+    private final SequencedSet<Runnable> waiting = new LinkedHashSet<>();
+    private boolean isRetryScheduled;
 
     public RemoteReads(Shard shard, Clock clock, Settings settings) {
         this.shard = shard;
@@ -116,6 +138,24 @@ public final class RemoteReads {
 
     CacheFiles files() {
         return settings.files;
+    }
+
+    /** Runs work on the threads for downloads. */
+    Transfers transfers() {
+        return transfers;
+    }
+
+    void register(String folder, DamagedSegments segments) {
+        damage.put(folder, segments);
+    }
+
+    void unregister(String folder, DamagedSegments segments) {
+        damage.remove(folder, segments);
+    }
+
+    private boolean isDamaged(Source source) {
+        DamagedSegments known = damage.get(source.folder);
+        return known != null && known.contains(source.part());
     }
 
     /**
@@ -133,14 +173,14 @@ public final class RemoteReads {
         for (int i = 0; i < segments.size(); i++) {
             SegmentIndex index = index(folder, segments.get(i), reader);
             if (index == null)
-                return null;
+                return isDamaged(Source.indexOf(folder, segments.get(i))) ? Found.DAMAGED : null;
             Source source = new Source(folder, segments.get(i), index.chunkWith(offset));
             if (source.chunk == index.chunks().size())
                 continue;
-            RemoteChunk chunk = chunk(source, index, reader);
-            readAhead(folder, segments.subList(i, segments.size()), source.chunk + 1);
+            RemoteChunk chunk = chunk(source, index, log, reader);
+            readAhead(folder, log, segments.subList(i, segments.size()), source.chunk + 1);
             if (chunk == null)
-                return null;
+                return isDamaged(source) ? Found.DAMAGED : null;
             if (chunk.endOffset() > offset)
                 return isLoaded(source, chunk, reader)
                         ? read(source, index, chunk, fetch, atLeastOneBatch, reader) : null;
@@ -168,7 +208,7 @@ public final class RemoteReads {
     }
 
     /** Begins to download what follows, from a chunk of the first of these segments on. */
-    private void readAhead(String folder, List<RemoteSegment> segments, int firstChunk) {
+    private void readAhead(String folder, RemoteLog log, List<RemoteSegment> segments, int firstChunk) {
         int left = READ_AHEAD;
         for (int i = 0; i < Math.min(segments.size(), READ_AHEAD + 1) && left > 0; i++) {
             SegmentIndex index = index(folder, segments.get(i), null);
@@ -181,7 +221,7 @@ public final class RemoteReads {
                     continue;
                 if (index.chunks().get(number).size() > roomAhead())
                     return;
-                download(source, index, null);
+                download(source, index, log, null);
             }
         }
     }
@@ -201,51 +241,56 @@ public final class RemoteReads {
     /**
      * Finds the first record with this timestamp or a later one in the segments that begin below {@code localStart}.
      *
-     * @return empty if there is none; null if something must be downloaded first
+     * @param reader as for {@link #read}
+     * @return null if there is none; {@link FoundOffset#PENDING} if something must be downloaded first
      */
-    @SuppressWarnings("NullableOptional") // "Not known yet" is not "none".
-    public @Nullable Optional<TimestampedOffset> find(String folder, RemoteLog log, long localStart,
-            long timestampMs) {
+    public @Nullable FoundOffset find(String folder, RemoteLog log, long localStart, long timestampMs,
+            Runnable reader) {
         for (RemoteSegment each : log.between(log.startOffset(), localStart)) {
-            if (each.maxTimestampMs() < timestampMs)
-                continue;
-            Optional<TimestampedOffset> found = find(folder, each, log.startOffset(), timestampMs);
-            if (found == null || found.isPresent())
+            FoundOffset found = each.maxTimestampMs() < timestampMs ? null
+                    : find(folder, log, each, timestampMs, reader);
+            if (found != null)
                 return found;
         }
-        return Optional.empty();
+        return null;
     }
 
-    @SuppressWarnings("NullableOptional") // As above.
-    private @Nullable Optional<TimestampedOffset> find(String folder, RemoteSegment segment, long offset,
-            long timestampMs) {
-        SegmentIndex index = index(folder, segment, null);
+    private @Nullable FoundOffset find(String folder, RemoteLog log, RemoteSegment segment, long timestampMs,
+            Runnable reader) {
+        SegmentIndex index = index(folder, segment, reader);
         if (index == null)
-            return null;
-        for (int i = index.chunkWith(offset); i < index.chunks().size(); i++) {
+            return unavailable(Source.indexOf(folder, segment));
+        for (int i = index.chunkWith(log.startOffset()); i < index.chunks().size(); i++) {
             if (index.chunks().get(i).maxTimestampMs() < timestampMs)
                 continue;
             Source source = new Source(folder, segment, i);
-            RemoteChunk chunk = chunk(source, index, null);
-            if (chunk == null || !isLoaded(source, chunk, null))
-                return null;
+            RemoteChunk chunk = chunk(source, index, log, reader);
+            if (chunk == null)
+                return unavailable(source);
+            if (!isLoaded(source, chunk, reader))
+                return FoundOffset.PENDING;
             try {
-                TimestampedOffset found = chunk.find(offset, timestampMs);
+                TimestampedOffset found = chunk.find(log.startOffset(), timestampMs);
                 if (found != null)
-                    return Optional.of(found);
+                    return FoundOffset.of(found.timestampMs(), found.offset(), found.leaderEpoch());
             } catch (IOException e) {
                 drop(source, e);
-                return null;
+                retry(reader);
+                return FoundOffset.PENDING;
             }
         }
-        return Optional.empty();
+        return null;
+    }
+
+    private FoundOffset unavailable(Source source) {
+        return isDamaged(source) ? FoundOffset.failed(Errors.CORRUPT_MESSAGE) : FoundOffset.PENDING;
     }
 
     // ---- the cache
 
     /** Returns the index of a segment, or null if it must be downloaded first. */
     private @Nullable SegmentIndex index(String folder, RemoteSegment segment, @Nullable Runnable reader) {
-        Source source = new Source(folder, segment, INDEX);
+        Source source = Source.indexOf(folder, segment);
         SegmentIndex known = indexes.get(source);
         if (known == null)
             download(source, 0, reader, () -> SegmentIndex.read(settings.store, folder, segment),
@@ -260,29 +305,41 @@ public final class RemoteReads {
     }
 
     /** Returns a chunk, or null if it must be downloaded first. */
-    private @Nullable RemoteChunk chunk(Source source, SegmentIndex index, @Nullable Runnable reader) {
+    private @Nullable RemoteChunk chunk(Source source, SegmentIndex index, RemoteLog log, Runnable reader) {
         RemoteChunk known = chunks.get(source);
         if (known == null)
-            download(source, index, reader);
+            download(source, index, log, reader);
         return known;
     }
 
-    private void download(Source source, SegmentIndex index, @Nullable Runnable reader) {
-        Chunk part = index.chunks().get(source.chunk);
-        download(source, part.size(), reader, () -> download(source, part),
-                read -> chunks.add(source, read));
+    private void download(Source source, SegmentIndex index, RemoteLog log, @Nullable Runnable reader) {
+        download(source, index.chunks().get(source.chunk).size(), reader,
+                () -> downloadChunk(source, index, log.startOffset()), read -> chunks.add(source, read));
     }
 
-    private RemoteChunk download(Source source, Chunk part) throws IOException {
+    private RemoteChunk downloadChunk(Source source, SegmentIndex index, long logStartOffset)
+            throws IOException {
+        Chunk part = index.chunks().get(source.chunk);
         ByteBuffer memory = settings.files.borrowBuffer(part.size());
         try {
-            DownloadedBatches batches = DownloadedBatches.read(settings.store, source.folder, source.segment,
-                    part, memory);
+            DownloadedBatches batches = DownloadedBatches.read(settings.store, source.folder, source.part(),
+                    index,
+                    logStartOffset, memory);
             settings.limit.copied(part.size());
             settings.health.fetched(part.size());
-            return RemoteChunk.write(settings.files, batches);
+            return cache(batches);
         } finally {
             settings.files.giveBack(memory);
+        }
+    }
+
+    /** A missing file of the cache must not look like a missing object. */
+    private RemoteChunk cache(DownloadedBatches batches) throws IOException {
+        try {
+            return RemoteChunk.write(settings.files, batches);
+        } catch (NoSuchFileException e) {
+            throw new IOException(
+                    "Failed to create " + e.getFile() + ": the directory of the cache is missing", e);
         }
     }
 
@@ -312,9 +369,29 @@ public final class RemoteReads {
 
     private <T> void download(Source source, int bytes, @Nullable Runnable reader, Transfers.Work<T> work,
             Consumer<T> keep) {
-        if (mayStart(source, bytes, reader, settings.limit.waitMs(clock.monotonicNanos()) > 0))
-            transfers.run(work, result -> ended(source, () -> keep.accept(result)),
-                    failure -> failed(source, failure));
+        if (isDamaged(source)
+                || !mayStart(source, bytes, reader, settings.limit.waitMs(clock.monotonicNanos()) > 0))
+            return;
+        transfers.run(() -> unlessDamaged(work),
+                found -> found.ifPresentOrElse(result -> ended(source, () -> keep.accept(result)),
+                        () -> suspect(source)),
+                _ -> failed(source));
+    }
+
+    /** A missing or damaged object is no outage of the store. Blocks. */
+    private static <T> Optional<T> unlessDamaged(Transfers.Work<T> work) throws IOException {
+        try {
+            return Optional.of(work.run());
+        } catch (DamagedObjectException | NoSuchFileException e) {
+            return Optional.empty();
+        }
+    }
+
+    private void suspect(Source source) {
+        DamagedSegments known = damage.get(source.folder);
+        if (known != null)
+            known.suspect(source.part());
+        failed(source);
     }
 
     /** Makes a reader wait for a download, and returns whether the caller must start that. */
@@ -333,27 +410,20 @@ public final class RemoteReads {
 
     /** Calls a reader again later, once however often it has asked meanwhile. */
     private void retry(Runnable reader) {
-        if (waiting.isEmpty())
+        if (!isRetryScheduled)
             shard.schedule(RETRY_MS, () -> {
+                isRetryScheduled = false;
                 List<Runnable> all = List.copyOf(waiting);
                 waiting.clear();
                 all.forEach(Runnable::run);
             });
+        isRetryScheduled = true;
         waiting.add(reader);
     }
 
-    /**
-     * Lets the download count as running for a while, so that nobody repeats it at once. An object that is missing once is
-     * no trouble: retention or compaction may just have deleted it.
-     */
-    private void failed(Source source, IOException cause) {
+    /** Lets the download count as running for a while, so that nobody repeats it at once. */
+    private void failed(Source source) {
         shard.schedule(RETRY_MS, () -> ended(source, () -> {}));
-        if (!(cause instanceof NoSuchFileException))
-            return;
-        if (source.equals(lastMissing))
-            settings.health.failed(new DamagedObjectException(
-                    "the objects of the segment " + source.folder + source.segment.name() + " are missing"));
-        lastMissing = source;
     }
 
     private void ended(Source source, Runnable result) {
@@ -361,5 +431,7 @@ public final class RemoteReads {
         Download ended = downloads.remove(source);
         if (ended != null)
             new ArrayList<>(ended.readers).forEach(Runnable::run);
+        if (!waiting.isEmpty())
+            waiting.removeFirst().run();
     }
 }

@@ -50,14 +50,14 @@ final class RemoteRewrite implements AutoCloseable {
     /**
      * Filters the next chunk, and returns its size.
      *
-     * @param keptOffset the last offset in the store
+     * @param log what is in the store
      */
-    int step(RemoteRecordFilter filter, long keptOffset) throws IOException {
+    int step(RemoteRecordFilter filter, RemoteLog log) throws IOException {
         SegmentDownload source = download != null ? download
-                : new SegmentDownload(store, folder, sources.get(sourcesRead));
+                : new SegmentDownload(store, folder, sources.get(sourcesRead), log.startOffset());
         download = source;
         DownloadedBatches chunk = source.next();
-        append(filter.filter(chunk, source, keptOffset));
+        append(filter.filter(chunk, source, log.endOffset() - 1));
         if (source.isAtEnd()) {
             download = null;
             sourcesRead++;

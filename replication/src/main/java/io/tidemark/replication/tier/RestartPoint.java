@@ -3,10 +3,13 @@ package io.tidemark.replication.tier;
 import io.tidemark.replication.producer.ProducerSnapshot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Where the log of a replica begins that lacks the records in the store. The methods that find it block.
@@ -14,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param producers the snapshot of the producers' states at {@code offset}; null if there are none
  */
 public record RestartPoint(long offset, @Nullable ByteBuffer producers) {
+    private static final Logger LOG = LoggerFactory.getLogger(RestartPoint.class);
+
     /**
      * Finds where a follower begins: at the first end of a remote segment that is not before the leader's own log, since
      * the store has the producers' states there. Without them it would take their retries for new records as a leader.
@@ -32,7 +37,24 @@ public record RestartPoint(long offset, @Nullable ByteBuffer producers) {
         if (before.isEmpty() || localStartOffset <= log.startOffset())
             return Optional.of(new RestartPoint(localStartOffset, null));
         RemoteSegment last = before.getFirst();
-        return Optional.of(new RestartPoint(last.endOffset(), producersAfter(store, folder.folder(), last)));
+        return Optional.of(new RestartPoint(last.endOffset(), producersOrNone(folder, last)));
+    }
+
+    /** As with a damaged snapshot, a replica begins without a missing one: otherwise it could never join the ISR. */
+    private static @Nullable ByteBuffer producersOrNone(PartitionFolder folder, RemoteSegment segment)
+            throws IOException {
+        try {
+            return producersAfter(folder.store(), folder.folder(), segment);
+        } catch (NoSuchFileException e) {
+            if (!PartitionFolder.manifests(folder.store(), folder.folder()).log().segments()
+                    .contains(segment))
+                throw e; // the leader has deleted the segment meanwhile
+            LOG.error(
+                    "The producer snapshot {} is missing in remote storage: a replica begins without the producers"
+                            + " before offset {}",
+                    e.getFile(), segment.endOffset());
+            return null;
+        }
     }
 
     /**

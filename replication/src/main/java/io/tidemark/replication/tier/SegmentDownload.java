@@ -15,13 +15,16 @@ final class SegmentDownload {
     private final ObjectStore store;
     private final String folder;
     private final RemoteSegment segment;
+    private final long logStartOffset;
     private final SegmentIndex index;
 
     /** For each producer, the offsets of the markers of its aborted transactions by their first offsets. */
     private final Map<Long, NavigableMap<Long, Long>> aborted = new HashMap<>();
     private int next;
 
-    SegmentDownload(ObjectStore store, String folder, RemoteSegment segment) throws IOException {
+    SegmentDownload(ObjectStore store, String folder, RemoteSegment segment, long logStartOffset)
+            throws IOException {
+        this.logStartOffset = logStartOffset;
         this.store = store;
         this.folder = folder;
         this.segment = segment;
@@ -49,8 +52,9 @@ final class SegmentDownload {
         if (isAtEnd())
             return new DownloadedBatches(ByteBuffer.allocate(0));
         Chunk chunk = index.chunks().get(next);
-        DownloadedBatches batches = DownloadedBatches.read(store, folder, segment, chunk,
-                ByteBuffer.allocate(chunk.size()));
+        DownloadedBatches batches = DownloadedBatches.read(store, folder, new SegmentPart(segment, next),
+                index,
+                logStartOffset, ByteBuffer.allocate(chunk.size()));
         next++;
         return batches;
     }

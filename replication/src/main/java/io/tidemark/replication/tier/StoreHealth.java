@@ -36,6 +36,7 @@ public final class StoreHealth {
     private final LongAdder copiedBytes = new LongAdder();
     private final LongAdder fetchedBytes = new LongAdder();
     private final LongAdder pendingBytes = new LongAdder();
+    private final LongAdder damagedSegments = new LongAdder();
     private final LongAdder failures = new LongAdder();
 
     public StoreHealth(Clock clock) {
@@ -66,6 +67,15 @@ public final class StoreHealth {
     /** The number of requests that have failed. */
     public long failures() {
         return failures.sum();
+    }
+
+    /** The number of remote segments that the leaders have found missing or damaged. */
+    public long damagedSegments() {
+        return damagedSegments.sum();
+    }
+
+    void addDamaged(int segments) {
+        damagedSegments.add(segments);
     }
 
     void copied(long bytes) {

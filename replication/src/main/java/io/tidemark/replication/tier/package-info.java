@@ -8,7 +8,8 @@
  * <p><b>Structure.</b> {@link io.tidemark.replication.tier.LeaderTier} is the job of a leader: it uploads segments
  * ({@code LocalSegment}), expires them and compacts them ({@code RemoteCompaction}), and stores each result through
  * {@link io.tidemark.replication.tier.RemotePartition}. {@link io.tidemark.replication.tier.RemoteReads} serves
- * consumers. {@link io.tidemark.replication.tier.RestartPoint} finds where a replica without records begins.
+ * consumers, and {@link io.tidemark.replication.tier.DamagedSegments} tracks the objects that they cannot read.
+ * {@link io.tidemark.replication.tier.RestartPoint} finds where a replica without records begins.
  *
  * <p><b>Threads.</b> An {@link io.tidemark.replication.tier.ObjectStore} blocks, and is called only on I/O threads, whose
  * results return to the shard as tasks. {@link io.tidemark.replication.tier.RemoteLog} and its parts are immutable.

@@ -1,7 +1,6 @@
 package io.tidemark.replication.tier;
 
 import static io.tidemark.replication.tier.TieredReplica.CONFIG;
-import static io.tidemark.replication.tier.TieredReplica.INTERVAL_MS;
 import static io.tidemark.replication.tier.TieredReplica.LOCAL;
 import static io.tidemark.replication.tier.TieredReplica.range;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,14 +11,10 @@ import io.tidemark.replication.log.LogConfig.Tiering;
 import io.tidemark.replication.partition.OneReplica;
 import io.tidemark.replication.space.DiskSpace;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader whose store fails. */
 class StoreTroubleTest {
@@ -110,22 +105,5 @@ class StoreTroubleTest {
         assertThat(replica.remote().isEmpty()).isTrue();
         assertThat(it.log.logStartOffset()).isZero();
         assertThat(replica.status().problem()).contains("checksum");
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {3, 300})
-    void aDamagedObjectIsNotServed(int position) throws IOException {
-        replica.lead(1);
-        replica.write(100);
-        replica.settle();
-        String name = TieredReplica.FOLDER + replica.remote().segments().getFirst().name() + ObjectNames.LOG;
-        ByteBuffer bytes = replica.store.read(name, 0, 1 << 20);
-        replica.store.put(name, Contents.of(bytes.put(position, (byte) ~bytes.get(position))));
-        for (int i = 0; i < 10; i++) {
-            assertThat(it.consumerFetches(0, false).bytes()).isZero();
-            it.passMs(INTERVAL_MS);
-        }
-        assertThat(Objects.requireNonNull(it.context().tier()).transfers().health().outage()).isNotNull()
-                .extracting(StoreHealth.Outage::cause).asString().contains(name, "damaged batch");
     }
 }

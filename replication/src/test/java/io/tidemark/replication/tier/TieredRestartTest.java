@@ -88,6 +88,17 @@ class TieredRestartTest {
     }
 
     @Test
+    void aMissingSnapshotDoesNotKeepANewFollowerOutOfTheIsr() throws IOException {
+        fillStore();
+        first.store
+                .delete(first.folder().names().stream().filter(each -> each.endsWith(ObjectNames.PRODUCERS))
+                        .map(each -> TieredReplica.FOLDER + each).toList());
+        second.it.follow(2, 1);
+        answerOutOfRange(first.it.log.logStartOffset());
+        assertThat(second.it.log.logEndOffset()).isEqualTo(first.it.log.logStartOffset());
+    }
+
+    @Test
     void aNewFollowerWaitsForTheStoreAndForTheManifestOfItsLeader() {
         fillStore();
         long start = first.it.log.logStartOffset();

@@ -4,16 +4,17 @@ import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.TieringKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.fetch.OffsetLookup;
 import io.tidemark.replication.request.FoundOffset;
 import io.tidemark.replication.request.OffsetQuery;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
@@ -40,10 +41,15 @@ public final class ListOffsetsApi implements ApiHandler<ListOffsetsRequestData, 
     private static final int CONSUMER = -1;
     private static final int DEBUGGING_CONSUMER = -2;
 
-    private final Supplier<ClusterImage> images;
+    /** The most that a request may ask to wait; it stays pending after its client has disconnected. */
+    private static final int MAX_TIMEOUT_MS = 600_000;
+
+    private final NodeConfig config;
+    private final MetadataCache images;
     private final ReplicaHost replicas;
 
-    public ListOffsetsApi(Supplier<ClusterImage> images, ReplicaHost replicas) {
+    public ListOffsetsApi(NodeConfig config, MetadataCache images, ReplicaHost replicas) {
+        this.config = config;
         this.images = images;
         this.replicas = replicas;
     }
@@ -56,7 +62,17 @@ public final class ListOffsetsApi implements ApiHandler<ListOffsetsRequestData, 
     @Override
     public void handle(ApiRequest<ListOffsetsRequestData> request,
             Responder<ListOffsetsResponseData> responder) {
-        new Lookup(images.get(), request).ask(replicas, responder);
+        new Lookup(images.get(), request).ask(replicas, timeoutMs(request.body()), responder);
+    }
+
+    /** Requests have a timeout since version 10 (KIP-1075). */
+    private long timeoutMs(ListOffsetsRequestData request) {
+        return request.timeoutMs() > 0 ? Math.min(request.timeoutMs(), MAX_TIMEOUT_MS)
+                : Math.min(setting(TieringKeys.REMOTE_LIST_OFFSETS_REQUEST_TIMEOUT_MS), Integer.MAX_VALUE);
+    }
+
+    private <T> T setting(ConfigKey<T> key) {
+        return images.settings().setForBroker(key).orElseGet(() -> config.get(key));
     }
 
     private static FoundOffset failed(Errors error) {
@@ -127,33 +143,20 @@ public final class ListOffsetsApi implements ApiHandler<ListOffsetsRequestData, 
             return timestamp == OffsetQuery.MAX_TIMESTAMP ? FIRST_WITH_MAX_TIMESTAMP : 0;
         }
 
-        void ask(ReplicaHost replicas, Responder<ListOffsetsResponseData> responder) {
-            queries.run(replicas,
-                    (partition, query, callback) -> find(replicas, partition, query, callback),
+        void ask(ReplicaHost replicas, long timeoutMs, Responder<ListOffsetsResponseData> responder) {
+            queries.<FoundOffset>run(replicas,
+                    (partition, query, callback) -> new OffsetLookup(
+                            replicas.of(partition.id().topicPartition()).shard(), partition, queryOf(query),
+                            timeoutMs,
+                            callback).start(),
                     ListOffsetsApi::failed, this::fill, () -> responder.respond(response));
         }
 
-        /** Searches for the offset. In a log of many segments that takes several turns of the shard. */
-        private void find(ReplicaHost replicas, Partition partition, ListOffsetsPartition query,
-                Consumer<FoundOffset> callback) {
-            FoundOffset found = find(partition, query);
-            if (!found.isSearchUnfinished()) {
-                callback.accept(found);
-                return;
-            }
-            try {
-                replicas.of(partition.id().topicPartition()).shard()
-                        .execute(() -> find(replicas, partition, query, callback));
-            } catch (RejectedExecutionException full) {
-                callback.accept(failed(Errors.REQUEST_TIMED_OUT));
-            }
-        }
-
-        private FoundOffset find(Partition partition, ListOffsetsPartition query) {
+        private OffsetQuery queryOf(ListOffsetsPartition query) {
             int replica = request.body().replicaId();
-            return partition.findOffset(new OffsetQuery(query.timestamp(), query.currentLeaderEpoch(),
+            return new OffsetQuery(query.timestamp(), query.currentLeaderEpoch(),
                     request.body().isolationLevel() == READ_COMMITTED, replica != CONSUMER,
-                    replica != DEBUGGING_CONSUMER));
+                    replica != DEBUGGING_CONSUMER);
         }
 
         private void fill(ListOffsetsPartitionResponse result, FoundOffset found) {

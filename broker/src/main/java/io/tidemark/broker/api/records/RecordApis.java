@@ -21,7 +21,7 @@ public final class RecordApis {
         return List.of(new ProduceApi(images, replicas, clock, verifier),
                 new FetchApi(images, new FetchSessionFactory(images, replicas), connections,
                         config.get(ReplicationKeys.FETCH_MAX_BYTES), config.usesRackAwareSelector()),
-                new ListOffsetsApi(images, replicas), new OffsetForLeaderEpochApi(images, replicas),
+                new ListOffsetsApi(config, images, replicas), new OffsetForLeaderEpochApi(images, replicas),
                 new DeleteRecordsApi(images, replicas), new DescribeProducersApi(images, replicas));
     }
 }

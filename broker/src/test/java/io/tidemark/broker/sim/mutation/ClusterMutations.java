@@ -124,7 +124,7 @@ public final class ClusterMutations {
                     "if (last.isPresent() && epochOf", "if (leaderEpoch < 0 && epochOf"),
             new Mutation("a new follower does not know the producers before its log",
                     SeedRunner.OfLateRetries.class, 2,
-                    TIER + "RestartPoint", "producersAfter(store, folder.folder(), last)", "null"),
+                    TIER + "RestartPoint", "producersOrNone(folder, last)", "null"),
             new Mutation("segments leave the disk before they are in the remote storage",
                     SeedRunner.OfRemoteStorage.class, 1, "io.tidemark.replication.log.LogRetention",
                     "baseOffset() <= state.copiedUpTo", "baseOffset() <= state.highWatermark"),

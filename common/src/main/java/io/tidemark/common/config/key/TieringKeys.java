@@ -102,7 +102,8 @@ public final class TieringKeys {
             .atLeast(1).dynamic().doc("How long a consumer's fetch waits for remote storage.");
     public static final ConfigKey<Long> REMOTE_LIST_OFFSETS_REQUEST_TIMEOUT_MS = TABLE
             .ms("remote.list.offsets.request.timeout.ms", 30_000L)
-            .atLeast(1).dynamic().doc("How long a lookup by time waits for remote storage.");
+            .atLeast(1).dynamic().served()
+            .doc("How long a lookup by time waits for remote storage, unless the request has a timeout.");
     public static final ConfigKey<Long> LOG_LOCAL_RETENTION_MS = TABLE.ms("log.local.retention.ms", -2L)
             .atLeast(-2).dynamic()
             .served()

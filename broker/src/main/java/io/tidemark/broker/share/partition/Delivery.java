@@ -66,9 +66,8 @@ final class Delivery {
         int failures = run.condition().deliveryCount();
         if (failures >= deliveryLimit - 1)
             return 1;
-        int known = run.condition().firstDeliverySize();
-        long size = known > 0 ? known : Math.min(run.count(), wish.maxRecords());
-        return Math.max(1, size >> (failures - isolationThreshold(deliveryLimit) + 1));
+        int halvings = failures - isolationThreshold(deliveryLimit) + 1;
+        return Math.max(1, run.condition().firstDeliverySize() >> halvings);
     }
 
     /** Whether no further batch is needed. */

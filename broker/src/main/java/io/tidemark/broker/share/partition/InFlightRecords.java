@@ -46,7 +46,7 @@ final class InFlightRecords {
             long first = Math.max(each.firstOffset(), endOffset);
             extendTo(first);
             runs.put(new RecordRun(first, each.lastOffset(),
-                    RecordCondition.of(each.state(), each.deliveryCount(), deliveryLimit), true));
+                    RecordCondition.of(each, deliveryLimit), true));
             endOffset = each.lastOffset() + 1;
         }
         advanceStart();

@@ -1,6 +1,7 @@
 package io.tidemark.broker.share.partition;
 
 import io.tidemark.broker.share.DeliveryState;
+import io.tidemark.broker.share.StateBatch;
 
 /**
  * What a share group does with a record at the moment.
@@ -9,7 +10,7 @@ import io.tidemark.broker.share.DeliveryState;
  * @param owner the session that has it; 0 if there is none
  * @param sinceMs since when that session has it
  * @param untilMs until when that session has it, or a delayed record waits
- * @param firstDeliverySize how many records its first delivery by this leader had; 0 if there was none
+ * @param firstDeliverySize how many records its first delivery had, or else its stored batch; 0 if it is new
  * @param isRejected whether a consumer has rejected a record that waits for its dead letter
  */
 public record RecordCondition(Phase phase, int deliveryCount, long owner, long sinceMs, long untilMs,
@@ -23,14 +24,17 @@ public record RecordCondition(Phase phase, int deliveryCount, long owner, long s
     static final RecordCondition NEW = new RecordCondition(Phase.AVAILABLE, 0, 0, 0, 0, 0, false);
 
     /** The stored state does not tell why a record was given up. Before its last delivery, only a consumer can have. */
-    static RecordCondition of(DeliveryState state, int deliveryCount, int deliveryLimit) {
-        Phase phase = switch (state) {
+    static RecordCondition of(StateBatch stored, int deliveryLimit) {
+        Phase phase = switch (stored.state()) {
             case AVAILABLE -> Phase.AVAILABLE;
             case ACKNOWLEDGED -> Phase.ACKNOWLEDGED;
             case ARCHIVING -> Phase.ARCHIVING;
             case ARCHIVED -> Phase.ARCHIVED;
         };
-        return new RecordCondition(phase, deliveryCount, 0, 0, 0, 0,
+        int deliveryCount = stored.deliveryCount();
+        long size = phase == Phase.AVAILABLE && deliveryCount > 0
+                ? stored.lastOffset() - stored.firstOffset() + 1 : 0;
+        return new RecordCondition(phase, deliveryCount, 0, 0, 0, Math.clamp(size, 0, Integer.MAX_VALUE),
                 phase == Phase.ARCHIVING && deliveryCount < deliveryLimit);
     }
 

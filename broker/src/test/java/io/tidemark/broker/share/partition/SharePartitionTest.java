@@ -121,6 +121,16 @@ class SharePartitionTest implements ShareGroupRules {
     }
 
     @Test
+    void aNewLeaderHalvesWhatIsStored() {
+        store.write(ID,
+                new StateUpdate(1, 0, 0, 0, List.of(new StateBatch(0, 199, DeliveryState.AVAILABLE, 3))),
+                _ -> {});
+        open(20, 10);
+        assertThat(take(ALL)).containsExactly(new AcquiredRange(0, 99, 4));
+        assertThat(take(ALL)).containsExactly(new AcquiredRange(100, 199, 4));
+    }
+
+    @Test
     void aLastDeliveryDoesNotFollowOtherRecords() {
         store.write(ID,
                 new StateUpdate(1, 0, 0, 0, List.of(new StateBatch(3, 4, DeliveryState.AVAILABLE, 4))),

@@ -25,6 +25,8 @@ import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -83,6 +85,7 @@ class ChangingAccessTest {
                 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
                 super.users=User:admin;User:ANONYMOUS
                 offsets.topic.num.partitions=1
+                share.coordinator.state.topic.num.partitions=1
                 group.initial.rebalance.delay.ms=0
                 log.dirs=%4$s
                 """.formatted(clientPort, controllerPort,
@@ -186,6 +189,26 @@ class ChangingAccessTest {
             grant(read);
             send(producer, "orders");
             until(() -> hasRecords(consumer));
+        }
+    }
+
+    @Test
+    void aRunningShareConsumerFollowsItsRights() throws Exception {
+        create("jobs");
+        AclBinding read = ann(AclOperation.READ, ResourceType.TOPIC, "jobs");
+        grant(read, ann(AclOperation.DESCRIBE, ResourceType.TOPIC, "jobs"),
+                ann(AclOperation.READ, ResourceType.GROUP, "workers"));
+        Map<String, Object> settings = settings("ann");
+        settings.put("group.id", "workers");
+        try (ShareConsumer<String, String> consumer = new KafkaShareConsumer<>(settings,
+                new StringDeserializer(), new StringDeserializer());
+                Producer<String, String> producer = new KafkaProducer<>(settings("admin"),
+                        new StringSerializer(), new StringSerializer())) {
+            consumer.subscribe(List.of("jobs"));
+            until(() -> send(producer, "jobs") >= 0 && !consumer.poll(POLL).isEmpty());
+            revoke(read);
+            assertThatThrownBy(() -> until(() -> consumer.poll(POLL).count() < 0))
+                    .isInstanceOf(TopicAuthorizationException.class);
         }
     }
 

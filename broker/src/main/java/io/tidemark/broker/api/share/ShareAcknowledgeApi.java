@@ -10,6 +10,7 @@ import io.tidemark.broker.share.partition.SharePartitions;
 import io.tidemark.broker.share.session.ConnectionShareSessions;
 import io.tidemark.broker.share.session.ShareSession;
 import io.tidemark.broker.share.session.ShareSessions;
+import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -57,7 +58,7 @@ public final class ShareAcknowledgeApi
         String memberId = body.memberId();
         if (!KnownFeatures.hasShareGroups(images.get()))
             responder.respond(refusal(Errors.UNSUPPORTED_VERSION));
-        else if (groupId == null || groupId.isEmpty() || memberId == null)
+        else if (groupId == null || !ShareCoordinators.isPossible(groupId) || memberId == null)
             responder.respond(refusal(Errors.INVALID_REQUEST));
         else if (body.shareSessionEpoch() == ShareRequestMetadata.INITIAL_EPOCH)
             responder.respond(refusal(Errors.INVALID_SHARE_SESSION_EPOCH));

@@ -10,6 +10,7 @@ import io.tidemark.broker.share.session.ConnectionShareSessions.SessionLookup;
 import io.tidemark.broker.share.session.RunningShareFetch;
 import io.tidemark.broker.share.session.ShareSession;
 import io.tidemark.broker.share.session.ShareSessions;
+import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.port.Countdown;
@@ -67,7 +68,7 @@ public final class ShareFetchApi implements ApiHandler<ShareFetchRequestData, Sh
             responder.respond(refusal(Errors.UNSUPPORTED_VERSION));
             return;
         }
-        if (groupId == null || groupId.isEmpty() || memberId == null || !isValid(body)) {
+        if (groupId == null || !ShareCoordinators.isPossible(groupId) || memberId == null || !isValid(body)) {
             responder.respond(refusal(Errors.INVALID_REQUEST));
             return;
         }

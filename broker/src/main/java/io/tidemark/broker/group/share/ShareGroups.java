@@ -1,6 +1,7 @@
 package io.tidemark.broker.group.share;
 
 import io.tidemark.broker.coordinator.CoordinatorStep;
+import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.broker.group.classic.ClassicGroups;
 import io.tidemark.broker.group.config.GroupConfigs;
 import io.tidemark.broker.group.member.GroupRefusal;
@@ -142,7 +143,8 @@ public final class ShareGroups {
     public void alterOffsets(AlterShareGroupOffsetsRequestData request,
             Consumer<AlterShareGroupOffsetsResponseData> callback,
             CoordinatorStep<GroupsState, GroupRecord> step) {
-        GroupRefusal refusal = otherKind(request.groupId(), step);
+        GroupRefusal refusal = FieldWriter.fits(request.groupId()) ? otherKind(request.groupId(), step)
+                : new GroupRefusal(Errors.INVALID_GROUP_ID, "GroupId is too long.");
         if (refusal == null)
             offsetRequests.alter(request, callback, step);
         else

@@ -18,6 +18,7 @@ import io.tidemark.common.quota.QuotaKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
@@ -224,6 +225,17 @@ class ShareFetchApiTest {
     void aRequestWithoutAGroupIsRefused() throws Exception {
         assertThat(error(fetch(request("one", 0).setGroupId("")))).isEqualTo(Errors.INVALID_REQUEST);
         assertThat(error(fetch(request("one", 0).setGroupId(null)))).isEqualTo(Errors.INVALID_REQUEST);
+    }
+
+    /** A byte that is not UTF-8 becomes a character of three bytes. */
+    @Test
+    void aGroupIdThatIsTooLongForTheLogsIsRefused() throws Exception {
+        byte[] frame = broker.frame(ApiKeys.SHARE_FETCH, VERSION,
+                request("one", 0).setGroupId("~".repeat(20_000)).setMaxWaitMs(0));
+        Arrays.fill(frame, 1_000, frame.length - 1_000, (byte) 0xff);
+        client.send(frame);
+        assertThat(error(broker.receive(client, ApiKeys.SHARE_FETCH, VERSION)))
+                .isEqualTo(Errors.INVALID_REQUEST);
     }
 
     @Test

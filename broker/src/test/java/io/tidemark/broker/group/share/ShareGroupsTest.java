@@ -14,6 +14,11 @@ import io.tidemark.broker.coordinator.SteppedMachine.Log;
 import io.tidemark.broker.group.state.PartitionSet;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
+import java.util.List;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
@@ -127,6 +132,18 @@ class ShareGroupsTest {
         ShareGroupsFixture next = new ShareGroupsFixture(fixture.metadata, fixture.machine.committed(),
                 fixture.machine.nowMs(), null);
         assertThat(next.states(GROUP).all()).isEqualTo(PartitionSet.EMPTY);
+    }
+
+    @Test
+    void offsetsCreateNoGroupWhoseIdIsTooLongForTheLog() {
+        fixture.topic("a", 1);
+        AlterShareGroupOffsetsRequestData request = new AlterShareGroupOffsetsRequestData()
+                .setGroupId("g".repeat(Short.MAX_VALUE + 1));
+        request.topics().add(new AlterShareGroupOffsetsRequestTopic().setTopicName("a")
+                .setPartitions(List.of(new AlterShareGroupOffsetsRequestPartition())));
+        AlterShareGroupOffsetsResponseData response = fixture
+                .ask((callback, step) -> fixture.groups.shares().alterOffsets(request, callback, step));
+        assertThat(response.errorCode()).isEqualTo(Errors.INVALID_GROUP_ID.code());
     }
 
     // ---- members

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
+import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
@@ -65,8 +66,6 @@ public final class ClusterFiles {
     private static final String ADMIN_KEY = "admin.pem";
     private static final String NODE_FILE = "server.properties";
     private static final Duration LOCAL_VALIDITY = Duration.ofDays(30);
-    private static final Pattern VOTERS = Pattern.compile("(?m)^controller\\.quorum\\.voters=(.+)$");
-
     private static final Pattern PASSWORD = Pattern.compile("password=\"([^\"\\\\]+)\"");
 
     /** A file, and whether this run has written it. */
@@ -78,10 +77,11 @@ public final class ClusterFiles {
      * @param machineDirectory returns the directory of a node's files on its machine
      * @param dataDirectory returns the directory of a node's data there
      * @param validity how long certificates are valid
+     * @param isNewCluster whether the operator says that the nodes are not further ones
      * @param isDryRun whether nothing is written
      */
     record Options(Function<PlannedNode, Path> machineDirectory, Function<PlannedNode, Path> dataDirectory,
-            Duration validity, boolean isDryRun) {}
+            Duration validity, boolean isNewCluster, boolean isDryRun) {}
 
     private final Path directory;
     private final List<PlannedNode> nodes;
@@ -109,33 +109,34 @@ public final class ClusterFiles {
         List<PlannedNode> nodes = PlannedNode.parse(ports.stream().map(port -> "127.0.0.1:" + port).toList());
         Function<PlannedNode, Path> files = node -> directory.resolve(directoryName(node));
         new ClusterFiles(directory, nodes,
-                new Options(files, node -> files.apply(node).resolve("data"), LOCAL_VALIDITY, false), clock,
+                new Options(files, node -> files.apply(node).resolve("data"), LOCAL_VALIDITY, false, false),
+                clock,
                 randomness).complete();
     }
 
     /** Writes the files that are missing, and returns all. Checks those that exist before it writes any. */
     List<Entry> complete() throws CommandException, IOException {
-        CertificateAuthority authority = authority();
+        List<Path> existing = existingNodes();
+        CertificateAuthority authority = authority(existing);
+        QuorumLine quorum = quorum(existing);
         for (PlannedNode node : nodes)
             checkCertificate(node, authority);
         write(AUTHORITY_KEY, "the authority's key; keep it where no node reads it",
                 authority.identity()::toPem);
         write(AUTHORITY, "the authority's certificate, for clients", authority::certificatePem);
-        List<Path> existing = existingNodes();
-        // The password counts only when the cluster is formed, so a new one would be of no use for one that runs.
-        boolean hasAdmin = existing.isEmpty() || Files.exists(directory.resolve(ADMIN_FILE));
-        NodeProperties properties = common(existing, hasAdmin ? firstUsers(writeAdmin(authority)) : "");
+        NodeProperties properties = new NodeProperties(quorum, firstUsers(existing, quorum, authority),
+                nodeCount(existing));
         for (PlannedNode node : nodes)
             writeNode(node, authority, properties);
         return entries;
     }
 
-    private CertificateAuthority authority() throws CommandException, IOException {
+    private CertificateAuthority authority(List<Path> existing) throws CommandException, IOException {
         Path file = directory.resolve(AUTHORITY_KEY);
         if (Files.exists(file))
             return new CertificateAuthority(KeyAndCertificate.parse(Files.readString(file), file.toString()),
                     clock, randomness);
-        if (Files.exists(directory.resolve(AUTHORITY)))
+        if (Files.exists(directory.resolve(AUTHORITY)) || !existing.isEmpty())
             throw new CommandException(
                     file + " is missing, and others trust that authority already; put the file back");
         return CertificateAuthority.create("Tidemark cluster", clock, randomness);
@@ -156,28 +157,70 @@ public final class ClusterFiles {
                     + String.join(",", node.hosts()) + "; remove the file to have another one made");
     }
 
-    /** The directories of the nodes that have a configuration already. */
+    /** The configurations of nodes that were written before. */
     private List<Path> existingNodes() throws IOException {
         if (!Files.isDirectory(directory))
             return List.of();
         try (Stream<Path> nodeDirectories = Files.list(directory)) {
-            return nodeDirectories.filter(each -> Files.exists(each.resolve(NODE_FILE))).sorted().toList();
+            return nodeDirectories.map(each -> each.resolve(NODE_FILE)).filter(Files::exists).sorted()
+                    .toList();
         }
     }
 
-    /**
-     * What all nodes have in common: the controllers are those of the nodes that exist, or the first of a new cluster.
-     */
-    private NodeProperties common(List<Path> existing, String firstUsers) throws IOException {
-        String voters = NodeProperties.votersOf(nodes);
-        for (Path each : existing) {
-            Matcher line = VOTERS.matcher(Files.readString(each.resolve(NODE_FILE)));
-            if (line.find())
-                voters = line.group(1).strip();
+    /** The controllers are those of the nodes that exist, or the first of a new cluster. */
+    private QuorumLine quorum(List<Path> existing) throws CommandException {
+        if (existing.isEmpty()) {
+            if (!options.isNewCluster() && !looksLikeNewCluster())
+                throw new CommandException("These look like further nodes, but " + directory
+                        + " has no node-N/"
+                        + NODE_FILE
+                        + " of their cluster, so they would form a second one. Name the cluster's directory"
+                        + " with --dir, or put the file of one node back; for a new cluster, add --new-cluster");
+            return QuorumLine.ofNewCluster(nodes);
         }
-        long all = Stream.concat(nodes.stream().map(ClusterFiles::directoryName),
-                existing.stream().map(each -> each.getFileName().toString())).distinct().count();
-        return new NodeProperties(voters, firstUsers, (int) all);
+        if (options.isNewCluster() && !repeatsFirstCommand())
+            throw new CommandException(
+                    directory + " has the files of a cluster; name another directory with --dir");
+        QuorumLine quorum = QuorumLine.ofExisting(existing);
+        for (PlannedNode node : nodes) {
+            if (!existing.contains(directory.resolve(name(node, NODE_FILE))))
+                quorum.requireOwnId(node);
+        }
+        return quorum;
+    }
+
+    /** Without the administrator's file, only the ids tell: a cluster begins with node 1, or with a whole quorum. */
+    private boolean looksLikeNewCluster() throws CommandException {
+        if (Files.exists(directory.resolve(ADMIN_FILE)))
+            return repeatsFirstCommand();
+        return nodes.stream().anyMatch(node -> node.id() <= 1)
+                || (nodes.size() >= QuorumLine.CONTROLLERS
+                        && !Files.exists(directory.resolve(AUTHORITY_KEY)));
+    }
+
+    /** Whether these are the nodes that the cluster began with, which the administrator's file lists. */
+    private boolean repeatsFirstCommand() throws CommandException {
+        Path file = directory.resolve(ADMIN_FILE);
+        return Files.exists(file) && servers(PlannedNode::port)
+                .equals(PropertiesFile.read(file).get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG));
+    }
+
+    /**
+     * Returns the first users. Only the command that creates the cluster writes the administrator's files: they may
+     * have been moved to a safe place, and a new password would be of no use for a cluster that runs.
+     */
+    private String firstUsers(List<Path> existing, QuorumLine quorum, CertificateAuthority authority)
+            throws CommandException, IOException {
+        if (existing.isEmpty() || repeatsFirstCommand())
+            return firstUsers(writeAdmin(authority));
+        Path file = directory.resolve(ADMIN_FILE);
+        return Files.exists(file) && nodes.stream().anyMatch(quorum::isController)
+                ? firstUsers(password(file)) : "";
+    }
+
+    private int nodeCount(List<Path> existing) {
+        return (int) Stream.concat(existing.stream(),
+                nodes.stream().map(node -> directory.resolve(name(node, NODE_FILE)))).distinct().count();
     }
 
     private String writeAdmin(CertificateAuthority authority) throws CommandException, IOException {

@@ -42,6 +42,9 @@ final class InitSecurityCommand implements Callable<Integer> {
     @Option(names = "--data-dir", paramLabel = "DIR", description = "Where a node keeps its data (default: data, beside its files).")
     private @Nullable Path dataDirectory;
 
+    @Option(names = "--new-cluster", description = "Form a new cluster, although the nodes look like further ones of a cluster that exists.")
+    private boolean newCluster;
+
     @Option(names = "--dry-run", description = "Write nothing.")
     private boolean dryRun;
 
@@ -55,7 +58,7 @@ final class InitSecurityCommand implements Callable<Integer> {
         ClusterFiles clusterFiles = new ClusterFiles(options.directory, planned,
                 new ClusterFiles.Options(files,
                         node -> chosenData != null ? chosenData : files.apply(node).resolve("data"),
-                        options.validity, dryRun),
+                        options.validity, newCluster, dryRun),
                 SystemClock.INSTANCE, SystemRandomness.INSTANCE);
         try {
             print(clusterFiles.complete());

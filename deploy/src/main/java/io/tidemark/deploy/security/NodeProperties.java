@@ -1,28 +1,17 @@
 package io.tidemark.deploy.security;
 
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Writes the {@code server.properties} of a node whose listeners all have TLS: clients log in with a password, brokers
  * and controllers with their certificates.
  *
- * @param voters the value of {@code controller.quorum.voters}
+ * @param quorum names the controllers
  * @param firstUsers the value of {@code initial.scram.credentials}; may be empty
  * @param nodeCount how many nodes the cluster has
  */
-record NodeProperties(String voters, String firstUsers, int nodeCount) {
+record NodeProperties(QuorumLine quorum, String firstUsers, int nodeCount) {
     private static final int REPLICAS = 3;
-
-    /**
-     * The value of {@code controller.quorum.voters} of a new cluster: three controllers, or one where nodes are fewer.
-     */
-    static String votersOf(List<PlannedNode> nodes) {
-        return nodes.stream().limit(nodes.size() < REPLICAS ? 1 : REPLICAS)
-                .map(each -> each.id() + "@" + each.address(each.controllerPort()))
-                .collect(Collectors.joining(","));
-    }
 
     /**
      * Returns the text.
@@ -31,8 +20,7 @@ record NodeProperties(String voters, String firstUsers, int nodeCount) {
      * @param data the directory of its data there
      */
     String text(PlannedNode node, Path directory, Path data) {
-        boolean isController = List.of(voters.split(",")).stream()
-                .anyMatch(each -> each.startsWith(node.id() + "@"));
+        boolean isController = quorum.isController(node);
         return """
                 # Node %1$d of a cluster with TLS on all paths. 'tidemark security init' wrote this file, and never
                 # writes it again: change what you like. docs/security.md explains it.
@@ -64,7 +52,7 @@ record NodeProperties(String voters, String firstUsers, int nodeCount) {
                 listener.security.protocol.map=CLIENTS:SASL_SSL,BROKERS:SSL,CONTROLLER:SSL
                 inter.broker.listener.name=BROKERS
                 controller.listener.names=CONTROLLER
-                controller.quorum.voters=%6$s
+                %6$s
                 # Answers bin/tidemark-health, and nothing else.
                 health.listener=127.0.0.1:%7$d
                 # Metrics for Prometheus (/metrics) and health checks (/health/live, /health/ready), without a login;
@@ -73,7 +61,7 @@ record NodeProperties(String voters, String firstUsers, int nodeCount) {
                 """
                 .formatted(node.binding(node.port()), node.binding(node.brokerPort()),
                         isController ? ",CONTROLLER://" + node.binding(node.controllerPort()) : "",
-                        node.address(node.port()), node.address(node.brokerPort()), voters, node.healthPort(),
+                        node.address(node.port()), node.address(node.brokerPort()), quorum, node.healthPort(),
                         node.metricsPort());
     }
 

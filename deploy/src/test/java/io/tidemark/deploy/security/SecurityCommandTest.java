@@ -153,6 +153,53 @@ class SecurityCommandTest {
     }
 
     @Test
+    void aFurtherNodeGetsNoNewCertificateOfTheAdministrator() throws Exception {
+        run("init", THREE);
+        Files.delete(directory.resolve("admin.pem"));
+        Files.delete(directory.resolve("admin-tls.properties"));
+        for (int repetition = 0; repetition < 2; repetition++)
+            assertThat(run("init", "4=kafka-4")).isZero();
+        assertThat(files()).containsKey("node-4/node.pem").doesNotContainKeys("admin.pem",
+                "admin-tls.properties");
+    }
+
+    @Test
+    void aFurtherNodeNeverFormsASecondCluster() throws Exception {
+        assertThat(run("init", "4=kafka-4")).isEqualTo(1);
+        assertThat(directory).doesNotExist();
+
+        run("init", THREE);
+        for (int node = 1; node <= 3; node++)
+            Files.delete(directory.resolve("node-" + node + "/server.properties"));
+        assertThat(run("init", "4=kafka-4")).isEqualTo(1);
+        Files.delete(directory.resolve("admin.properties"));
+        assertThat(run("init", "4=kafka-4", "5=kafka-5", "6=kafka-6")).isEqualTo(1);
+        assertThat(err.toString()).contains("second one", "--new-cluster");
+        assertThat(directory.resolve("node-4")).doesNotExist();
+        assertThat(run("init", "4=kafka-4", "--new-cluster")).isZero();
+    }
+
+    @Test
+    void aFurtherNodeFindsTheControllersAsTheOthersDo() throws Exception {
+        run("init", "kafka-1");
+        Path first = directory.resolve("node-1/server.properties");
+        String bootstrap = "controller.quorum.bootstrap.servers=kafka-1:9093";
+        Files.writeString(first,
+                Files.readString(first).replaceAll("controller.quorum.voters=.*", bootstrap));
+        assertThat(run("init", "2=kafka-2")).isZero();
+        assertThat(Files.readString(directory.resolve("node-2/server.properties")))
+                .contains("process.roles=broker\n", bootstrap).doesNotContain("controller.quorum.voters");
+    }
+
+    @Test
+    void aFurtherNodeDoesNotTakeTheIdOfAController() throws Exception {
+        run("init", THREE);
+        Files.move(directory.resolve("node-1"), above.resolve("node-1"));
+        assertThat(run("init", "kafka-4")).isEqualTo(1);
+        assertThat(err.toString()).contains("1@kafka-1:9093");
+    }
+
+    @Test
     void aCertificateForOtherHostsIsNotReplaced() throws Exception {
         run("init", "kafka-1");
         Map<String, String> before = files();

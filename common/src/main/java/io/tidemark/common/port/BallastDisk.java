@@ -125,6 +125,11 @@ public final class BallastDisk implements Disk {
     }
 
     @Override
+    public void restrictToOwner(Path path) throws IOException {
+        disk.restrictToOwner(path);
+    }
+
+    @Override
     public void rename(Path from, Path to) throws IOException {
         completeStep(() -> disk.rename(from, to));
     }

@@ -67,6 +67,12 @@ public interface Disk {
     /** Creates a directory and those above it; does nothing where it exists. */
     void createDirectories(Path directory) throws IOException;
 
+    /**
+     * Takes all permissions from group and others, for a file or for a directory with all that is in it, and for files
+     * that {@link #open} creates there later. The path need not exist. Does nothing on a disk without permissions.
+     */
+    default void restrictToOwner(Path path) throws IOException {}
+
     /** Renames a file or a directory in one step; a file that has the new name already is replaced. */
     void rename(Path from, Path to) throws IOException;
 

@@ -34,14 +34,17 @@ public final class OsDisk implements Disk {
      */
     private final Set<Path> held = ConcurrentHashMap.newKeySet();
 
+    private final OwnerOnlyPaths ownerOnly = new OwnerOnlyPaths();
+
     private OsDisk() {}
 
     @Override
     public OsDiskFile open(Path file, Mode mode) throws IOException {
         return new OsDiskFile(switch (mode) {
             case READ -> FileChannel.open(file, StandardOpenOption.READ);
-            case APPEND -> FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE,
-                    StandardOpenOption.CREATE);
+            case APPEND -> FileChannel.open(file,
+                    Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE),
+                    ownerOnly.attributesOfNew(file));
         }, mode);
     }
 
@@ -117,6 +120,11 @@ public final class OsDisk implements Disk {
     @Override
     public void createDirectories(Path directory) throws IOException {
         Files.createDirectories(directory);
+    }
+
+    @Override
+    public void restrictToOwner(Path path) throws IOException {
+        ownerOnly.add(path);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.tidemark.common.metadata.image.ScramKey;
 import io.tidemark.common.metadata.record.ScramCredentialChanged;
 import io.tidemark.common.metadata.record.ScramMechanism;
 import io.tidemark.common.port.Disk;
+import io.tidemark.controller.storage.SecretFiles;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.DurableDirectory;
@@ -66,6 +67,7 @@ public record InitialUsers(List<ScramCredentialChanged> credentials) {
      */
     public static InitialUsers read(NodeConfig config, Disk disk) throws IOException, IdentityRefused {
         Path file = config.metadataLogDir().resolve(FILE_NAME);
+        SecretFiles.protect(disk, file);
         List<ScramCredentialChanged> all = new ArrayList<>();
         try {
             String text = new AtomicFile(disk, file).readText(MAX_BYTES);
@@ -118,6 +120,7 @@ public record InitialUsers(List<ScramCredentialChanged> credentials) {
     /** Replaces the file in the directory of the metadata log. Blocks. */
     public void write(Disk disk, Path directory) throws IOException {
         DurableDirectory.create(disk, directory);
+        SecretFiles.protect(disk, directory.resolve(FILE_NAME + AtomicFile.TEMPORARY_SUFFIX));
         new AtomicFile(disk, directory.resolve(FILE_NAME)).write(toText());
     }
 

@@ -2,6 +2,7 @@ package io.tidemark.controller.identity;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.controller.storage.SecretFiles;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.DurableDirectory;
@@ -47,7 +48,7 @@ public record VoterFile(int nodeId, Uuid directoryId, String clusterId) {
             + " directory.";
 
     /**
-     * Reads the file, or creates it in a new directory. Blocks.
+     * Reads the file, or creates it in a new directory. Makes the directory private to its owner. Blocks.
      *
      * @param directory the log's directory; created if it does not exist
      * @param nodeId the node to which it must belong
@@ -56,6 +57,7 @@ public record VoterFile(int nodeId, Uuid directoryId, String clusterId) {
     public static VoterFile open(Disk disk, Path directory, int nodeId, Randomness randomness)
             throws IOException, IdentityRefused {
         DurableDirectory.create(disk, directory);
+        SecretFiles.protect(disk, directory);
         VoterFile found = read(disk, directory);
         if (found == null) {
             if (hasLog(disk, directory))

@@ -9,6 +9,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Disk;
 import io.tidemark.controller.storage.ImageFile;
 import io.tidemark.controller.storage.MalformedImageFile;
+import io.tidemark.controller.storage.SecretFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
@@ -102,6 +103,8 @@ final class SnapshotGenerator {
     ClusterImage load(String directory) throws RaftRefused {
         try {
             Path file = Path.of(directory, ImageFile.NAME);
+            // JRaft itself has written the file if it came from the leader.
+            SecretFiles.protect(disk, file);
             ClusterImage image = ImageFile.read(disk, file);
             lastBytes = disk.size(file);
             bytesSinceLast = 0;

@@ -9,6 +9,7 @@ import io.tidemark.common.metadata.record.ScramCredentialChanged;
 import io.tidemark.common.port.OsDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.apache.kafka.common.security.scram.ScramCredential;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
@@ -42,6 +43,19 @@ class InitialUsersTest {
         assertThat(InitialUsers.read(config("initial.scram.credentials=" + given), OsDisk.INSTANCE)
                 .credentials())
                 .containsExactly(credential("ann", 4096), credential("bob", 8192));
+    }
+
+    @Test
+    void onlyTheOwnerMayReadTheFile() throws Exception {
+        new InitialUsers(List.of(credential("ann", 4096))).write(OsDisk.INSTANCE, directory.resolve("data"));
+        Path file = directory.resolve("data").resolve(InitialUsers.FILE_NAME);
+        assertThat(Files.getPosixFilePermissions(file))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        InitialUsers.read(config(""), OsDisk.INSTANCE);
+        assertThat(Files.getPosixFilePermissions(file))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.tidemark.deploy.storage;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.common.metadata.record.ScramCredentialChanged;
+import io.tidemark.common.sasl.ScramUserName;
 import io.tidemark.controller.identity.InitialUsers;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
@@ -65,6 +67,9 @@ record ScramArgument(ScramMechanism mechanism, Map<String, String> values) {
 
     private ScramCredentialChanged credential() throws CommandException {
         String user = required(NAME);
+        Optional<String> badName = ScramUserName.problem(user);
+        if (badName.isPresent())
+            throw new CommandException(badName.get());
         int iterations = iterations();
         if (values.containsKey(PASSWORD) == values.containsKey(SALTED_PASSWORD))
             throw new CommandException("--add-scram needs either a password or a saltedpassword");

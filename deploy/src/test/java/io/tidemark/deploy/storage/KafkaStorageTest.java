@@ -126,6 +126,7 @@ class KafkaStorageTest {
         for (String wrong : List.of("SCRAM-SHA-512=[name=admin,password=se,cret]",
                 "name=admin,password=secret",
                 "SCRAM-SHA-1=[name=admin,password=secret]", "SCRAM-SHA-512=[password=secret]",
+                "SCRAM-SHA-512=[name=j\u00f6rg,password=secret]",
                 "SCRAM-SHA-512=[name=admin,password=secret,iterations=20000]"))
             assertThat(format(file, "--add-scram", wrong)).as(wrong).isEqualTo(1);
         assertThat(out + "" + err).doesNotContain("cret");

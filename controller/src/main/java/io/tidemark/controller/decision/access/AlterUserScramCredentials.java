@@ -6,6 +6,7 @@ import io.tidemark.common.metadata.image.ScramKey;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.ScramCredentialChanged;
 import io.tidemark.common.metadata.record.ScramCredentialRemoved;
+import io.tidemark.common.sasl.ScramUserName;
 import io.tidemark.controller.decision.BoundedBatch;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.Decision;
@@ -101,6 +102,9 @@ public final class AlterUserScramCredentials
     }
 
     private static Optional<Refusal> refuse(ScramCredentialUpsertion wanted) {
+        Optional<String> badName = ScramUserName.problem(wanted.name());
+        if (badName.isPresent())
+            return refused(Errors.UNACCEPTABLE_CREDENTIAL, badName.get());
         if (wanted.iterations() < MIN_ITERATIONS || wanted.iterations() > MAX_ITERATIONS)
             return refused(Errors.UNACCEPTABLE_CREDENTIAL, "A password is hashed " + MIN_ITERATIONS + " to "
                     + MAX_ITERATIONS + " times.");

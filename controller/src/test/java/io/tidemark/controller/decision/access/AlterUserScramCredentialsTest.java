@@ -63,7 +63,8 @@ class AlterUserScramCredentialsTest {
     @CsvSource({"bob, 1, 4095, 5, 5, UNACCEPTABLE_CREDENTIAL", "bob, 1, 16385, 5, 5, UNACCEPTABLE_CREDENTIAL",
         "bob, 1, 4096, 0, 5, UNACCEPTABLE_CREDENTIAL", "bob, 1, 4096, 5, 0, UNACCEPTABLE_CREDENTIAL",
         "bob, 1, 4096, 1025, 5, UNACCEPTABLE_CREDENTIAL", "'', 1, 4096, 5, 5, UNACCEPTABLE_CREDENTIAL",
-        "bob, 0, 4096, 5, 5, UNSUPPORTED_SASL_MECHANISM", "bob, 9, 4096, 5, 5, UNSUPPORTED_SASL_MECHANISM"})
+        "j\u00f6rg, 1, 4096, 5, 5, UNACCEPTABLE_CREDENTIAL", "bob, 0, 4096, 5, 5, UNSUPPORTED_SASL_MECHANISM",
+        "bob, 9, 4096, 5, 5, UNSUPPORTED_SASL_MECHANISM"})
     void anInvalidCredentialRefusesAllChangesOfThatUserOnly(String user, byte mechanism, int iterations,
             int salt,
             int password, Errors error) {

@@ -42,13 +42,20 @@ public final class ListenerAuthentication implements AutoCloseable {
      */
     void reconfigure(Supplier<DynamicBrokerConfig> newest) throws ConfigException {
         // Repeated, since another thread may have applied an older configuration meanwhile.
-        for (DynamicBrokerConfig config = newest.get(); !mechanisms.get().hasSettings(config); config = newest
-                .get())
+        DynamicBrokerConfig config = resolved(newest.get());
+        while (!mechanisms.get().hasSettings(config)) {
             mechanisms.getAndSet(ServerMechanisms.of(config, listener, access)).close();
+            config = resolved(newest.get());
+        }
+    }
+
+    private static DynamicBrokerConfig resolved(DynamicBrokerConfig config) throws ConfigException {
+        return config.withResolvedSecrets("sasl.");
     }
 
     /** Checks whether {@link #reconfigure} could use the settings. */
-    void validate(DynamicBrokerConfig config) throws ConfigException {
+    void validate(DynamicBrokerConfig changed) throws ConfigException {
+        DynamicBrokerConfig config = resolved(changed);
         if (!mechanisms.get().hasSettings(config))
             ServerMechanisms.of(config, listener, access).close();
     }

@@ -3,10 +3,12 @@ package io.tidemark.broker.node;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ErrorResponses;
 import io.tidemark.broker.api.Forwarding;
+import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.port.Outcome;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -15,6 +17,8 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks changes of this broker's TLS and SASL settings before they are forwarded to the controllers, which cannot read
@@ -26,6 +30,8 @@ final class StoreCheck implements Forwarding {
     interface Validator {
         void validate(DynamicBrokerConfig changed) throws IOException;
     }
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoreCheck.class);
 
     private final int ownId;
     private final Forwarding controllers;
@@ -86,12 +92,29 @@ final class StoreCheck implements Forwarding {
                         "Broker %d cannot check the TLS and SASL settings of broker %d: send the request to"
                                 .formatted(ownId, each.brokerId()) + " that broker.");
         }
+        // The controllers refuse a broker that is named twice.
+        Map<String, Optional<String>> values = changes.getFirst().values();
+        DynamicBrokerConfig changed = newest.get().with(values);
+        return values.entrySet().stream()
+                .flatMap(each -> each.getValue()
+                        .flatMap(value -> changed.ignoredRestriction(each.getKey(), value)).stream())
+                .findFirst().or(() -> unusable(changed));
+    }
+
+    private Optional<String> unusable(DynamicBrokerConfig changed) {
         try {
-            // The controllers refuse a broker that is named twice.
-            validator.validate(newest.get().with(changes.getFirst().values()));
+            changed.withResolvedSecrets("");
+            validator.validate(changed);
             return Optional.empty();
-        } catch (IOException e) {
+        } catch (ConfigException e) {
             return Optional.of(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            if (!changed.hasPlaceholders())
+                return Optional.of(String.valueOf(e.getMessage()));
+            // The messages of parsers may quote a value from the node's files or environment.
+            LOG.warn("Refused a change of the TLS or SASL settings: {}", e.getMessage());
+            return Optional.of(
+                    "The TLS or SASL settings are invalid; the log of broker " + ownId + " has the reason.");
         }
     }
 }

@@ -121,4 +121,12 @@ class StoreCheckTest {
         })).map(each -> each.get(MECHANISMS)).containsExactly("SCRAM-SHA-512",
                 "PLAIN,SCRAM-SHA-512,OAUTHBEARER");
     }
+
+    @Test
+    void aRestrictionOrASecretThatWouldHaveNoEffectIsRefused() {
+        alter("1", "listener.name.typo.ssl.client.auth", "required");
+        alter("1", "listener.name.plaintext.ssl.key.password", "${env:MISSING}");
+        assertThat(forwarded).isEmpty();
+        assertThat(outcomes.toString()).contains("has no listener", "Failed to resolve");
+    }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
@@ -34,7 +35,8 @@ public record ClientConfig(SequencedMap<String, String> settings) {
     static ClientConfig withoutLogin(Map<String, String> ofOther) {
         SequencedMap<String, String> settings = new LinkedHashMap<>();
         new TreeMap<>(ofOther).forEach((key, value) -> {
-            if (key.startsWith(TRUST_STORE) || key.equals(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG)
+            if (key.startsWith(TRUST_STORE) || key.startsWith(AbstractConfig.CONFIG_PROVIDERS_CONFIG)
+                    || key.equals(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG)
                     || key.equals(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG)
                     || key.equals(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG))
                 settings.put(key, value);

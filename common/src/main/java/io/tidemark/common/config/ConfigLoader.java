@@ -2,6 +2,7 @@ package io.tidemark.common.config;
 
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.ConfigValues;
+import io.tidemark.common.config.key.DynamicConfigKeys;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.ListenerOverrides;
 import io.tidemark.common.config.key.NodeKeys;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Reads a node's {@code server.properties}. Blocks on the disk; safe on any thread. */
@@ -31,11 +33,18 @@ public final class ConfigLoader {
 
     private final Disk disk;
     private final Path installation;
+    private final Map<String, String> environment;
 
     /** @param installation the installation directory, which contains the default log directory {@code data} */
     public ConfigLoader(Disk disk, Path installation) {
+        this(disk, installation, System.getenv());
+    }
+
+    /** @param environment the variables that placeholders refer to, instead of those of this process */
+    public ConfigLoader(Disk disk, Path installation, Map<String, String> environment) {
         this.disk = disk;
         this.installation = installation;
+        this.environment = environment;
     }
 
     /**
@@ -106,7 +115,8 @@ public final class ConfigLoader {
     }
 
     private Loaded read(PropertiesText text) throws ConfigException {
-        ParseState state = new ParseState();
+        ConfigProviders providers = new ConfigProviders(text.entries(), environment);
+        ParseState state = new ParseState(providers);
         text.repeated().forEach(name -> state.warnings
                 .add(ConfigKey.quote(name) + " stands in the file more than once: the last line counts."));
         text.entries().forEach(state::line);
@@ -117,12 +127,15 @@ public final class ConfigLoader {
         List<Voter> voters = new VoterParser(values, crossProblems).read(listeners);
         new CrossChecks(values, crossProblems).run();
         state.addIndependentProblems(crossProblems);
+        if (state.problems.isEmpty())
+            state.refuseIgnoredRestrictions(values, listeners);
         new DirectoryNameCheck(disk).check(values, state.problems, state.warnings);
         if (!state.problems.isEmpty())
             throw new ConfigException(
                     Stream.concat(state.problems.stream(), state.suspicious.stream()).toList());
         state.finish(values, listeners);
-        return new Loaded(new NodeConfig(values, listeners, voters, state.overrides, state.plugins),
+        return new Loaded(
+                new NodeConfig(values, listeners, voters, state.overrides, state.plugins, providers),
                 bounded(state.warnings));
     }
 
@@ -148,8 +161,33 @@ public final class ConfigLoader {
         /** Warnings about valid values that look like a mistake. */
         private final List<String> suspicious = new ArrayList<>();
 
+        private final ConfigProviders providers;
+
+        ParseState(ConfigProviders providers) {
+            this.providers = providers;
+        }
+
         void line(String name, String text) {
-            NodeKeys.find(name).ifPresentOrElse(known -> value(known, text), () -> otherLine(name, text));
+            if (providers.isConfiguredBy(name))
+                return;
+            try {
+                String value = resolve(name, text);
+                NodeKeys.find(name).ifPresentOrElse(known -> value(known, value),
+                        () -> otherLine(name, value));
+            } catch (ConfigException e) {
+                badNames.add(name);
+                problems.addAll(e.problems());
+            }
+        }
+
+        /** Replaces the placeholders in the value of a key. The values of unknown names are never used. */
+        private String resolve(String name, String text) throws ConfigException {
+            Optional<ConfigKey<?>> key = DynamicConfigKeys.BROKER.find(name);
+            if (key.isEmpty() || text.length() > PropertiesText.MAX_VALUE_CHARS)
+                return text;
+            if (key.get().isSecret() && Placeholders.isUnexpandedVariable(text))
+                throw new ConfigException(List.of(Placeholders.unexpandedVariableMessage(name)));
+            return providers.resolve(name, text);
         }
 
         /** Handles a line whose name is not a key of the node. */
@@ -219,6 +257,14 @@ public final class ConfigLoader {
         void addIndependentProblems(List<String> crossProblems) {
             crossProblems.stream().filter(problem -> badNames.stream().noneMatch(problem::contains))
                     .forEach(problems::add);
+        }
+
+        /** Needs valid listeners, and all lines that are not keys of the node. */
+        void refuseIgnoredRestrictions(ConfigValues values, Listeners listeners) {
+            IgnoredRestrictions ignored = new IgnoredRestrictions(listeners,
+                    values.get(ListenerKeys.LISTENER_SECURITY_PROTOCOL_MAP));
+            new TreeMap<>(plugins)
+                    .forEach((name, value) -> ignored.inFile(name, value).ifPresent(problems::add));
         }
 
         void finish(ConfigValues values, Listeners listeners) {

@@ -2,6 +2,8 @@ package io.tidemark.common.config;
 
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;
+import io.tidemark.common.config.key.KafkaType;
+import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.ListenerOverrides;
 import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.config.key.ReplicationKeys;
@@ -10,6 +12,7 @@ import io.tidemark.common.config.key.Status;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -60,6 +63,50 @@ public final class DynamicBrokerConfig {
     /** The dynamic configs of this broker, as text by the names of their keys. */
     public Map<String, String> ownValues() {
         return Collections.unmodifiableMap(broker);
+    }
+
+    /**
+     * The configuration with the placeholders replaced in the dynamic secrets of one kind, for the node's listeners. Code that uses such a secret
+     * must read it from the result. Blocks on the disk.
+     *
+     * @param keyPrefix the beginning of their keys, such as {@code ssl.}
+     */
+    public DynamicBrokerConfig withResolvedSecrets(String keyPrefix) throws ConfigException {
+        Map<String, String> resolved = new HashMap<>(broker);
+        for (Map.Entry<String, String> each : broker.entrySet()) {
+            boolean isUsed = each.getKey().startsWith(ListenerOverrides.PREFIX)
+                    && node.listeners().isKnown(ListenerOverrides.listenerOf(each.getKey()));
+            if (isUsed && DynamicConfigKeys.BROKER.find(each.getKey())
+                    .filter(key -> key.isSecret() && key.name().startsWith(keyPrefix)).isPresent())
+                resolved.put(each.getKey(), node.providers().resolveDynamic(each.getKey(), each.getValue()));
+        }
+        return resolved.equals(broker) ? this : new DynamicBrokerConfig(node, resolved, cluster);
+    }
+
+    /** Whether a dynamic config of this broker has a placeholder. */
+    public boolean hasPlaceholders() {
+        return broker.values().stream().anyMatch(Placeholders::occurIn);
+    }
+
+    /** Why a new dynamic config of this broker would not restrict access as it is meant to; empty if it would. */
+    public Optional<String> ignoredRestriction(String name, String value) {
+        return new IgnoredRestrictions(node.listeners(),
+                node.get(ListenerKeys.LISTENER_SECURITY_PROTOCOL_MAP))
+                .atRunTime(name, value.strip());
+    }
+
+    /** Refuses a class in a dynamic config that an earlier version accepted and ignored, unless the file overrules it. */
+    public void requireLoadableClasses() throws ConfigException {
+        for (Map.Entry<String, String> each : broker.entrySet()) {
+            Optional<ConfigKey<?>> unloadable = DynamicConfigKeys.BROKER.find(each.getKey())
+                    .filter(key -> key.type().kafkaType() == KafkaType.CLASS && !node.values().isSet(key)
+                            && key.parse(each.getValue()) instanceof Parsed.Bad<?>);
+            if (unloadable.isPresent())
+                throw new ConfigException(List.of(("The dynamic config %s names the class %s, which cannot be"
+                        + " loaded. To start without it, set %s=%s in the node's file; then delete the dynamic config.")
+                        .formatted(ConfigKey.quote(each.getKey()), ConfigKey.quote(each.getValue()),
+                                unloadable.get(), unloadable.get().describeDefault())));
+        }
     }
 
     /** The current value. */

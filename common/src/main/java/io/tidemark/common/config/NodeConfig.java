@@ -30,14 +30,16 @@ public final class NodeConfig {
     private final List<Voter> voters;
     private final ListenerOverrides overrides;
     private final Map<String, String> plugins;
+    private final ConfigProviders providers;
 
     NodeConfig(ConfigValues values, Listeners listeners, List<Voter> voters, ListenerOverrides overrides,
-            Map<String, String> plugins) {
+            Map<String, String> plugins, ConfigProviders providers) {
         this.values = values;
         this.listeners = listeners;
         this.voters = List.copyOf(voters);
         this.overrides = overrides;
         this.plugins = Map.copyOf(plugins);
+        this.providers = providers;
     }
 
     /** The value in the file, or else the default. */
@@ -135,6 +137,10 @@ public final class NodeConfig {
 
     ConfigValues values() {
         return values;
+    }
+
+    ConfigProviders providers() {
+        return providers;
     }
 
     ListenerOverrides overrides() {

@@ -15,6 +15,7 @@ import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandler;
+import org.apache.kafka.common.security.scram.internals.ScramServerCallbackHandler;
 
 /** The mechanisms that a listener offers, in the order of {@code sasl.enabled.mechanisms}. Safe on any thread. */
 public final class ServerMechanisms implements AutoCloseable {
@@ -90,6 +91,7 @@ public final class ServerMechanisms implements AutoCloseable {
     private static ServerMechanism create(DynamicBrokerConfig config, String listener,
             SaslMechanism mechanism,
             Supplier<AccessImage> access) throws ConfigException {
+        requireOwnHandler(config, listener, mechanism);
         long maxSessionMs = config.file().forMechanism(listener, mechanism.label(),
                 SecurityKeys.CONNECTIONS_MAX_REAUTH_MS);
         Optional<TokenSecret> secret = TokenSecret.of(config.file());
@@ -103,6 +105,23 @@ public final class ServerMechanisms implements AutoCloseable {
                     () -> {});
             case OAUTHBEARER -> tokens(config, listener, maxSessionMs);
         };
+    }
+
+    /** The handler of another mechanism would be ignored. {@link TokenValidators} checks those of OAUTHBEARER. */
+    private static void requireOwnHandler(DynamicBrokerConfig config, String listener,
+            SaslMechanism mechanism)
+            throws ConfigException {
+        if (mechanism == SaslMechanism.OAUTHBEARER)
+            return;
+        String own = (mechanism.isScram() ? ScramServerCallbackHandler.class
+                : PlainServerCallbackHandler.class)
+                .getName();
+        if (config
+                .listenerOverride(listener, mechanism.label(),
+                        SecurityKeys.SASL_SERVER_CALLBACK_HANDLER_CLASS)
+                .flatMap(each -> each).filter(handler -> !handler.equals(own)).isPresent())
+            throw new ConfigException(List.of("%s for %s on the listener %s must be %s: correct or remove it."
+                    .formatted(SecurityKeys.SASL_SERVER_CALLBACK_HANDLER_CLASS, mechanism, listener, own)));
     }
 
     private static ServerMechanism tokens(DynamicBrokerConfig config, String listener, long maxSessionMs)

@@ -32,8 +32,9 @@ final class ConfigurationPage {
             a single node.
 
             **How the file is read.** Java's properties syntax, in UTF-8, or in UTF-16 as Windows saves it. Blanks \
-            around a value do not count, quotes do, and a comment needs a line of its own. Nothing is replaced: neither `~` \
-            nor `${NAME}`. Of several lines with one key the last counts, with a warning. Lists have commas between their items. A \
+            around a value do not count, quotes do, and a comment needs a line of its own. Placeholders of \
+            [config providers](security.md#secrets-from-files-and-variables) such as `${env:NAME}` are replaced; `~` and \
+            `${NAME}` are not. Of several lines with one key the last counts, with a warning. Lists have commas between their items. A \
             number counts in the unit of its key, as in Kafka; where that is a size or a time, a unit may stand beside \
             the number instead: `B`, `KiB`, `MiB`, `GiB`, `TiB` (steps of 1024), `ms`, `s`, `m` (minutes), `h`, `d`. \
             The value must then be a whole number of the key's own unit: `log.retention.hours=7d` is fine, `90m` there \
@@ -41,11 +42,12 @@ final class ConfigurationPage {
 
             **What stops the start.** A value that is not allowed, or that does not fit another one. A directory \
             that does not exist and is written for a shell or another kind of file (in quotes, with a comment behind it, \
-            with `~`, a variable, or `;` between two). Everything that \
+            with `~`, a variable, or `;` between two). A placeholder without a value. A \
+            [security setting that would have no effect](security.md#settings-that-stop-the-start). Everything that \
             is wrong is said at once, one sentence each, with the key, the value, what is allowed, and the way out. \
             Secrets are never repeated.
 
-            **What only warns.** A key that is not known (with the nearest known one), an old name, a key of Kafka's \
+            **What only warns.** Unless it is such a security setting: a key that is not known (with the nearest known one), an old name, a key of Kafka's \
             that has no effect here, a line for a listener that does not exist.
 
             **For one listener.** Keys marked "listener" may have `listener.name.NAME.` before them, and those of a \

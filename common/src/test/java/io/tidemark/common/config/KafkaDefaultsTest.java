@@ -53,7 +53,7 @@ class KafkaDefaultsTest {
             "sasl.oauthbearer.allow.unverified.audience", "sasl.oauthbearer.allow.unverified.issuer");
 
     /** The keys that are dynamic in Kafka, but are read only at the start here. */
-    private static final List<String> READ_AT_THE_START = List.of("listeners",
+    private static final List<String> READ_AT_THE_START = List.of("config.providers", "listeners",
             "listener.security.protocol.map",
             "num.recovery.threads.per.data.dir", "sasl.login.refresh.buffer.seconds",
             "sasl.login.refresh.min.period.seconds", "sasl.login.refresh.window.factor",

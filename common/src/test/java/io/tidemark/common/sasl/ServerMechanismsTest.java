@@ -50,8 +50,23 @@ class ServerMechanismsTest {
     private AccessImage access = ClusterImage.EMPTY.access();
 
     private ServerMechanisms offered(String... lines) throws ConfigException {
-        return ServerMechanisms.of(new DynamicBrokerConfig(NodeConfigs.of(lines), Map.of(), Map.of()),
-                LISTENER, () -> access);
+        return ServerMechanisms.of(new DynamicBrokerConfig(config(lines), Map.of(), Map.of()), LISTENER,
+                () -> access);
+    }
+
+    private static NodeConfig config(String... lines) {
+        return NodeConfigs.of("listeners=CLIENT://:9092,CONTROLLER://:9093",
+                "inter.broker.listener.name=CLIENT",
+                "listener.security.protocol.map=CLIENT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
+                String.join("\n", lines));
+    }
+
+    @Test
+    void theHandlerOfAnotherMechanismIsRefused() {
+        assertThatThrownBy(() -> offered("sasl.enabled.mechanisms=SCRAM-SHA-512",
+                "listener.name.client.scram-sha-512.sasl.server.callback.handler.class="
+                        + "org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandler"))
+                .hasMessageContaining("must be org.apache.kafka.common.security.scram");
     }
 
     private static LoginProgress logIn(ServerMechanism mechanism, NodeConfig client)
@@ -220,7 +235,7 @@ class ServerMechanismsTest {
         });
         server.start();
         try (ServerMechanisms offered = offered(settings(ISSUER.publish(directory.resolve("keys"))))) {
-            NodeConfig node = NodeConfigs.of(OAUTH, "sasl.oauthbearer.client.credentials.client.id=node",
+            NodeConfig node = config(OAUTH, "sasl.oauthbearer.client.credentials.client.id=node",
                     "sasl.oauthbearer.client.credentials.client.secret=secret",
                     "sasl.oauthbearer.token.endpoint.url=http://localhost:%d/token"
                             .formatted(server.getAddress().getPort()));
@@ -241,7 +256,7 @@ class ServerMechanismsTest {
     private static NodeConfig tokenClient(Path directory, String token) throws IOException {
         Path file = Files.createTempFile(directory, "token", "");
         Files.writeString(file, token);
-        return NodeConfigs.of("sasl.oauthbearer.token.endpoint.url=" + file.toUri(), OAUTH);
+        return config("sasl.oauthbearer.token.endpoint.url=" + file.toUri(), OAUTH);
     }
 
     @Test

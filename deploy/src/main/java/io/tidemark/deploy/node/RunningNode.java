@@ -5,6 +5,9 @@ import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.OsDisk;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -55,12 +58,25 @@ record RunningNode(ProcessHandle process, Path home, Path file, Map<String, Stri
 
     /** Reads the node's configuration; a relative path begins in the process's working directory. */
     NodeConfig config() throws CommandException {
-        Path directory = Path.of("/proc", Long.toString(process.pid()), "cwd");
+        Path proc = Path.of("/proc", Long.toString(process.pid()));
         try {
-            return new ConfigLoader(OsDisk.INSTANCE, home).load(directory.resolve(file), overrides).config();
+            return new ConfigLoader(OsDisk.INSTANCE, home, environment(proc))
+                    .load(proc.resolve("cwd").resolve(file), overrides).config();
         } catch (ConfigException e) {
             throw new CommandException("It is not known which node process " + process.pid() + " runs: "
                     + e.getMessage(), e);
+        }
+    }
+
+    /** The variables that the node's placeholders refer to; those of this process where the system hides them. */
+    private static Map<String, String> environment(Path proc) {
+        try {
+            String block = new String(Files.readAllBytes(proc.resolve("environ")), StandardCharsets.UTF_8);
+            return Arrays.stream(block.split("\0")).map(entry -> entry.split("=", 2))
+                    .filter(pair -> pair.length == 2)
+                    .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, _) -> first));
+        } catch (IOException e) {
+            return System.getenv();
         }
     }
 

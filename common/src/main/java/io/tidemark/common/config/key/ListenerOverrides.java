@@ -41,7 +41,7 @@ public final class ListenerOverrides {
     }
 
     /** The key in a name with the prefix of a listener, or of a listener and a SASL mechanism. */
-    static Optional<ConfigKey<?>> keyOf(String name) {
+    public static Optional<ConfigKey<?>> keyOf(String name) {
         String[] parts = name.substring(PREFIX.length()).split("\\.", 2);
         if (parts.length < 2 || parts[0].isEmpty())
             return Optional.empty();

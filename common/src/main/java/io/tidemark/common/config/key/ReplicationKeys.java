@@ -135,10 +135,10 @@ public final class ReplicationKeys {
             .atLeast(1).served().doc("How many partitions one DescribeTopicPartitions answer lists.");
     public static final ConfigKey<Optional<String>> CREATE_TOPIC_POLICY_CLASS_NAME = TABLE
             .optional("create.topic.policy.class.name", ValueType.CLASS_NAME)
-            .doc("A Java class that may refuse new topics. Classes cannot be loaded here.");
+            .builtInClasses().doc("A Java class that may refuse new topics.");
     public static final ConfigKey<Optional<String>> ALTER_CONFIG_POLICY_CLASS_NAME = TABLE
             .optional("alter.config.policy.class.name", ValueType.CLASS_NAME)
-            .doc("A Java class that may refuse changes of configs. Classes cannot be loaded here.");
+            .builtInClasses().doc("A Java class that may refuse changes of configs.");
 
     private ReplicationKeys() {}
 

@@ -11,6 +11,13 @@ public final class SecurityKeys {
     /** The class name that switches authorization on, as in Kafka. */
     public static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
+    private static final String KAFKA = "org.apache.kafka.common.security.";
+    private static final String DEFAULT_PRINCIPAL_BUILDER = KAFKA
+            + "authenticator.DefaultKafkaPrincipalBuilder";
+
+    public static final ConfigKey<List<String>> CONFIG_PROVIDERS = TABLE.list("config.providers").served()
+            .doc("The names of the providers that replace placeholders such as `${env:NAME}`. Each needs "
+                    + "`config.providers.NAME.class`: Kafka's provider for files, directories or the environment.");
     public static final ConfigKey<String> AUTHORIZER_CLASS_NAME = TABLE.text("authorizer.class.name", "")
             .matching(STANDARD_AUTHORIZER + " or empty: other authorizers cannot be loaded",
                     each -> each.isEmpty() || each.equals(STANDARD_AUTHORIZER))
@@ -33,10 +40,9 @@ public final class SecurityKeys {
                     + "forms the cluster adds them; later they have no effect.");
     public static final ConfigKey<String> PRINCIPAL_BUILDER_CLASS = TABLE
             .key("principal.builder.class", ValueType.CLASS_NAME)
-            .defaultsTo("org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder")
+            .defaultsTo(DEFAULT_PRINCIPAL_BUILDER).builtInClasses(DEFAULT_PRINCIPAL_BUILDER)
             .dynamicPerBroker().perListener()
-            .doc("How a connection's name is made. Kafka's own builder is known by its name; other classes "
-                    + "cannot be loaded.");
+            .doc("How a connection's principal is made.");
     public static final ConfigKey<String> SECURITY_INTER_BROKER_PROTOCOL = TABLE
             .text("security.inter.broker.protocol", "PLAINTEXT")
             .oneOf("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL")
@@ -88,8 +94,8 @@ public final class SecurityKeys {
             .doc("The version of TLS that the stores are loaded for; `ssl.enabled.protocols` says what is spoken.");
     public static final ConfigKey<List<String>> SSL_CIPHER_SUITES = TABLE.list("ssl.cipher.suites")
             .dynamicPerBroker().perListener().served()
-            .doc("The cipher suites that are allowed, by Java's names; none listed means the usual ones. With a list, "
-                    + "Java's slower engine is used instead of BoringSSL.");
+            .doc("The cipher suites that are allowed, by Java's names; none listed means the usual ones with "
+                    + "forward secrecy. With a list, Java's slower engine is used instead of BoringSSL.");
     public static final ConfigKey<String> SSL_ENDPOINT_IDENTIFICATION_ALGORITHM = TABLE
             .text("ssl.endpoint.identification.algorithm", "https")
             .dynamicPerBroker().perListener().served()
@@ -137,15 +143,25 @@ public final class SecurityKeys {
             .atLeast(1).served().doc("How large a log-in message may be.");
     public static final ConfigKey<Optional<String>> SASL_SERVER_CALLBACK_HANDLER_CLASS = TABLE
             .optional("sasl.server.callback.handler.class", ValueType.CLASS_NAME)
+            .builtInClasses(KAFKA + "plain.internals.PlainServerCallbackHandler",
+                    KAFKA + "scram.internals.ScramServerCallbackHandler",
+                    KAFKA + "oauthbearer.OAuthBearerValidatorCallbackHandler",
+                    KAFKA + "oauthbearer.secured.OAuthBearerValidatorCallbackHandler",
+                    KAFKA + "oauthbearer.internals.unsecured.OAuthBearerUnsecuredValidatorCallbackHandler")
             .perListener().served()
-            .doc("Who checks access tokens. Kafka's own handlers are known by their names, the one for unsigned "
-                    + "tokens included; other classes cannot be loaded.");
+            .doc("Who checks passwords or access tokens. The last of these handlers accepts unsigned tokens.");
     public static final ConfigKey<Optional<String>> SASL_LOGIN_CALLBACK_HANDLER_CLASS = TABLE
             .optional("sasl.login.callback.handler.class", ValueType.CLASS_NAME)
-            .perListener().doc("A Java class that supplies log-ins. Classes cannot be loaded here.");
+            .builtInClasses(KAFKA + "oauthbearer.OAuthBearerLoginCallbackHandler",
+                    KAFKA + "oauthbearer.secured.OAuthBearerLoginCallbackHandler",
+                    KAFKA + "oauthbearer.internals.unsecured.OAuthBearerUnsecuredLoginCallbackHandler",
+                    KAFKA + "authenticator.AbstractLogin$DefaultLoginCallbackHandler")
+            .perListener().doc("A Java class that supplies the node's own log-ins.");
     public static final ConfigKey<Optional<String>> SASL_LOGIN_CLASS = TABLE
             .optional("sasl.login.class", ValueType.CLASS_NAME)
-            .perListener().doc("A Java class that logs in. Classes cannot be loaded here.");
+            .builtInClasses(KAFKA + "authenticator.DefaultLogin",
+                    KAFKA + "oauthbearer.internals.OAuthBearerRefreshingLogin")
+            .perListener().doc("A Java class that logs the node in.");
     public static final ConfigKey<Long> CONNECTIONS_MAX_REAUTH_MS = TABLE.ms("connections.max.reauth.ms", 0L)
             .perListener().atLeast(0)
             .served().doc("A client has to log in again after at most so long; 0 means never.");

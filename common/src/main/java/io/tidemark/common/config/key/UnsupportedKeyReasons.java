@@ -46,7 +46,8 @@ public final class UnsupportedKeyReasons {
                 share.fetch.purgatory.purge.interval.requests unclean.leader.election.interval.ms
                 unstable.api.versions.enable unstable.feature.versions.enable""");
         put("it names or serves a Java class, and classes cannot be loaded here", """
-                config.providers group.share.persister.class.name kafka.metrics.reporters
+                group.share.persister.class.name kafka.metrics.reporters""");
+        put("it names a security class, and any but Kafka's default stops the start", """
                 sasl.client.callback.handler.class sasl.oauthbearer.jwt.retriever.class
                 sasl.oauthbearer.jwt.validator.class security.providers ssl.engine.factory.class""");
         put("Kerberos is not served", """

@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision.config;
 
+import io.tidemark.common.config.Placeholders;
 import io.tidemark.common.config.TopicDefaults;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;
@@ -72,6 +73,8 @@ sealed interface AlteredKey {
                     + " characters, but may have " + MAX_VALUE_CHARS + " at most.");
         boolean ofBrokers = keys == DynamicConfigKeys.BROKER || keys == DynamicConfigKeys.CLUSTER_DEFAULT;
         Optional<String> problem = keys.notDynamicReason(operation.key(), key)
+                .or(() -> ofBrokers ? Placeholders.dynamicProblem(operation.key(), key, value)
+                        : Optional.empty())
                 .or(() -> DynamicConfigKeys.problem(operation.key(), key, value));
         if (problem.isPresent())
             return refused(ofBrokers ? Errors.INVALID_REQUEST : Errors.INVALID_CONFIG, problem.get());

@@ -1,0 +1,159 @@
+package io.tidemark.common.config;
+
+import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.Parsed;
+import io.tidemark.common.config.key.SecurityKeys;
+import io.tidemark.common.text.Blanks;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigTransformer;
+import org.apache.kafka.common.config.provider.ConfigProvider;
+import org.apache.kafka.common.config.provider.DirectoryConfigProvider;
+import org.apache.kafka.common.config.provider.EnvVarConfigProvider;
+import org.apache.kafka.common.config.provider.FileConfigProvider;
+
+/**
+ * The config providers that a node's file declares (KIP-421). They replace placeholders with values from files and from
+ * the environment. Unlike in Kafka, a placeholder without a value is an error, since its text would otherwise become a
+ * password. Immutable; safe on any thread. Resolving blocks on the disk.
+ */
+final class ConfigProviders {
+    private static final String PREFIX = "config.providers.";
+
+    /**
+     * A provider class of kafka-clients.
+     *
+     * @param allowlist the parameter that limits what it reads
+     * @param factory creates a provider, given the environment
+     */
+    private record Implementation(String allowlist, Function<Map<String, String>, ConfigProvider> factory) {}
+
+    private static final Map<String, Implementation> BY_CLASS = Map.of(
+            FileConfigProvider.class.getName(),
+            new Implementation(FileConfigProvider.ALLOWED_PATHS_CONFIG, _ -> new FileConfigProvider()),
+            DirectoryConfigProvider.class.getName(),
+            new Implementation(DirectoryConfigProvider.ALLOWED_PATHS_CONFIG,
+                    _ -> new DirectoryConfigProvider()),
+            EnvVarConfigProvider.class.getName(),
+            new Implementation(EnvVarConfigProvider.ALLOWLIST_PATTERN_CONFIG, EnvVarConfigProvider::new));
+
+    /** The lines of the file for one provider. */
+    private record Declaration(String name, String className, Map<String, String> parameters) {
+        String parameterKey(String parameter) {
+            return PREFIX + name + ".param." + parameter;
+        }
+    }
+
+    private final Map<String, Declaration> declared = new HashMap<>();
+    private final Map<String, String> environment;
+
+    /** @param lines the entries of a node's file */
+    ConfigProviders(Map<String, String> lines, Map<String, String> environment) {
+        this.environment = environment;
+        String names = lines.getOrDefault(SecurityKeys.CONFIG_PROVIDERS.name(), "");
+        if (SecurityKeys.CONFIG_PROVIDERS
+                .parse(names) instanceof Parsed.Good<List<String>>(List<String> listed))
+            listed.forEach(name -> declared.put(name, declaration(name, lines)));
+    }
+
+    private static Declaration declaration(String name, Map<String, String> lines) {
+        String prefix = PREFIX + name + ".param.";
+        Map<String, String> parameters = new HashMap<>();
+        lines.forEach((key, value) -> {
+            if (key.startsWith(prefix))
+                parameters.put(key.substring(prefix.length()), Blanks.strip(value));
+        });
+        return new Declaration(name, Blanks.strip(lines.getOrDefault(PREFIX + name + ".class", "")),
+                parameters);
+    }
+
+    /** Whether a line of the file is the class or the allowlist of a declared provider. */
+    boolean isConfiguredBy(String key) {
+        return key.startsWith(PREFIX) && declared.values().stream().anyMatch(each -> {
+            Implementation implementation = BY_CLASS.get(each.className());
+            return implementation != null && (key.equals(PREFIX + each.name() + ".class")
+                    || key.equals(each.parameterKey(implementation.allowlist())));
+        });
+    }
+
+    /** Resolves a value of the node's file. */
+    String resolve(String key, String text) throws ConfigException {
+        return resolve(key, text, false);
+    }
+
+    /**
+     * Resolves a value that a client has set. It may use only providers with an allowlist: the right to alter configs
+     * is not a right to all files and variables of the node (CVE-2024-31141).
+     */
+    String resolveDynamic(String key, String text) throws ConfigException {
+        return resolve(key, text, true);
+    }
+
+    /** Does not search the values of providers for further placeholders. */
+    private String resolve(String key, String text, boolean needsAllowlist) throws ConfigException {
+        Matcher placeholder = ConfigTransformer.DEFAULT_PATTERN.matcher(text);
+        StringBuilder resolved = new StringBuilder();
+        while (placeholder.find()) {
+            Declaration provider = declared.get(placeholder.group(1));
+            // The message omits the text, which may be a part of a password.
+            if (provider == null)
+                throw failure(key, "it has a placeholder ${PROVIDER:KEY} whose provider is not in "
+                        + SecurityKeys.CONFIG_PROVIDERS + ". Declare the provider in the node's file; a value"
+                        + " that really contains such text must come from a provider itself");
+            Implementation implementation = implementation(key, provider);
+            if (needsAllowlist
+                    && provider.parameters().getOrDefault(implementation.allowlist(), "").isEmpty())
+                throw failure(key,
+                        "a config that is set at run time can only use providers with an allowlist. Set "
+                                + provider.parameterKey(implementation.allowlist()) + " in the node's file");
+            placeholder.appendReplacement(resolved,
+                    Matcher.quoteReplacement(lookUp(key, provider, implementation, placeholder)));
+        }
+        return placeholder.appendTail(resolved).toString();
+    }
+
+    private static Implementation implementation(String key, Declaration provider) throws ConfigException {
+        Implementation implementation = BY_CLASS.get(provider.className());
+        if (implementation == null)
+            throw failure(key, PREFIX + provider.name() + ".class must be one of "
+                    + String.join(", ", BY_CLASS.keySet().stream().sorted().toList())
+                    + "; other classes cannot be loaded");
+        String property = AbstractConfig.AUTOMATIC_CONFIG_PROVIDERS_PROPERTY;
+        String permitted = System.getProperty(property, provider.className());
+        if (Stream.of(permitted.split(",")).map(String::strip).noneMatch(provider.className()::equals))
+            throw failure(key, "the system property " + property + " does not list " + provider.className());
+        return implementation;
+    }
+
+    private String lookUp(String key, Declaration declaration, Implementation implementation,
+            Matcher placeholder)
+            throws ConfigException {
+        String path = Objects.requireNonNullElse(placeholder.group(3), "");
+        String name = placeholder.group(4);
+        String quoted = ConfigKey.quote(placeholder.group());
+        String value;
+        try (ConfigProvider provider = implementation.factory().apply(environment)) {
+            provider.configure(declaration.parameters());
+            value = provider.get(path, Set.of(name)).data().get(name);
+        } catch (IOException | RuntimeException e) {
+            throw failure(key, quoted + " cannot be read: " + e.getMessage());
+        }
+        if (value == null)
+            throw failure(key, quoted + " has no value. Check that it exists, and that "
+                    + declaration.parameterKey(implementation.allowlist()) + " permits it, if that is set");
+        return value;
+    }
+
+    private static ConfigException failure(String key, String reason) {
+        return new ConfigException(
+                List.of("Failed to resolve " + ConfigKey.quote(key) + ": " + reason + "."));
+    }
+}

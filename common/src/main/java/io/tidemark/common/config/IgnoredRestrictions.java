@@ -1,0 +1,195 @@
+package io.tidemark.common.config;
+
+import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.ListenerOverrides;
+import io.tidemark.common.config.key.NearestName;
+import io.tidemark.common.config.key.NodeKeys;
+import io.tidemark.common.config.key.UnsupportedKeyReasons;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+
+/**
+ * Finds settings that are meant to restrict access and would have no effect: security classes that cannot be loaded,
+ * misspelled keys, and prefixes that match no listener or mechanism. Other settings without effect only cause a
+ * warning. Immutable; safe on any thread.
+ */
+final class IgnoredRestrictions {
+    /** The keys without which a node admits more than with them. */
+    static final List<String> RESTRICTING = List.of("alter.config.policy.class.name", "authorizer.class.name",
+            "client.quota.callback.class", "connections.max.reauth.ms", "create.topic.policy.class.name",
+            "delegation.token.expiry.time.ms", "delegation.token.max.lifetime.ms",
+            "listener.security.protocol.map", "max.connections.per.ip", "principal.builder.class",
+            "sasl.enabled.mechanisms", "sasl.oauthbearer.expected.audience",
+            "sasl.oauthbearer.expected.issuer",
+            "sasl.oauthbearer.jwks.endpoint.url", "sasl.server.callback.handler.class", "ssl.cipher.suites",
+            "ssl.client.auth", "ssl.enabled.protocols", "ssl.principal.mapping.rules",
+            "ssl.truststore.certificates", "ssl.truststore.location");
+
+    private static final String KAFKA = "org.apache.kafka.common.security.";
+
+    /** Keys that a node does not read, with the classes whose behavior it has anyway. */
+    static final Map<String, List<String>> BUILT_IN_CLASSES = Map.of(
+            "security.providers", List.of(),
+            "ssl.engine.factory.class", List.of(KAFKA + "ssl.DefaultSslEngineFactory"),
+            "sasl.client.callback.handler.class", List.of(KAFKA + "authenticator.SaslClientCallbackHandler",
+                    KAFKA + "oauthbearer.internals.OAuthBearerSaslClientCallbackHandler"),
+            "sasl.oauthbearer.jwt.retriever.class", List.of(KAFKA + "oauthbearer.DefaultJwtRetriever",
+                    KAFKA + "oauthbearer.ClientCredentialsJwtRetriever",
+                    KAFKA + "oauthbearer.FileJwtRetriever"),
+            "sasl.oauthbearer.jwt.validator.class", List.of(KAFKA + "oauthbearer.DefaultJwtValidator",
+                    KAFKA + "oauthbearer.BrokerJwtValidator"));
+
+    private static final String CLIENT_AUTH = "ssl.client.auth";
+    private static final String JAAS = "sasl.jaas.config";
+    private static final Set<String> MECHANISMS = Set.of("plain", "scram-sha-256", "scram-sha-512",
+            "oauthbearer",
+            "gssapi");
+
+    /** The keys that are read with the prefix of a mechanism begin with one of these. */
+    private static final List<String> OF_MECHANISMS = List.of("sasl.oauthbearer.", "sasl.server.", JAAS,
+            "connections.max.reauth.ms");
+
+    /** The first words that the variables of other images leave before a key, as in {@code KAFKA_CFG_SSL_CLIENT_AUTH}. */
+    private static final Set<String> IMAGE_PREFIXES = Set.of("cfg", "kafka");
+
+    /** How many characters of a key may be wrong for a name to count as its misspelling. */
+    private static final int MAX_TYPOS = 2;
+
+    /** The bound on the words before a key that are searched. */
+    private static final int MAX_PREFIX_WORDS = 12;
+
+    private final Listeners listeners;
+    private final Set<String> mapped;
+
+    /** @param protocolMap the value of {@code listener.security.protocol.map} */
+    IgnoredRestrictions(Listeners listeners, String protocolMap) {
+        this.listeners = listeners;
+        mapped = Set.copyOf(Stream.of(protocolMap.split(","))
+                .map(pair -> pair.split(":", 2)[0].strip().toUpperCase(Locale.ROOT)).toList());
+    }
+
+    /** The problem of a line of the file whose name is not a key of the node; empty if it has none. */
+    Optional<String> inFile(String name, String value) {
+        if (value.isEmpty())
+            return Optional.empty();
+        Optional<ConfigKey<?>> key = name.startsWith(ListenerOverrides.PREFIX) ? ListenerOverrides.keyOf(name)
+                : Optional.empty();
+        if (key.isEmpty())
+            return unknownName(name, value);
+        String keyName = key.get().name();
+        return restricts(keyName, value) ? wrongPrefix(name, keyName, value, true) : Optional.empty();
+    }
+
+    /** The problem of a dynamic config of this broker; empty if it has none. */
+    Optional<String> atRunTime(String name, String value) {
+        if (!name.startsWith(ListenerOverrides.PREFIX))
+            return name.equals(JAAS) ? refusal(name, "it needs the prefix of a listener and a mechanism")
+                    : Optional.empty();
+        String key = ListenerOverrides.keyOf(name).map(ConfigKey::name).orElse("");
+        if (!key.equals(JAAS))
+            return restricts(key, value) ? wrongPrefix(name, key, value, false) : Optional.empty();
+        // A new JAAS line is how passwords are revoked.
+        if (listeners.controllerNames().stream()
+                .anyMatch(ListenerOverrides.listenerOf(name)::equalsIgnoreCase))
+            return refusal(name,
+                    "the logins of the controller listener are read from the file, at the start");
+        return mechanismOf(name, key).isEmpty()
+                ? refusal(name, "it needs the mechanism after the name of the listener")
+                : wrongPrefix(name, key, value, false);
+    }
+
+    private static boolean restricts(String key, String value) {
+        return RESTRICTING.contains(key) && !(key.equals(CLIENT_AUTH) && value.equals("none"));
+    }
+
+    private Optional<String> wrongPrefix(String name, String key, String value, boolean isFile) {
+        String listener = ListenerOverrides.listenerOf(name);
+        if (!listeners.isKnown(listener))
+            return isFile && isOfOtherNodes(listener) ? Optional.empty()
+                    : refusal(name, "this node has no listener " + ConfigKey.quote(listener) + ", only "
+                            + String.join(", ", listeners.names().stream().sorted().toList()));
+        String mechanism = mechanismOf(name, key);
+        if (!mechanism.isEmpty() && OF_MECHANISMS.stream().noneMatch(key::startsWith))
+            return refusal(name, key + " is set for a whole listener, not for " + ConfigKey.quote(mechanism));
+        if (!mechanism.isEmpty() && !MECHANISMS.contains(mechanism))
+            return refusal(name, ConfigKey.quote(mechanism) + " is not a SASL mechanism");
+        boolean isUnencrypted = listeners.find(listener).map(Listener::protocol)
+                .filter(each -> each == SecurityProtocol.PLAINTEXT || each == SecurityProtocol.SASL_PLAINTEXT)
+                .isPresent();
+        return key.equals(CLIENT_AUTH) && value.equals("required") && isUnencrypted
+                ? refusal(name, "the listener does not use TLS")
+                : Optional.empty();
+    }
+
+    private static String mechanismOf(String name, String key) {
+        int start = ListenerOverrides.PREFIX.length() + ListenerOverrides.listenerOf(name).length() + 1;
+        return name.substring(start, Math.max(start, name.length() - key.length() - 1))
+                .toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Nodes may share lines for listeners that only some of them bind; the protocol map names these. The protocol of a
+     * listener here is not such a name, though it is in most maps: it was written instead of the listener's name.
+     */
+    private boolean isOfOtherNodes(String listener) {
+        return mapped.contains(listener.toUpperCase(Locale.ROOT))
+                && listeners.bound().stream()
+                        .noneMatch(each -> each.protocol().name.equalsIgnoreCase(listener));
+    }
+
+    private Optional<String> unknownName(String name, String value) {
+        String normal = name.toLowerCase(Locale.ROOT).replaceAll("[_-]", ".");
+        for (String rest : candidates(normal)) {
+            List<String> builtIn = BUILT_IN_CLASSES.get(rest);
+            if (builtIn != null)
+                return builtIn.contains(value) ? Optional.empty()
+                        : refusal(name, "the class " + ConfigKey.quote(value) + " cannot be loaded");
+            Optional<String> meant = RESTRICTING.stream().filter(key -> resembles(rest, key)).findFirst();
+            if (meant.isPresent())
+                return restricts(meant.get(), value) ? refusal(name, correction(meant.get()))
+                        : Optional.empty();
+        }
+        return Optional.empty();
+    }
+
+    /** The name itself and, if it begins like the prefix of a listener, what follows each of its dots. */
+    private List<String> candidates(String name) {
+        String first = name.split("\\.", 2)[0];
+        boolean hasPrefix = isNear(first, "listener") || listeners.isKnown(first)
+                || IMAGE_PREFIXES.contains(first);
+        return !hasPrefix ? List.of(name)
+                : Stream.iterate(name, rest -> rest.contains("."),
+                        rest -> rest.substring(rest.indexOf('.') + 1))
+                        .limit(MAX_PREFIX_WORDS).toList();
+    }
+
+    private static boolean resembles(String name, String key) {
+        boolean isOtherKey = !name.equals(key)
+                && (NodeKeys.find(name).isPresent() || UnsupportedKeyReasons.reason(name).isPresent());
+        return !isOtherKey && (isNear(name, key) || key.equals(name + ".name")
+                || (key.equals(CLIENT_AUTH) && name.startsWith(key)));
+    }
+
+    private static boolean isNear(String given, String name) {
+        return Math.abs(given.length() - name.length()) <= MAX_TYPOS
+                && NearestName.distance(given, name) <= MAX_TYPOS;
+    }
+
+    private static String correction(String key) {
+        return NodeKeys.find(key).filter(ConfigKey::isPerListener).isPresent()
+                ? "the key is " + key + ", or " + ListenerOverrides.PREFIX + "NAME." + key
+                        + " for one listener"
+                : "the key is " + key + ", without a prefix";
+    }
+
+    private static Optional<String> refusal(String name, String reason) {
+        return Optional
+                .of(ConfigKey.quote(name) + " is a security setting that would have no effect: " + reason
+                        + ". Correct or remove it.");
+    }
+}

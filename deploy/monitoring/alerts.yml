@@ -139,6 +139,22 @@ groups:
           summary: "{{ $labels.instance }} has found {{ $value }} segments missing or damaged in the remote storage"
           description: "Consumers cannot read their records. 'tidemark tier status' names the objects; restore them from a backup or an earlier version."
 
+      - alert: TidemarkCertificateExpiresSoon
+        expr: tidemark_certificate_expiry_timestamp_seconds{job="tidemark"} - time() < 14 * 86400 >= 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: "The certificate {{ $labels.subject }} of the listener {{ $labels.listener }} on {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          description: "Renew it and replace the file; the node needs no restart. 'tidemark security renew' renews those of 'tidemark security init'."
+
+      - alert: TidemarkCertificateExpires
+        expr: tidemark_certificate_expiry_timestamp_seconds{job="tidemark"} - time() < 86400
+        labels:
+          severity: critical
+        annotations:
+          summary: "The certificate {{ $labels.subject }} of the listener {{ $labels.listener }} on {{ $labels.instance }} expires within a day, or has expired"
+          description: "New connections fail with an expired certificate. Renew it and replace the file; 'tidemark cluster status' shows which brokers that concerns."
+
       - alert: TidemarkFewFilesLeft
         expr: process_open_fds{job="tidemark"} / process_max_fds{job="tidemark"} > 0.8
         for: 5m

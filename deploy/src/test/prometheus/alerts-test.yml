@@ -161,3 +161,23 @@ tests:
             value: 1
       - expr: ALERTS{alertname="TidemarkRemoteStorageFails"}
         eval_time: 28m
+
+  # Certificates with an hour, a week and a month left; the first one is renewed.
+  - interval: 1m
+    input_series:
+      - series: 'tidemark_certificate_expiry_timestamp_seconds{job="tidemark", instance="a", listener="CLIENTS", subject="CN=node"}'
+        values: 3600x10 9000000x10
+      - series: 'tidemark_certificate_expiry_timestamp_seconds{job="tidemark", instance="b", listener="CLIENTS", subject="CN=node"}'
+        values: 604800x20
+      - series: 'tidemark_certificate_expiry_timestamp_seconds{job="tidemark", instance="c", listener="CLIENTS", subject="CN=node"}'
+        values: 2592000x20
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertname=~"TidemarkCertificate.*", alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - labels: '{alertname="TidemarkCertificateExpires", instance="a"}'
+            value: 1
+          - labels: '{alertname="TidemarkCertificateExpiresSoon", instance="b"}'
+            value: 1
+      - expr: ALERTS{alertname=~"TidemarkCertificate.*", instance="a"}
+        eval_time: 15m

@@ -32,7 +32,7 @@ final class ModuleDependencies {
             Map.entry("metadata", Set.of("port", "id")), //
             Map.entry("access", Set.of("port", "id", "metadata", "config")), //
             Map.entry("quota", Set.of("metadata")), //
-            Map.entry("tls", Set.of("port", "config")), //
+            Map.entry("tls", Set.of("port", "config", "metrics")), //
             Map.entry("sasl", Set.of("port", "config", "metadata", "access")));
 
     private ModuleDependencies() {}

@@ -9,6 +9,7 @@ import io.tidemark.broker.net.LinkSecurity;
 import io.tidemark.broker.net.RefusalLog;
 import io.tidemark.broker.replica.ControllerContact;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
@@ -171,6 +172,7 @@ final class BrokerNode {
         ApiRouter router = created.router();
         shard().execute(started::ready);
         await(registration.unfenced());
+        applyDynamicSecurity();
         accept(router);
         StaticConfigMismatch.warn(config, images.get());
     }
@@ -186,6 +188,23 @@ final class BrokerNode {
     private void validate(DynamicBrokerConfig changed) throws IOException {
         tls.validate(changed);
         security.authentication().validate(changed);
+    }
+
+    /** Applies the dynamic TLS and SASL settings before the first client can connect under those of the file. */
+    private void applyDynamicSecurity() throws NodeStartException {
+        DynamicBrokerConfig newest = images.settings().broker();
+        try {
+            newest.requireLoadableClasses();
+            tls.listeners().useAtStart(newest);
+            security.authentication().validate(newest);
+        } catch (ConfigException e) {
+            throw new NodeStartException(String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw new NodeStartException("Failed to apply the dynamic security configs of this broker: "
+                    + e.getMessage()
+                    + " To delete them instead, start the node once with other names for its listeners.", e);
+        }
+        security.authentication().reconfigure(() -> images.settings().broker());
     }
 
     private void accept(ApiRouter router) throws NodeStartException {

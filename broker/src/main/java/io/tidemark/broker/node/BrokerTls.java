@@ -2,10 +2,13 @@ package io.tidemark.broker.node;
 
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.tls.CertificateExpiry;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.common.tls.NodeTls;
 import io.tidemark.controller.rpc.ConfiguredTls;
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +34,14 @@ record BrokerTls(NodeTls listeners, @Nullable ListenerTls controllers) {
     /** Returns whether any connection is encrypted. */
     boolean isUsed() {
         return controllers != null || !listeners.isEmpty();
+    }
+
+    /** Returns when the certificate of each listener expires. */
+    List<CertificateExpiry> expiries() {
+        return Stream
+                .concat(listeners.expiries().stream(),
+                        Stream.ofNullable(controllers).map(ListenerTls::expiry))
+                .toList();
     }
 
     /**

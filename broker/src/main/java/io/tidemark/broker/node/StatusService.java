@@ -3,6 +3,7 @@ package io.tidemark.broker.node;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.repair.RequestedScrubs;
 import io.tidemark.broker.share.partition.SharePartitions;
+import io.tidemark.broker.status.CertificateStatus;
 import io.tidemark.broker.status.ClusterStatus;
 import io.tidemark.broker.status.DamageStatus;
 import io.tidemark.broker.status.DiskStatuses;
@@ -26,6 +27,7 @@ final class StatusService implements BrokerService {
     private final ClusterStatus cluster;
     private final DamageStatus damage;
     private final DiskStatuses disks;
+    private final CertificateStatus certificates;
     private final RequestedScrubs scrubs;
     private final ThrottleStatus throttled;
     private final ShareGroupStatuses shareGroups;
@@ -48,6 +50,7 @@ final class StatusService implements BrokerService {
                 context.environment().clock());
         damage = new DamageStatus(replicas.damaged());
         disks = new DiskStatuses(context.store().directories());
+        certificates = new CertificateStatus(context.tls()::expiries, context.environment().clock());
         tiers = replicas.remoteStorage().map(
                 storage -> new TierStatuses(replicas.host().shards(), storage.health(),
                         context.environment().clock()));
@@ -75,6 +78,8 @@ final class StatusService implements BrokerService {
             damage.addTo(response, request.getTopicsList());
         if (request.getIncludeCluster())
             disks.addTo(response.setAutomaticBalance(balance.get()));
+        if (request.getIncludeCluster())
+            certificates.addTo(response);
         if (request.getIncludeThrottled())
             throttled.addTo(response);
         shareGroups.addTo(response, request.getShareGroupsList(),

@@ -1,15 +1,16 @@
 package io.tidemark.common.tls;
 
 import io.netty.handler.ssl.SslContext;
+import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.port.OsDisk;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.List;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.SslConfigs;
@@ -20,14 +21,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TLS of one listener: the stores that are in use, and their exchange. kafka-clients loads the stores and decides
- * whether new ones may replace them. Loading and exchanging block; the contexts can be read on any thread.
+ * The TLS of one listener: the stores that are in use, and their exchange. kafka-clients decides whether new stores
+ * may replace the old ones. Loading and exchanging block; the contexts can be read on any thread.
  */
 public final class ListenerTls {
     private static final Logger LOG = LoggerFactory.getLogger(ListenerTls.class);
 
     private final Function<DynamicBrokerConfig, TlsSettings> reader;
     private final SslFactory stores;
+    private final ListenerPeers peers;
+    private final String listener;
     private TlsSettings settings;
     private SslEngineFactory loaded;
 
@@ -36,8 +39,10 @@ public final class ListenerTls {
     private volatile TlsContexts contexts;
 
     private ListenerTls(Function<DynamicBrokerConfig, TlsSettings> reader, SslFactory stores,
-            TlsSettings settings) throws IOException {
+            TlsSettings settings, ListenerPeers peers) throws IOException {
         this.reader = reader;
+        this.peers = peers;
+        listener = settings.listener();
         this.stores = stores;
         this.settings = settings;
         loaded = stores.sslEngineFactory();
@@ -48,23 +53,24 @@ public final class ListenerTls {
      * Loads the stores.
      *
      * @param reader reads the listener's settings from a configuration
-     * @param isBetweenNodes whether nodes use the listener to reach each other; they then must trust their own
-     *     certificate
+     * @param peers if nodes use the listener to reach each other, they must trust their own certificate
      * @throws IOException if the stores cannot be used, with a sentence for the operator
      */
     public static ListenerTls load(NodeConfig config, Function<DynamicBrokerConfig, TlsSettings> reader,
-            boolean isBetweenNodes) throws IOException {
+            ListenerPeers peers) throws IOException {
         TlsSettings settings = reader.apply(new DynamicBrokerConfig(config, Map.of(), Map.of()));
         if (!settings.hasKeys())
             throw new IOException("The listener " + settings.listener()
                     + " speaks TLS, but it has no keys: set ssl.keystore.location.");
-        SslFactory stores = new SslFactory(ConnectionMode.SERVER, null, isBetweenNodes);
+        SslFactory stores = new SslFactory(ConnectionMode.SERVER, null, peers != ListenerPeers.CLIENTS);
+        Map<String, Object> values = new HashMap<>(settings.values());
+        values.put(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG, LoadedStores.class);
         try {
-            stores.configure(settings.values());
+            stores.configure(values);
         } catch (KafkaException e) {
             throw unusable(settings, e);
         }
-        return new ListenerTls(reader, stores, settings);
+        return new ListenerTls(reader, stores, settings, peers);
     }
 
     private static IOException unusable(TlsSettings settings, Exception cause) {
@@ -82,9 +88,9 @@ public final class ListenerTls {
                 : message + ": " + reason(cause);
     }
 
-    private static TlsContexts contexts(TlsSettings settings, SslEngineFactory loaded) throws IOException {
+    private TlsContexts contexts(TlsSettings settings, SslEngineFactory loaded) throws IOException {
         try {
-            return TlsContexts.of(settings, loaded.keystore(), loaded.truststore());
+            return TlsContexts.of(settings, loaded.keystore(), loaded.truststore(), peers);
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw unusable(settings, e);
         }
@@ -100,15 +106,32 @@ public final class ListenerTls {
         return contexts.client();
     }
 
+    /** Returns when the certificate in use expires. */
+    public CertificateExpiry expiry() {
+        X509Certificate first = contexts.certificates().firstToExpire();
+        return new CertificateExpiry(listener, first.getSubjectX500Principal().getName(),
+                first.getNotAfter().toInstant().toEpochMilli());
+    }
+
+    private TlsSettings read(DynamicBrokerConfig config) throws IOException {
+        try {
+            return reader.apply(config.withResolvedSecrets("ssl."));
+        } catch (ConfigException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
     /**
      * Checks whether the stores in another configuration could replace the present ones ({@link #use}).
      *
      * @throws IOException if not, with a sentence for the operator
      */
     public synchronized void validate(DynamicBrokerConfig changed) throws IOException {
-        TlsSettings proposed = reader.apply(changed);
+        TlsSettings proposed = read(changed);
         try {
             stores.validateReconfiguration(proposed.values());
+            if (!proposed.equals(settings))
+                successor(proposed, LoadedStores.of(proposed));
         } catch (KafkaException e) {
             throw unusable(proposed, e);
         }
@@ -121,10 +144,9 @@ public final class ListenerTls {
      * is then logged.
      */
     public synchronized void use(DynamicBrokerConfig newest) {
-        TlsSettings changed = reader.apply(newest);
         try {
-            if (exchange(changed))
-                LOG.info("New connections to the listener {} use its new keys", changed.listener());
+            if (exchange(read(newest)))
+                LOG.info("New connections to the listener {} use its new keys", listener);
             objection = "";
         } catch (IOException e) {
             String reason = String.valueOf(e.getMessage());
@@ -132,6 +154,19 @@ public final class ListenerTls {
                 LOG.warn("{} The old ones stay in use.", reason);
             objection = reason;
         }
+    }
+
+    /**
+     * As {@link #use}, for a node that is starting: the settings of its file must not admit more than the dynamic ones.
+     *
+     * @throws IOException if dynamic settings that decide who may connect cannot be used
+     */
+    public synchronized void useAtStart(DynamicBrokerConfig stored) throws IOException {
+        TlsSettings wanted = read(stored);
+        if (wanted.admitsSameAs(settings))
+            use(stored);
+        else
+            exchange(wanted);
     }
 
     /** Returns whether other stores or settings are in use now; otherwise as {@link #use}. */
@@ -145,19 +180,31 @@ public final class ListenerTls {
         SslEngineFactory newest = stores.sslEngineFactory();
         if (newest.equals(loaded) && changed.equals(settings))
             return false;
-        contexts = contexts(changed, newest);
+        contexts = successor(changed, newest);
         loaded = newest;
         settings = changed;
         return true;
     }
 
-    /** Kafka's check for changed files takes a missing one as unchanged, and logs that with each check. */
+    /** Creates the contexts that replace the present ones, unless peers that connect now would fail with them. */
+    private TlsContexts successor(TlsSettings changed, SslEngineFactory newest) throws IOException {
+        TlsContexts next = contexts(changed, newest);
+        Optional<String> invalid = next.certificates().invalidNow();
+        if (invalid.isPresent() && contexts.certificates().invalidNow().isEmpty())
+            throw unusable(changed, new CertificateException(invalid.get()));
+        if (peers != ListenerPeers.CLIENTS && !contexts.canVerify(next))
+            throw unusable(changed,
+                    new CertificateException("other nodes accept only RSA, P-256 and P-384 keys"
+                            + " until all of them run with ssl.provider=SunJSSE"));
+        return next;
+    }
+
+    /** Kafka logs a stack trace for each failed attempt to load, which would be one with each periodic check. */
     private static void requireFiles(TlsSettings settings) throws IOException {
-        for (String location : List.of(SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG,
-                SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG)) {
-            String file = settings.text(location);
-            if (!file.isEmpty() && !OsDisk.INSTANCE.exists(Path.of(file)))
-                throw unusable(settings, new NoSuchFileException("the file " + file + " is missing"));
+        try {
+            LoadedStores.modifiedMs(settings);
+        } catch (IOException e) {
+            throw unusable(settings, e);
         }
     }
 }

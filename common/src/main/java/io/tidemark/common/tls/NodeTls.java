@@ -4,6 +4,8 @@ import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
@@ -28,7 +30,7 @@ public final class NodeTls {
             if (each.protocol() == SecurityProtocol.SSL || each.protocol() == SecurityProtocol.SASL_SSL)
                 byListener.put(each.name(), ListenerTls.load(config,
                         newest -> TlsSettings.of(newest, each.name(), each.protocol()),
-                        each.name().equals(config.listeners().interBroker())));
+                        ListenerPeers.of(each.name(), config.listeners())));
         }
         return new NodeTls(byListener);
     }
@@ -43,10 +45,22 @@ public final class NodeTls {
         return byListener.get(listener);
     }
 
+    /** Returns when the certificate of each listener expires. */
+    public List<CertificateExpiry> expiries() {
+        return byListener.values().stream().map(ListenerTls::expiry)
+                .sorted(Comparator.comparing(CertificateExpiry::listener)).toList();
+    }
+
     /** Checks whether another configuration could be used ({@link ListenerTls#validate}). */
     public void validate(DynamicBrokerConfig changed) throws IOException {
         for (ListenerTls each : byListener.values())
             each.validate(changed);
+    }
+
+    /** Uses the stored configuration of a node that is starting ({@link ListenerTls#useAtStart}). */
+    public void useAtStart(DynamicBrokerConfig stored) throws IOException {
+        for (ListenerTls each : byListener.values())
+            each.useAtStart(stored);
     }
 
     /** Uses a configuration and the newest files for new connections ({@link ListenerTls#use}). */

@@ -1,12 +1,12 @@
 package io.tidemark.common.tls;
 
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslCachingX509KeyManagerFactory;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
-import io.tidemark.common.config.key.SecurityKeys;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.Provider;
@@ -14,10 +14,12 @@ import java.security.SecureRandom;
 import java.security.Security;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.common.config.SslConfigs;
-import org.apache.kafka.common.config.types.Password;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,8 +29,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param server for inbound connections
  * @param client for outbound connections
+ * @param certificates those that both use
  */
-public record TlsContexts(SslContext server, SslContext client) {
+record TlsContexts(SslContext server, SslContext client, StoreCertificates certificates) {
     private static final Logger LOG = LoggerFactory.getLogger(TlsContexts.class);
     private static final boolean HAS_BORINGSSL = hasBoringSsl();
 
@@ -45,48 +48,100 @@ public record TlsContexts(SslContext server, SslContext client) {
      * @param keys the store with the node's key and certificate
      * @param trusted the store with the authorities to trust; null for those of Java
      */
-    static TlsContexts of(TlsSettings settings, KeyStore keys, @Nullable KeyStore trusted)
+    static TlsContexts of(TlsSettings settings, KeyStore keys, @Nullable KeyStore trusted,
+            ListenerPeers peers)
             throws GeneralSecurityException, SSLException {
-        SslProvider engine = engine(settings);
-        KeyManagerFactory keyManagers = keyManagers(settings, keys, engine);
-        TrustManagerFactory trustManagers = TrustManagerFactory
-                .getInstance(settings.text(SslConfigs.SSL_TRUSTMANAGER_ALGORITHM_CONFIG));
-        trustManagers.init(trusted);
-        SslContext server = configured(SslContextBuilder.forServer(keyManagers), settings, engine)
-                .trustManager(trustManagers).clientAuth(clientAuth(settings)).build();
+        StoreCertificates certificates = StoreCertificates.of(keys, trusted);
+        boolean needsJava = needsJava(settings, certificates, peers);
+        // The keys of clients are not known in advance; those of other nodes are taken to be like this node's.
+        boolean checksClients = peers != ListenerPeers.NODES && settings.clientAuth() != ClientAuth.NONE;
+        SslProvider inbound = needsJava || checksClients ? SslProvider.JDK : SslProvider.OPENSSL;
+        SslProvider outbound = needsJava ? SslProvider.JDK : SslProvider.OPENSSL;
+        KeyManagerFactory plain = keyManagers(settings, keys);
+        KeyManagerFactory keyManagers = needsJava ? plain : new OpenSslCachingX509KeyManagerFactory(plain);
+        TrustManagerFactory trustManagers = trustManagers(settings, trusted);
+        SslContext server = configured(SslContextBuilder.forServer(checksClients ? plain : keyManagers),
+                settings,
+                inbound).trustManager(trustManagers).clientAuth(settings.clientAuth()).build();
         String identification = settings.text(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG);
         SslContext client = configured(SslContextBuilder.forClient().keyManager(keyManagers), settings,
-                engine)
+                outbound)
                 .trustManager(trustManagers)
                 .endpointIdentificationAlgorithm(identification.isEmpty() ? null : identification).build();
-        return new TlsContexts(server, client);
+        return new TlsContexts(server, client, certificates);
     }
 
     /**
-     * Returns the engine: BoringSSL where its library loads, unless a setting names something that only Java's engine
-     * supports. (BoringSSL cannot restrict the cipher suites of TLS 1.3.)
+     * Whether a setting or a key needs Java's engine instead of the faster BoringSSL. (BoringSSL cannot restrict the
+     * cipher suites of TLS 1.3.)
      */
-    private static SslProvider engine(TlsSettings settings) {
-        boolean needsJava = !settings.text(SslConfigs.SSL_PROVIDER_CONFIG).isEmpty()
+    private static boolean needsJava(TlsSettings settings, StoreCertificates certificates,
+            ListenerPeers peers) {
+        return !HAS_BORINGSSL || !settings.text(SslConfigs.SSL_PROVIDER_CONFIG).isEmpty()
                 || !settings.text(SslConfigs.SSL_SECURE_RANDOM_IMPLEMENTATION_CONFIG).isEmpty()
-                || !settings.list(SslConfigs.SSL_CIPHER_SUITES_CONFIG).isEmpty();
-        return needsJava || !HAS_BORINGSSL ? SslProvider.JDK : SslProvider.OPENSSL;
+                || !settings.list(SslConfigs.SSL_CIPHER_SUITES_CONFIG).isEmpty()
+                || !StoreCertificates.suitBoringSsl(certificates.own())
+                || (peers != ListenerPeers.CLIENTS
+                        && !StoreCertificates.suitBoringSsl(certificates.trusted()));
     }
 
-    private static KeyManagerFactory keyManagers(TlsSettings settings, KeyStore keys, SslProvider engine)
+    /** Whether a node with these contexts can check the certificate of a node with those. */
+    boolean canVerify(TlsContexts other) {
+        return client instanceof JdkSslContext || StoreCertificates.suitBoringSsl(other.certificates.own());
+    }
+
+    static KeyManagerFactory keyManagers(TlsSettings settings, KeyStore keys)
             throws GeneralSecurityException {
         KeyManagerFactory keyManagers = KeyManagerFactory
                 .getInstance(settings.text(SslConfigs.SSL_KEYMANAGER_ALGORITHM_CONFIG));
-        keyManagers.init(keys,
-                settings.keyPassword().map(Password::value).map(String::toCharArray).orElse(null));
-        return engine == SslProvider.JDK ? keyManagers : new OpenSslCachingX509KeyManagerFactory(keyManagers);
+        keyManagers.init(keys, settings.keyPassword());
+        return keyManagers;
+    }
+
+    static TrustManagerFactory trustManagers(TlsSettings settings, @Nullable KeyStore trusted)
+            throws GeneralSecurityException {
+        TrustManagerFactory trustManagers = TrustManagerFactory
+                .getInstance(settings.text(SslConfigs.SSL_TRUSTMANAGER_ALGORITHM_CONFIG));
+        trustManagers.init(trusted);
+        return trustManagers;
+    }
+
+    /** The versions and cipher suites that Java enables, without those in {@code jdk.tls.disabledAlgorithms}. */
+    private static SSLParameters enabledInJava() throws GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, new TrustManager[0], null);
+        return context.getDefaultSSLParameters();
+    }
+
+    /** Those of Netty's suites that have forward secrecy, and that Java enables. TLS 1.3 has only such suites. */
+    private static String[] defaultSuites(List<String> ofNetty, SSLParameters java) {
+        List<String> enabled = List.of(java.getCipherSuites());
+        return ofNetty.stream()
+                .filter(suite -> !suite.contains("_WITH_")
+                        || (suite.contains("DHE_") && enabled.contains(suite)))
+                .toArray(String[]::new);
+    }
+
+    /** BoringSSL would speak TLS 1.0 and 1.1, which many older files list and which Kafka on this Java refuses. */
+    private static List<String> protocols(TlsSettings settings, SSLParameters java)
+            throws GeneralSecurityException {
+        List<String> enabled = List.of(java.getProtocols());
+        List<String> wanted = settings.list(SslConfigs.SSL_ENABLED_PROTOCOLS_CONFIG);
+        List<String> usable = wanted.isEmpty() ? enabled : wanted.stream().filter(enabled::contains).toList();
+        if (usable.isEmpty())
+            throw new GeneralSecurityException(
+                    "ssl.enabled.protocols has none of " + String.join(", ", enabled));
+        return usable;
     }
 
     private static SslContextBuilder configured(SslContextBuilder builder, TlsSettings settings,
             SslProvider engine) throws GeneralSecurityException {
-        builder.sslProvider(engine).protocols(settings.list(SslConfigs.SSL_ENABLED_PROTOCOLS_CONFIG));
+        SSLParameters java = enabledInJava();
+        builder.sslProvider(engine).protocols(protocols(settings, java));
         List<String> ciphers = settings.list(SslConfigs.SSL_CIPHER_SUITES_CONFIG);
-        if (!ciphers.isEmpty())
+        if (ciphers.isEmpty())
+            builder.ciphers(null, (_, defaults, _) -> defaultSuites(defaults, java));
+        else
             builder.ciphers(ciphers);
         String provider = settings.text(SslConfigs.SSL_PROVIDER_CONFIG);
         if (!provider.isEmpty())
@@ -102,13 +157,5 @@ public record TlsContexts(SslContext server, SslContext client) {
         if (provider == null)
             throw new GeneralSecurityException("Java has no security provider " + name);
         return provider;
-    }
-
-    private static ClientAuth clientAuth(TlsSettings settings) {
-        return switch (settings.text(SecurityKeys.SSL_CLIENT_AUTH.name())) {
-            case "required" -> ClientAuth.REQUIRE;
-            case "requested" -> ClientAuth.OPTIONAL;
-            default -> ClientAuth.NONE;
-        };
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.common.tls;
 
+import io.netty.handler.ssl.ClientAuth;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ConfigKey;
@@ -8,10 +9,13 @@ import io.tidemark.common.config.key.SecurityKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS settings of one listener, named and typed as kafka-clients reads them. Immutable; safe on any thread.
@@ -109,6 +113,14 @@ public record TlsSettings(String listener, Map<String, Object> values) {
                 || values.containsKey(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG);
     }
 
+    /** Returns whether both accept the same peers; the node's own keys may differ. */
+    boolean admitsSameAs(TlsSettings other) {
+        return Stream.of(SecurityKeys.SSL_CLIENT_AUTH.name(), SslConfigs.SSL_ENABLED_PROTOCOLS_CONFIG,
+                SslConfigs.SSL_CIPHER_SUITES_CONFIG, SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG,
+                SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG)
+                .allMatch(name -> Objects.equals(values.get(name), other.values.get(name)));
+    }
+
     /** Returns a text; empty where it is not set. */
     String text(String name) {
         return values.get(name) instanceof String text ? text : "";
@@ -120,13 +132,22 @@ public record TlsSettings(String listener, Map<String, Object> values) {
                 : List.of();
     }
 
-    /** Returns the password of the key: its own one, or else that of the key store; empty without any. */
-    Optional<Password> keyPassword() {
-        return secret(SslConfigs.SSL_KEY_PASSWORD_CONFIG)
-                .or(() -> secret(SslConfigs.SSL_KEYSTORE_PASSWORD_CONFIG));
+    ClientAuth clientAuth() {
+        return switch (text(SecurityKeys.SSL_CLIENT_AUTH.name())) {
+            case "required" -> ClientAuth.REQUIRE;
+            case "requested" -> ClientAuth.OPTIONAL;
+            default -> ClientAuth.NONE;
+        };
     }
 
-    private Optional<Password> secret(String name) {
+    /** Returns the password of the key: its own one, or else that of the key store; null without any. */
+    char @Nullable [] keyPassword() {
+        return secret(SslConfigs.SSL_KEY_PASSWORD_CONFIG)
+                .or(() -> secret(SslConfigs.SSL_KEYSTORE_PASSWORD_CONFIG)).map(Password::value)
+                .map(String::toCharArray).orElse(null);
+    }
+
+    Optional<Password> secret(String name) {
         return Optional.ofNullable(values.get(name)).map(Password.class::cast);
     }
 

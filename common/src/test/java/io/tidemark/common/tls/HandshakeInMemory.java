@@ -14,13 +14,19 @@ final class HandshakeInMemory {
         EmbeddedChannel serving = new EmbeddedChannel();
         EmbeddedChannel connecting = new EmbeddedChannel();
         SslHandler handler = client.newHandler(connecting.alloc(), "localhost", 9092);
-        serving.pipeline().addLast(server.newHandler(serving.alloc()));
+        SslHandler serverHandler = server.newHandler(serving.alloc());
+        serving.pipeline().addLast(serverHandler);
         connecting.pipeline().addLast(handler);
         while (!handler.handshakeFuture().isDone()) {
             pass(connecting, serving);
             pass(serving, connecting);
         }
         handler.handshakeFuture().syncUninterruptibly();
+        // With TLS 1.3 the client is done before the server has checked its certificate.
+        pass(connecting, serving);
+        if (!serverHandler.handshakeFuture().isSuccess())
+            throw new AssertionError("the server has not accepted the client",
+                    serverHandler.handshakeFuture().cause());
         String subject = handler.engine().getSession().getPeerPrincipal().getName();
         connecting.finishAndReleaseAll();
         serving.finishAndReleaseAll();

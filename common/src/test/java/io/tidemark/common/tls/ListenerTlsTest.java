@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +40,7 @@ class ListenerTlsTest {
 
     private static ListenerTls load(String settings) throws IOException {
         return ListenerTls.load(config(settings),
-                newest -> TlsSettings.of(newest, "SECURE", SecurityProtocol.SSL), true);
+                newest -> TlsSettings.of(newest, "SECURE", SecurityProtocol.SSL), ListenerPeers.NODES);
     }
 
     private String trust() throws IOException {
@@ -133,6 +134,19 @@ class ListenerTlsTest {
         assertThat(subject(tls)).isEqualTo("CN=node");
         tls.use(changed);
         assertThat(subject(tls)).isEqualTo("CN=another");
+    }
+
+    @Test
+    void aNodeDoesNotStartWithoutARestrictionThatWasSetAtRunTime() throws Exception {
+        String settings = AUTHORITY.settings(directory, NODE);
+        DynamicBrokerConfig lostKeys = new DynamicBrokerConfig(config(settings),
+                Map.of("listener.name.secure.ssl.keystore.location", "/lost"), Map.of());
+        ListenerTls tls = load(settings);
+        tls.useAtStart(lostKeys);
+        assertThat(subject(tls)).isEqualTo("CN=node");
+        assertThatThrownBy(() -> tls.useAtStart(
+                lostKeys.with(Map.of("listener.name.secure.ssl.client.auth", Optional.of("required")))))
+                .hasMessageContaining("/lost is missing");
     }
 
     @Test

@@ -6,8 +6,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
 import java.time.Instant;
 import javax.net.ssl.TrustManager;
 
@@ -16,12 +19,16 @@ public final class TestAuthority {
     public static final String PASSWORD = "of a test";
     private static final long DAY_SECONDS = 86_400;
 
+    /** Long enough that no node warns of the end. */
+    private static final long VALID_DAYS = 60;
+
     private final X509Bundle authority;
 
     public TestAuthority(String name) {
         try {
             authority = new CertificateBuilder().ecp256().subject("CN=" + name)
                     .setIsCertificateAuthority(true)
+                    .notAfter(Instant.now().plusSeconds(2 * VALID_DAYS * DAY_SECONDS))
                     .buildSelfSigned();
         } catch (Exception e) {
             throw new AssertionError(e);
@@ -30,14 +37,28 @@ public final class TestAuthority {
 
     /** Issues a certificate for this machine. */
     public X509Bundle issue(String subject) {
-        return issue(subject, Instant.now().plusSeconds(DAY_SECONDS));
+        return issue(subject, Instant.now().plusSeconds(VALID_DAYS * DAY_SECONDS));
     }
 
     /** Issues a certificate for this machine that ends at a time. */
     public X509Bundle issue(String subject, Instant end) {
+        return issue(subject, end, new CertificateBuilder().ecp256());
+    }
+
+    /** Issues a certificate for this machine with a key such as {@code RSA}, {@code Ed25519} or {@code secp521r1}. */
+    public X509Bundle issueWithKey(String subject, String kind) throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(kind.startsWith("secp") ? "EC" : kind);
+        if (kind.startsWith("secp"))
+            generator.initialize(new ECGenParameterSpec(kind));
+        return issue(subject, Instant.now().plusSeconds(VALID_DAYS * DAY_SECONDS),
+                new CertificateBuilder().keyPair(generator.generateKeyPair()));
+    }
+
+    private X509Bundle issue(String subject, Instant end, CertificateBuilder withKey) {
         try {
-            return new CertificateBuilder().ecp256().subject(subject).addSanDnsName("localhost")
-                    .addSanIpAddress("127.0.0.1").notBefore(end.minusSeconds(2 * DAY_SECONDS)).notAfter(end)
+            return withKey.subject(subject).addSanDnsName("localhost")
+                    .addSanIpAddress("127.0.0.1").notBefore(end.minusSeconds(2 * VALID_DAYS * DAY_SECONDS))
+                    .notAfter(end)
                     .buildIssuedBy(authority);
         } catch (Exception e) {
             throw new AssertionError(e);

@@ -16,6 +16,7 @@ import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.tls.CertificateMonitor;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.common.tls.StoreExchange;
 import io.tidemark.controller.active.ClusterFormation;
@@ -114,7 +115,6 @@ public final class ControllerNode implements AutoCloseable {
                 snapshots, env.faults(), logs(env)));
         active = new QuorumController(shard(), env.clock(), env.randomness(), config, raft.quorum(),
                 env.faults(), formation, ControllerLimits.DEFAULT);
-        exchangeStores(config, transport.tls());
         BrokerLifecycle lifecycle = new BrokerLifecycle(shard(), env.clock(), config, active,
                 new TcpPortProbe(transport, shard()), raft::formerLeaderContactNanos);
         MetadataPullService pulls = new MetadataPullService(shard(), env.clock(), this::whoIsActive);
@@ -126,6 +126,7 @@ public final class ControllerNode implements AutoCloseable {
                 new ControllerMetrics(shard(), active, committed::uncleanElections, counters),
                 raft.metrics(), balance));
         watchDisk(config, env.disk());
+        exchangeStores(config, transport.tls(), env.clock());
         QuorumCommands quorum = new QuorumCommands(config, shard(), env.clock(), active, raft, pulls,
                 transport, identity, others);
         serve(new HelloHandler(identity, admission::voters), pulls, lifecycle, quorum);
@@ -147,9 +148,18 @@ public final class ControllerNode implements AutoCloseable {
     }
 
     /** Exchanges the key and trust stores of the port when their files or settings change. */
-    private void exchangeStores(NodeConfig config, @Nullable ListenerTls tls) {
-        if (tls != null)
-            shard().execute(() -> StoreExchange.start(shard(), workers, () -> newest(config), tls::use));
+    private void exchangeStores(NodeConfig config, @Nullable ListenerTls tls, Clock clock) {
+        if (tls == null)
+            return;
+        // The broker of the same node reports this certificate with its others.
+        boolean hasBroker = config.roles().contains(NodeConfig.Role.BROKER);
+        CertificateMonitor certificates = new CertificateMonitor(
+                () -> hasBroker ? List.of() : List.of(tls.expiry()), clock);
+        metrics.add(certificates);
+        shard().execute(() -> StoreExchange.start(shard(), workers, () -> newest(config), current -> {
+            tls.use(current);
+            certificates.check();
+        }));
     }
 
     /** Returns the node's configuration with what was changed at run time. */

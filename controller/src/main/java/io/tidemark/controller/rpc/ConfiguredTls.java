@@ -2,6 +2,7 @@ package io.tidemark.controller.rpc;
 
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
+import io.tidemark.common.tls.ListenerPeers;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.common.tls.TlsSettings;
 import java.io.IOException;
@@ -46,6 +47,7 @@ public final class ConfiguredTls {
             throw new IOException("The controllers' listener " + listener
                     + " speaks SSL, but it has no authority: set ssl.truststore.location, or let it speak PLAINTEXT.");
         return ListenerTls.load(config,
-                newest -> TlsSettings.of(newest, listener, SecurityProtocol.SSL).mutual(), true);
+                newest -> TlsSettings.of(newest, listener, SecurityProtocol.SSL).mutual(),
+                ListenerPeers.NODES);
     }
 }

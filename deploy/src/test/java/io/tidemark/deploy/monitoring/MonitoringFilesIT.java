@@ -2,6 +2,7 @@ package io.tidemark.deploy.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.tls.TestAuthority;
 import io.tidemark.deploy.cluster.FreePorts;
 import io.tidemark.deploy.cluster.Pause;
 import io.tidemark.deploy.cluster.TidemarkCluster;
@@ -38,6 +39,7 @@ class MonitoringFilesIT {
     private static final String SETTINGS = """
             offsets.topic.replication.factor=1
             offsets.topic.num.partitions=1
+            listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:SSL
             remote.log.storage.system.enable=true
             """;
     private static final int PATIENCE_S = 30;
@@ -51,10 +53,11 @@ class MonitoringFilesIT {
         Set<String> used = new TreeSet<>(metricsOf("alerts.yml"));
         used.addAll(metricsOf("grafana-dashboard.json"));
         assertThat(used).hasSizeGreaterThan(20);
+        TestAuthority authority = new TestAuthority("authority");
         int port = FreePorts.take(1).getFirst();
         try (TidemarkCluster cluster = TidemarkCluster.create(home, LAUNCHER, 1,
                 "metrics.listener=127.0.0.1:" + port + "\nremote.log.storage.url=" + home.toUri() + "\n"
-                        + SETTINGS)) {
+                        + authority.settings(home, authority.issue("CN=node")) + SETTINGS)) {
             cluster.startAll();
             commitOffset(cluster.bootstrapServers());
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);

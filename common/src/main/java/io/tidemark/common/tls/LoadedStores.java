@@ -1,0 +1,178 @@
+package io.tidemark.common.tls;
+
+import io.netty.handler.ssl.ClientAuth;
+import io.tidemark.common.port.OsDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyException;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.SslConfigs;
+import org.apache.kafka.common.config.types.Password;
+import org.apache.kafka.common.security.auth.SslEngineFactory;
+import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A key store whose keys match their certificates, and a trust store. Kafka's {@code SslFactory} creates one for each
+ * change, by reflection, and uses its engines to test whether nodes with the old and the new stores trust each other.
+ * Not modified after {@link #configure}.
+ */
+public final class LoadedStores implements SslEngineFactory {
+    private static final Set<String> KEY_STORE_SETTINGS = Set.of(SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG,
+            SslConfigs.SSL_KEYSTORE_PASSWORD_CONFIG, SslConfigs.SSL_KEYSTORE_KEY_CONFIG,
+            SslConfigs.SSL_KEYSTORE_CERTIFICATE_CHAIN_CONFIG);
+
+    /** @param modifiedMs of the files, before they were read */
+    private record State(TlsSettings settings, List<Long> modifiedMs, KeyStore keys,
+            @Nullable KeyStore trusted,
+            SSLContext context) {}
+
+    private @Nullable State state;
+
+    /** Creates an instance without stores. */
+    public LoadedStores() {}
+
+    /** Loads the stores of these settings. */
+    static LoadedStores of(TlsSettings settings) {
+        LoadedStores stores = new LoadedStores();
+        stores.configure(settings.values());
+        return stores;
+    }
+
+    @Override
+    public void configure(Map<String, ?> configs) {
+        TlsSettings settings = new TlsSettings("", Map.copyOf(configs));
+        try {
+            state = load(settings, modifiedMs(settings));
+        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
+            throw new KafkaException(e.getMessage(), e);
+        }
+    }
+
+    private static State load(TlsSettings settings, List<Long> modifiedMs)
+            throws GeneralSecurityException, IOException {
+        boolean isPem = settings.text(SslConfigs.SSL_KEYSTORE_TYPE_CONFIG)
+                .equals(DefaultSslEngineFactory.PEM_TYPE);
+        Map<String, Object> delegated = new HashMap<>(settings.values());
+        if (isPem)
+            delegated.keySet().removeAll(KEY_STORE_SETTINGS);
+        try (DefaultSslEngineFactory kafka = new DefaultSslEngineFactory()) {
+            kafka.configure(delegated);
+            KeyStore keys = isPem ? pemKeys(settings) : kafka.keystore();
+            if (!isPem)
+                KeyPairCheck.require(keys, settings.keyPassword());
+            SSLContext context = SSLContext.getInstance(kafka.sslContext().getProtocol(),
+                    kafka.sslContext().getProvider());
+            context.init(TlsContexts.keyManagers(settings, keys).getKeyManagers(),
+                    TlsContexts.trustManagers(settings, kafka.truststore()).getTrustManagers(), null);
+            return new State(settings, modifiedMs, keys, kafka.truststore(), context);
+        }
+    }
+
+    private static KeyStore pemKeys(TlsSettings settings) throws GeneralSecurityException, IOException {
+        String file = settings.text(SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG);
+        Optional<Password> key = settings.secret(SslConfigs.SSL_KEYSTORE_KEY_CONFIG);
+        Optional<Password> chain = settings.secret(SslConfigs.SSL_KEYSTORE_CERTIFICATE_CHAIN_CONFIG);
+        if (file.isEmpty() && key.isPresent() && chain.isPresent())
+            return PemKeyStore.parse(key.get().value(), chain.get().value(), settings.keyPassword());
+        if (file.isEmpty() || key.isPresent() || chain.isPresent())
+            throw new KeyException("PEM needs either ssl.keystore.location, or both ssl.keystore.key and"
+                    + " ssl.keystore.certificate.chain");
+        try {
+            String text = Utils.readFileAsString(file);
+            return PemKeyStore.parse(text, text, settings.keyPassword());
+        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
+            throw new KeyException("Failed to load " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns when the files were last modified; fails if one is missing. */
+    static List<Long> modifiedMs(TlsSettings settings) throws IOException {
+        List<Long> times = new ArrayList<>();
+        for (String location : List.of(SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG,
+                SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG)) {
+            String file = settings.text(location);
+            if (file.isEmpty())
+                continue;
+            if (!OsDisk.INSTANCE.exists(Path.of(file)))
+                throw new IOException("the file " + file + " is missing");
+            times.add(OsDisk.INSTANCE.modifiedMs(Path.of(file)));
+        }
+        return times;
+    }
+
+    private State state() {
+        return Objects.requireNonNull(state);
+    }
+
+    @Override
+    public boolean shouldBeRebuilt(Map<String, Object> next) {
+        try {
+            return !next.equals(state().settings().values())
+                    || !modifiedMs(state().settings()).equals(state().modifiedMs());
+        } catch (IOException reportedByLoading) {
+            return true;
+        }
+    }
+
+    @Override
+    public Set<String> reconfigurableConfigs() {
+        return SslConfigs.RECONFIGURABLE_CONFIGS;
+    }
+
+    @Override
+    public KeyStore keystore() {
+        return state().keys();
+    }
+
+    @Override
+    public @Nullable KeyStore truststore() {
+        return state().trusted();
+    }
+
+    /** Does not check the host: the test connects to none. */
+    @Override
+    public SSLEngine createClientSslEngine(String peerHost, int peerPort, String endpointIdentification) {
+        SSLEngine engine = engine(peerHost, peerPort);
+        engine.setUseClientMode(true);
+        return engine;
+    }
+
+    @Override
+    public SSLEngine createServerSslEngine(String peerHost, int peerPort) {
+        SSLEngine engine = engine(peerHost, peerPort);
+        engine.setUseClientMode(false);
+        ClientAuth clientAuth = state().settings().clientAuth();
+        if (clientAuth == ClientAuth.REQUIRE)
+            engine.setNeedClientAuth(true);
+        else
+            engine.setWantClientAuth(clientAuth == ClientAuth.OPTIONAL);
+        return engine;
+    }
+
+    private SSLEngine engine(String peerHost, int peerPort) {
+        SSLEngine engine = state().context().createSSLEngine(peerHost, peerPort);
+        List<String> protocols = state().settings().list(SslConfigs.SSL_ENABLED_PROTOCOLS_CONFIG);
+        if (!protocols.isEmpty())
+            engine.setEnabledProtocols(protocols.toArray(String[]::new));
+        List<String> suites = state().settings().list(SslConfigs.SSL_CIPHER_SUITES_CONFIG);
+        if (!suites.isEmpty())
+            engine.setEnabledCipherSuites(suites.toArray(String[]::new));
+        return engine;
+    }
+
+    @Override
+    public void close() {}
+}

@@ -108,9 +108,9 @@ final class AccessService implements BrokerService {
                 .map(StandardAcl::of).forEach(AccessService::warnIfIneffective);
     }
 
-    /** Earlier releases stored such ACLs. */
+    /** Such an ACL is an ALLOW, or was stored by an earlier release. */
     private static void warnIfIneffective(StandardAcl acl) {
         AclValidation.problem(acl).ifPresent(
-                problem -> LOG.warn("The stored ACL {} is invalid and should be replaced: {}", acl, problem));
+                problem -> LOG.warn("The ACL {} has no effect and should be replaced: {}", acl, problem));
     }
 }

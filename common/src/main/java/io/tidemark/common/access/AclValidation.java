@@ -1,6 +1,7 @@
 package io.tidemark.common.access;
 
 import java.util.Optional;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
@@ -15,6 +16,16 @@ public final class AclValidation {
     private static final String USER_PREFIX = KafkaPrincipal.USER_TYPE + ":";
 
     private AclValidation() {}
+
+    /**
+     * Returns why a new ACL is refused. An ALLOW that never matches opens nothing, and scripts written for Kafka create
+     * such ACLs, so it is refused only for a mistyped range, as in Kafka.
+     */
+    public static Optional<String> refusal(StandardAcl acl) {
+        boolean isMistypedRange = acl.host().contains("/") && !HostRange.isValid(acl.host());
+        return isMistypedRange || acl.permissionType() == AclPermissionType.DENY.code() ? problem(acl)
+                : Optional.empty();
+    }
 
     /** Returns why an ACL can never match, with the remedy; empty if it can. */
     public static Optional<String> problem(StandardAcl acl) {

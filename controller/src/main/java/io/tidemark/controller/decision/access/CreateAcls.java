@@ -94,7 +94,9 @@ public final class CreateAcls implements Decision<CreateAclsRequestData, CreateA
             return refused("A rule needs the name of a resource.");
         if (type == ResourceType.CLUSTER && !creation.resourceName().equals(Resource.CLUSTER_NAME))
             return refused("The cluster is called " + Resource.CLUSTER_NAME + " in rules.");
-        return AclValidation.problem(StandardAcl.of(creation)).flatMap(CreateAcls::refused);
+        if (creation.principal().indexOf(':') < 1 || creation.host().isEmpty())
+            return refused("A rule is for a principal, such as User:alice, and a host, or * for all hosts.");
+        return AclValidation.refusal(StandardAcl.of(creation)).flatMap(CreateAcls::refused);
     }
 
     private static Optional<Refusal> refused(String why) {

@@ -59,18 +59,25 @@ class AclsTest {
     }
 
     @Test
-    void anAclThatCanNeverMatchIsRefused() {
+    void aDenyThatCanNeverMatchIsRefused() {
         for (String host : List.of("127.0.0/8", "127.0.0.0/33", "127.0.0.0/", "/8", "10.0.0.0/8/8", "10.1",
                 "10.0.0.256", "10.0.0.*", "10.0.0.1 ", "10.0.0.1,10.0.0.2", "10.0.0.1:9092", "localhost",
                 "0.0.0.0",
                 "::", "::1/129", "2001:db8:::1", "::ffff:127.0.0.0/104", "::ffff:127.0.0.0/8"))
-            assertRefused(rule("t").setHost(host));
+            assertRefused(deny("t").setHost(host));
         for (String principal : List.of("user:ann", "Group:ops", "User:", "User: ann", " User:ann", "*"))
-            assertRefused(rule("t").setPrincipal(principal));
+            assertRefused(deny("t").setPrincipal(principal));
         for (String topic : List.of("orders*", "a,b", "orders ", "t".repeat(250)))
-            assertRefused(rule(topic));
-        assertRefused(rule("*").setResourcePatternType(PatternType.PREFIXED.code()));
-        assertRefused(rule("ann").setResourceType(ResourceType.USER.code()));
+            assertRefused(deny(topic));
+        assertRefused(deny("*").setResourcePatternType(PatternType.PREFIXED.code()));
+        assertRefused(deny("ann").setResourceType(ResourceType.USER.code()));
+    }
+
+    @Test
+    void anAllowThatCanNeverMatchIsRefusedOnlyForAMistypedRange() {
+        assertRefused(rule("t").setHost("127.0.0/8"));
+        assertThat(created(ClusterImage.EMPTY, rule("t").setHost("localhost"), rule("orders*"),
+                rule("t").setPrincipal("Group:ops")).access().acls()).hasSize(3);
     }
 
     @Test
@@ -83,7 +90,10 @@ class AclsTest {
         for (String host : List.of("10.0.0.1", "10.0.0.0/8", "0.0.0.0/0", "::/0", "::1", "[::1]",
                 "0:0:0:0:0:0:0:1", "2001:DB8::/32", "::ffff:10.0.0.1"))
             valid.add(rule("t").setHost(host));
-        assertThat(created(ClusterImage.EMPTY, valid.toArray(AclCreation[]::new)).access().acls())
+        assertThat(created(ClusterImage.EMPTY,
+                valid.stream().map(each -> each.setPermissionType(AclPermissionType.DENY.code()))
+                        .toArray(AclCreation[]::new))
+                .access().acls())
                 .hasSameSizeAs(valid);
     }
 
@@ -174,6 +184,10 @@ class AclsTest {
         return new AclCreation().setResourceType(ResourceType.TOPIC.code()).setResourceName(topic)
                 .setResourcePatternType(PatternType.LITERAL.code()).setPrincipal("User:alice").setHost("*")
                 .setOperation(AclOperation.READ.code()).setPermissionType(AclPermissionType.ALLOW.code());
+    }
+
+    private static AclCreation deny(String topic) {
+        return rule(topic).setPermissionType(AclPermissionType.DENY.code());
     }
 
     private static DeleteAclsFilter filter() {

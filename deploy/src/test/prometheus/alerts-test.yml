@@ -146,6 +146,20 @@ tests:
       - expr: ALERTS{alertstate="firing"}
         eval_time: 35m
 
+  # A remote segment is missing until its object is restored.
+  - interval: 1m
+    input_series:
+      - series: 'tidemark_remote_storage_damaged_segments{job="tidemark", instance="a"}'
+        values: 0 0 1 1 0 0
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="TidemarkRemoteSegmentsDamaged", alertstate="firing"})
+        eval_time: 3m
+        exp_samples:
+          - labels: '{instance="a"}'
+            value: 1
+      - expr: ALERTS{alertname="TidemarkRemoteSegmentsDamaged"}
+        eval_time: 5m
+
   # A remote storage that fails for long, and one that fails for a moment.
   - interval: 1m
     input_series:

@@ -105,21 +105,27 @@ public final class GroupStateMachine implements StateMachine<GroupsState, GroupR
             return;
         }
         classic.join(client, request, reply, step);
-        GroupKind before = step.newest().kind(request.groupId());
-        if ((before == GroupKind.CONSUMER || before == GroupKind.STREAMS)
-                && classic.hasMembers(request.groupId()))
+        if (hasNewerProtocol(request.groupId(), step) && classic.hasMembers(request.groupId()))
             replaceByClassicGroup(request, step);
     }
 
     /** Stores an empty classic group with the tombstones, so that the log always has the start of the retention. */
-    private static void replaceByClassicGroup(JoinGroupRequestData request,
+    private void replaceByClassicGroup(JoinGroupRequestData request,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         List<GroupRecord> records = new ArrayList<>(step.newest().tombstones(request.groupId()));
         if (step.newest().group(request.groupId()) == null)
             records.add(new GroupRecord.GroupStored(request.groupId(),
                     new StoredGroup(request.protocolType(), 0, null, null, step.wallMs(), List.of())));
-        // After an error the member's commits fail, so it joins again.
-        step.appendInParts(records, (_, _) -> {});
+        step.appendInParts(records, (error, later) -> {
+            // The log must not get a classic group beside the other one: the member joins again.
+            if (error != Errors.NONE && hasNewerProtocol(request.groupId(), later))
+                classic.release(request.groupId(), later);
+        });
+    }
+
+    private static boolean hasNewerProtocol(String groupId, CoordinatorStep<GroupsState, GroupRecord> step) {
+        GroupKind kind = step.newest().kind(groupId);
+        return kind == GroupKind.CONSUMER || kind == GroupKind.STREAMS;
     }
 
     /** Handles SyncGroup. */

@@ -4,6 +4,7 @@ import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.group.classic.GroupClient;
+import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.streams.StreamsHeartbeat;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
@@ -62,7 +63,8 @@ public final class StreamsGroupHeartbeatApi
         if (problem != null)
             result.response().status().stream()
                     .filter(each -> each.statusCode() == Status.MISSING_INTERNAL_TOPICS.code())
-                    .forEach(each -> each.setStatusDetail(each.statusDetail() + " " + problem));
+                    .forEach(each -> each
+                            .setStatusDetail(each.statusDetail() + " " + GroupRefusal.abbreviate(problem)));
         return result.response();
     }
 }

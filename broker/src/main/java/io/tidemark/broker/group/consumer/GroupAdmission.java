@@ -6,6 +6,7 @@ import io.tidemark.broker.group.classic.JoinFields;
 import io.tidemark.broker.group.classic.Protocols;
 import io.tidemark.broker.group.consumer.EmbeddedProtocol.Assigned;
 import io.tidemark.broker.group.member.GroupRefusal;
+import io.tidemark.broker.group.state.ConsumerMember;
 import io.tidemark.broker.group.state.ConsumerMember.Classic;
 import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.StoredConsumerGroup;
@@ -63,9 +64,16 @@ final class GroupAdmission {
         Protocols protocols = Protocols.of(request.protocols());
         boolean isCompatible = request.protocolType().equals(EmbeddedProtocol.TYPE)
                 && !protocols.has(STREAMS_ASSIGNOR)
-                && protocols.all().stream()
-                        .anyMatch(each -> isSupportedByOthers(group, knownAs, each.name()));
+                && (keepsAssignors(group.members().get(knownAs), protocols)
+                        || protocols.all().stream()
+                                .anyMatch(each -> isSupportedByOthers(group, knownAs, each.name())));
         return isCompatible ? Errors.NONE : Errors.INCONSISTENT_GROUP_PROTOCOL;
+    }
+
+    /** Earlier releases admitted members without a common assignor; these may stay. */
+    private static boolean keepsAssignors(@Nullable ConsumerMember known, Protocols protocols) {
+        Classic classic = known == null ? null : known.classic();
+        return classic != null && classic.protocols().stream().allMatch(each -> protocols.has(each.name()));
     }
 
     /** The classic members need a common assignor, since the group may become a classic one at any time. */

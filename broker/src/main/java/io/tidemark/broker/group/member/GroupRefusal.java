@@ -14,8 +14,14 @@ public record GroupRefusal(Errors error, @Nullable String why) {
     private static final int MAX_CHARS = 2_000;
 
     public GroupRefusal {
-        if (why != null && why.length() > MAX_CHARS)
-            why = why.substring(0, MAX_CHARS / 2) + "..." + why.substring(why.length() - MAX_CHARS / 2);
+        why = why == null ? null : abbreviate(why);
+    }
+
+    /** Leaves out the middle of a sentence that is too long for a response. */
+    public static String abbreviate(String sentence) {
+        return sentence.length() <= MAX_CHARS ? sentence
+                : sentence.substring(0, MAX_CHARS / 2) + "..."
+                        + sentence.substring(sentence.length() - MAX_CHARS / 2);
     }
 
     public static GroupRefusal invalid(String why) {

@@ -1,6 +1,7 @@
 package io.tidemark.broker.group.streams;
 
 import io.tidemark.broker.group.config.GroupConfigs;
+import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.state.MemberAssignment.Phase;
 import io.tidemark.broker.group.state.MemberTasks;
 import io.tidemark.broker.group.state.StoredStreamsGroup;
@@ -101,6 +102,6 @@ final class StreamsResponses {
     }
 
     private static Status status(StreamsGroupHeartbeatResponse.Status status, String detail) {
-        return new Status().setStatusCode(status.code()).setStatusDetail(detail);
+        return new Status().setStatusCode(status.code()).setStatusDetail(GroupRefusal.abbreviate(detail));
     }
 }

@@ -75,6 +75,7 @@ final class ClassicClient {
                                 StandardCharsets.UTF_8.encode(userData)))));
     }
 
+    /** Returns REQUEST_TIMED_OUT while it waits for the leader or the log. */
     SyncGroupResponseData sync(SyncGroupRequestAssignment... assignments) {
         SyncGroupRequestData sync = new SyncGroupRequestData().setGroupId(GROUP).setMemberId(id())
                 .setGroupInstanceId(request.groupInstanceId()).setGenerationId(joined.generationId())
@@ -82,7 +83,8 @@ final class ClassicClient {
                 .setAssignments(List.of(assignments));
         List<SyncGroupResponseData> responses = new ArrayList<>();
         fixture.machine.step(step -> fixture.groups.sync(sync, responses::add, step));
-        return responses.getFirst();
+        return responses.isEmpty() ? new SyncGroupResponseData().setErrorCode(Errors.REQUEST_TIMED_OUT.code())
+                : responses.getFirst();
     }
 
     /** Syncs, and returns the numbers of its partitions. */

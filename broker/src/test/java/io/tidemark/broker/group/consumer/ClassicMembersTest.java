@@ -5,7 +5,10 @@ import static io.tidemark.broker.group.consumer.ConsumerGroupsFixture.joining;
 import static io.tidemark.broker.group.consumer.ConsumerGroupsFixture.staying;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.tidemark.broker.coordinator.SteppedMachine.Log;
+import io.tidemark.broker.group.state.ConsumerGroupRecord;
+import io.tidemark.broker.group.state.ConsumerMember;
 import io.tidemark.broker.group.state.GroupMembers.Committer;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,6 +68,19 @@ class ClassicMembersTest {
         assertThat(new ClassicClient(fixture, null, "sticky").join())
                 .isEqualTo(Errors.INCONSISTENT_GROUP_PROTOCOL);
         assertThat(new ClassicClient(fixture, null, "sticky", "range").join()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void aStoredMemberWithoutACommonAssignorMayJoinAgain() {
+        ClassicClient member = member(null);
+        ConsumerMember other = new ConsumerMember(null, null, "client", "/host", List.of("a"), "", 1_000,
+                null,
+                new ConsumerMember.Classic(10_000,
+                        List.of(new ConsumerMember.Protocol("sticky", ByteString.EMPTY))));
+        fixture.machine.step(step -> step
+                .append(List.of(new ConsumerGroupRecord.MemberChanged(GROUP, "other", other)), (_, _) -> {}));
+
+        assertThat(member.join()).isEqualTo(Errors.NONE);
     }
 
     @Test

@@ -119,6 +119,15 @@ class StreamsGroupsTest {
     }
 
     @Test
+    void aStatusThatQuotesALongIdFitsIntoTheResponse() {
+        StreamsGroupHeartbeatResponseData response = send(
+                joining("m".repeat(Short.MAX_VALUE), "p1").setShutdownApplication(true));
+
+        assertThat(statuses(response)).contains(Status.SHUTDOWN_APPLICATION.code());
+        assertThat(response.status()).allMatch(each -> each.statusDetail().length() < Short.MAX_VALUE);
+    }
+
+    @Test
     void aTaskMovesAfterItsMemberHasGivenItUp() {
         Tasks all = begin(1);
         send(owning(staying("one", 2), all));

@@ -30,6 +30,8 @@ class ClientReleasesIT {
             transaction.state.log.replication.factor=1
             transaction.state.log.min.isr=1
             group.initial.rebalance.delay.ms=0
+            group.consumer.min.session.timeout.ms=20000
+            group.consumer.session.timeout.ms=20000
             group.consumer.min.heartbeat.interval.ms=200
             group.consumer.heartbeat.interval.ms=200
             """ + TidemarkCluster.PATIENT;

@@ -16,9 +16,11 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.TransactionDescription;
+import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
@@ -30,6 +32,7 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidRegularExpression;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -219,6 +222,24 @@ class TransactionsIT {
                     .get(PATIENCE_S, TimeUnit.SECONDS);
             assertThat(read("forgotten", "read_committed")).isEmpty();
         }
+    }
+
+    @Test
+    void aPatternSelectsWholeIdsUnlessItIsTooComplex() throws Exception {
+        try (KafkaProducer<String, String> producer = producer("listed-1")) {
+            producer.initTransactions();
+        }
+
+        assertThat(list("listed-\\d")).containsExactly("listed-1");
+        assertThat(list("listed")).isEmpty();
+        assertThatThrownBy(() -> list("((a{1000}){1000}){1000}"))
+                .hasCauseInstanceOf(InvalidRegularExpression.class);
+    }
+
+    private static List<String> list(String pattern) throws Exception {
+        return admin.listTransactions(new ListTransactionsOptions().filterOnTransactionalIdPattern(pattern))
+                .all()
+                .get(PATIENCE_S, TimeUnit.SECONDS).stream().map(TransactionListing::transactionalId).toList();
     }
 
     @Test

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.deploy.cluster.ChosenServers;
 import io.tidemark.deploy.cluster.Namespaces;
 import io.tidemark.deploy.faults.injection.FaultKind;
+import io.tidemark.deploy.faults.machine.Equipment;
 import io.tidemark.deploy.faults.machine.Product;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
@@ -29,10 +31,11 @@ class FaultsIT {
             Assumptions.abort(String.valueOf(notHere.getMessage()));
         }
         List<FaultKind> kinds = Arrays.stream(FaultKind.values())
-                .filter(each -> each.isUsual() && each.equipment().isEmpty()).toList();
+                .filter(each -> each.isUsual() && each.equipment().stream().allMatch(Equipment::isOfNetwork))
+                .toList();
         RunOptions options = new RunOptions(Product.TIDEMARK, false, NODES, DURATION, kinds,
                 RunOptions.ALL_WORKLOADS,
-                Long.getLong("seed", System.nanoTime()));
+                Long.getLong("seed", System.nanoTime()), Map.of());
         System.out.println("Repeat it with: " + options.command());
         RunVerdict verdict = FaultRun.run(options, ChosenServers.INSTALLATION.resolveSibling("faults"))
                 .verdict();

@@ -1,6 +1,8 @@
 package io.tidemark.deploy.faults;
 
 import io.tidemark.deploy.faults.injection.FaultKind;
+import io.tidemark.deploy.faults.machine.Equipment;
+import io.tidemark.deploy.faults.machine.EquipmentCheck;
 import io.tidemark.deploy.faults.machine.Product;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -34,7 +37,7 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--nodes", paramLabel = "3|5", defaultValue = "3", description = "The number of nodes (default: 3).")
     private int nodes;
 
-    @Option(names = "--faults", split = ",", paramLabel = "NAME[,..]", description = "The kinds of faults; by default all but power.")
+    @Option(names = "--faults", split = ",", paramLabel = "NAME[,..]", description = "The kinds of faults; by default all but power that this machine supports.")
     private List<String> faults = List.of();
 
     @Option(names = "--workload", split = ",", paramLabel = "NAME[,..]", description = "The workloads; all by default.")
@@ -87,12 +90,13 @@ final class FaultsMain implements Callable<Integer> {
         if (inContainers && against != null)
             throw new ParameterException(spec.commandLine(), "Kafka's nodes do not run in containers");
         long chosenSeed = seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed;
+        Map<Equipment, String> missing = missingEquipment();
         List<RunResult> results = new ArrayList<>();
         for (Product product : against == null ? List.of(Product.TIDEMARK)
                 : List.of(Product.TIDEMARK, Product.KAFKA))
             results.add(run(
                     new RunOptions(product, inContainers, nodes, Duration.ofMillis((long) (minutes * 60_000)),
-                            kinds(), workloads, chosenSeed)));
+                            kinds(), workloads, chosenSeed, missing)));
         System.out.println("Report: " + RunResult.report(results));
         return results.getFirst().verdict().broken() == 0 ? 0 : 1;
     }
@@ -103,23 +107,33 @@ final class FaultsMain implements Callable<Integer> {
         RunResult result = FaultRun.run(options, directory);
         System.out.println(options.product() + " " + options.product().version());
         result.verdict().lines().forEach(System.out::println);
+        options.leftOut().forEach(each -> System.out.println("Left out: " + each));
         System.out.println("Run it again with: " + options.command());
         return result;
     }
 
     private List<FaultKind> kinds() {
-        return faults.isEmpty() ? Arrays.stream(FaultKind.values()).filter(FaultKind::isUsual).toList()
+        return faults.isEmpty() ? RunOptions.usualFaults()
                 : faults.stream().map(this::kind).toList();
+    }
+
+    /** Returns what the faults need and this machine lacks; that is an error if the faults were asked for by name. */
+    private Map<Equipment, String> missingEquipment() throws IOException {
+        if (inContainers)
+            return Map.of();
+        Map<Equipment, String> missing = EquipmentCheck
+                .missing(kinds().stream().flatMap(each -> each.equipment().stream())
+                        .collect(Collectors.toSet()));
+        if (!faults.isEmpty() && !missing.isEmpty())
+            throw new IOException(String.join("; ", missing.values()));
+        return missing;
     }
 
     /** Says which faults the schedule has and the nodes do not. */
     private void reportLeftOut(RunOptions options) {
-        List<String> leftOut = options.faults().stream().filter(each -> !options.isPossible(each))
-                .map(FaultKind::option).toList();
-        if (leftOut.size() == options.faults().size())
+        if (options.faults().stream().noneMatch(options::isPossible))
             throw new ParameterException(spec.commandLine(), "These nodes can have none of the faults");
-        if (!leftOut.isEmpty())
-            System.err.println("Left out, since these nodes cannot have them: " + String.join(", ", leftOut));
+        options.leftOut().forEach(each -> System.err.println("Left out: " + each));
     }
 
     private FaultKind kind(String name) {

@@ -57,6 +57,7 @@ record RunDirectory(Path path) {
                         System.getProperty("os.name") + " " + System.getProperty("os.version"));
                 json.writeNumberField("processors", Runtime.getRuntime().availableProcessors());
                 writeAll(json, "faults", options.faults().stream().map(FaultKind::option).toList());
+                writeAll(json, "leftOut", options.leftOut());
                 writeAll(json, "workloads", options.workloads());
             });
         }

@@ -37,6 +37,8 @@ record RunResult(RunOptions options, RunDirectory directory, RunVerdict verdict)
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("Faults for", options.duration().toSeconds() + " s");
         facts.put("Workloads", String.join(", ", options.workloads()));
+        if (!options.leftOut().isEmpty())
+            facts.put("Faults left out", String.join("; ", options.leftOut()));
         facts.put("Seed", String.valueOf(options.seed()));
         facts.put("Operations", number(verdict.history().operations()));
         facts.put("Records confirmed", number(verdict.history().confirmed()));

@@ -24,8 +24,10 @@ public enum FaultKind {
     CUT_BRIDGE("two halves, and a node that reaches both", NetworkCut::bridge),
     CUT_RINGS("each node receives from a different majority", NetworkCut::rings),
     CUT_CLIENTS("clients do not reach one node, or any", NetworkCut::clients),
-    SLOW("a node can send little", choices -> new SlowNetwork(choices.node(), choices.between(100, 2_000))),
-    LOSSY("packets to a node are lost", choices -> new LossyNetwork(choices.node(), choices.between(5, 40))),
+    SLOW("a node can send little", choices -> new SlowNetwork(choices.node(), choices.between(100, 2_000)),
+            Trait.RATE),
+    LOSSY("packets to a node are lost", choices -> new LossyNetwork(choices.node(), choices.between(5, 40)),
+            Trait.LOSS),
     CLOCK("a node's wall clock jumps", WrongClock::jump, Trait.CLOCK),
     DRIFT("a node's wall clock is too fast or too slow", WrongClock::drift, Trait.CLOCK),
     DISK_FULL("a node's disk has no space left", choices -> new FullDisk(choices.node()), Trait.DISK,
@@ -52,6 +54,10 @@ public enum FaultKind {
         CLOCK,
         /** Needs a file system for each node. */
         DISK,
+        /** Needs a limit on the rate of a network. */
+        RATE,
+        /** Needs random loss of packets. */
+        LOSS,
         /** Loses or damages data of one node, so it must not overlap with another one that does. */
         DAMAGE,
         /** The product only promises to survive it if each record is flushed before it is acknowledged. */
@@ -109,6 +115,10 @@ public enum FaultKind {
             equipment.add(Equipment.CLOCKS);
         if (traits.contains(Trait.DISK))
             equipment.add(Equipment.DISKS);
+        if (traits.contains(Trait.RATE))
+            equipment.add(Equipment.RATE_LIMITS);
+        if (traits.contains(Trait.LOSS))
+            equipment.add(Equipment.PACKET_LOSS);
         return equipment;
     }
 

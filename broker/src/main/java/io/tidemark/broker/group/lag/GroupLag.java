@@ -70,6 +70,9 @@ public final class GroupLag implements MetricSource {
         GroupSeries series = new GroupSeries(page, clock.wallMs());
         committed.groups().forEach(series::add);
         addPartitions(page, image, local);
+        // Without contact to the controllers this broker may be fenced, and another one may report them.
+        if (!images.isSessionExpired())
+            BrokerSeries.add(images.brokerId(), image.brokers(), page);
     }
 
     /**

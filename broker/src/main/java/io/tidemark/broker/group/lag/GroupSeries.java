@@ -4,6 +4,7 @@ import io.tidemark.broker.group.lag.CommittedOffsets.Group;
 import io.tidemark.broker.group.lag.CommittedOffsets.Position;
 import io.tidemark.common.metrics.MetricFamily;
 import io.tidemark.common.metrics.MetricPage;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The series of groups, under the exporter's names, and their lag in seconds. */
@@ -13,6 +14,7 @@ final class GroupSeries {
     private final long nowMs;
     private final MetricFamily members;
     private final MetricFamily current;
+    private final MetricFamily currentSum;
     private final MetricFamily lag;
     private final MetricFamily lagSum;
     private final MetricFamily seconds;
@@ -23,6 +25,9 @@ final class GroupSeries {
                 "consumergroup");
         current = page.gauge("kafka_consumergroup_current_offset", "Offset that the group has committed.",
                 LABELS);
+        currentSum = page.gauge("kafka_consumergroup_current_offset_sum",
+                "Sum of kafka_consumergroup_current_offset over the partitions of a topic.", "consumergroup",
+                "topic");
         lag = page.gauge("kafka_consumergroup_lag",
                 "Number of offsets from the committed one to the high watermark.", LABELS);
         lagSum = page.gauge("kafka_consumergroup_lag_sum",
@@ -35,27 +40,36 @@ final class GroupSeries {
     /** Adds a group; it has no lag in partitions whose ends are not known. */
     void add(Group group) {
         members.add(group.members(), group.id());
-        String topic = "";
-        long sum = 0;
-        boolean hasSum = false;
-        for (Position each : group.positions()) {
-            String next = each.partition().partition().topic();
-            if (!next.equals(topic)) {
-                if (hasSum)
-                    lagSum.add(sum, group.id(), topic);
-                topic = next;
-                sum = 0;
-                hasSum = false;
-            }
-            PartitionEnds ends = each.partition().ends();
-            add(group.id(), each, ends);
-            if (ends != null) {
-                sum += ends.records(each.offset());
-                hasSum = true;
+        List<Position> positions = group.positions();
+        int first = 0;
+        for (int next = 1; next <= positions.size(); next++) {
+            if (next == positions.size() || !topic(positions.get(next)).equals(topic(positions.get(first)))) {
+                addTopic(group.id(), positions.subList(first, next));
+                first = next;
             }
         }
-        if (hasSum)
-            lagSum.add(sum, group.id(), topic);
+    }
+
+    private static String topic(Position position) {
+        return position.partition().partition().topic();
+    }
+
+    private void addTopic(String groupId, List<Position> positions) {
+        long offsets = 0;
+        long records = 0;
+        boolean hasLag = false;
+        for (Position each : positions) {
+            PartitionEnds ends = each.partition().ends();
+            add(groupId, each, ends);
+            offsets += Math.max(0, each.offset());
+            if (ends != null) {
+                records += ends.records(each.offset());
+                hasLag = true;
+            }
+        }
+        currentSum.add(offsets, groupId, topic(positions.getFirst()));
+        if (hasLag)
+            lagSum.add(records, groupId, topic(positions.getFirst()));
     }
 
     private void add(String groupId, Position position, @Nullable PartitionEnds ends) {

@@ -70,11 +70,25 @@ class GroupSeriesTest {
         assertThat(lines()).containsExactly(
                 "kafka_consumergroup_current_offset{consumergroup=\"billing\",topic=\"orders\",partition=\"0\"} 70",
                 "kafka_consumergroup_current_offset{consumergroup=\"billing\",topic=\"orders\",partition=\"1\"} 100",
+                "kafka_consumergroup_current_offset_sum{consumergroup=\"billing\",topic=\"orders\"} 170",
                 "kafka_consumergroup_lag{consumergroup=\"billing\",topic=\"orders\",partition=\"0\"} 30",
                 "kafka_consumergroup_lag{consumergroup=\"billing\",topic=\"orders\",partition=\"1\"} 0",
                 "kafka_consumergroup_lag_sum{consumergroup=\"billing\",topic=\"orders\"} 30",
                 "kafka_consumergroup_members{consumergroup=\"billing\"} 0",
                 "tidemark_consumergroup_lag_seconds{consumergroup=\"billing\",topic=\"orders\",partition=\"1\"} 0");
+    }
+
+    @Test
+    void theLiveBrokersAreOnThePageOfOneBroker() {
+        ClusterImage image = image(Events.fenced(1, 1));
+        BrokerSeries.add(1, image.brokers(), page);
+        BrokerSeries.add(3, image.brokers(), page);
+        assertThat(lines()).isEmpty();
+
+        BrokerSeries.add(2, image.brokers(), page);
+
+        assertThat(lines()).hasSize(3).contains("kafka_brokers 2")
+                .anyMatch(line -> line.matches("kafka_broker_info\\{address=\".+:\\d+\",id=\"3\"} 1"));
     }
 
     @Test

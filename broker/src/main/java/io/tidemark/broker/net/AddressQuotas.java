@@ -57,6 +57,11 @@ public final class AddressQuotas {
                 return Optional.empty();
             }
         }
+
+        /** The limit of an address; infinite if it has none. */
+        double limit(InetAddress address) {
+            return byAddress.getOrDefault(address, ofOthers == null ? Double.POSITIVE_INFINITY : ofOthers);
+        }
     }
 
     private final Clock clock;
@@ -73,9 +78,12 @@ public final class AddressQuotas {
         return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
     }
 
-    /** Replaces all limits. */
+    /** Replaces all limits. The connections so far count towards the new ones, except those that were raised. */
     public void limit(QuotasImage quotas) {
-        rates = AddressRates.of(quotas);
+        AddressRates before = rates;
+        AddressRates now = AddressRates.of(quotas);
+        rates = now;
+        meters.forgive(address -> now.limit(address) > before.limit(address), nowMs());
     }
 
     /**

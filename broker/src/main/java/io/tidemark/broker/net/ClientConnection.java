@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -365,14 +366,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         channel.config().setAutoRead(!paused);
     }
 
-    /**
-     * Handles no further requests for some time. Responses are sent nevertheless, and the connection is not closed for
-     * being idle. Called on the connection's shard.
-     */
-    public void muteFor(long ms) {
+    /** Handles no requests for a time, or until that is lifted; sends responses, and is not idle. On the shard. */
+    public void muteFor(long ms, BooleanSupplier isLifted) {
         if (closed)
             return;
-        mute.extendTo(ms);
+        mute.extendTo(ms, isLifted);
         regulate();
     }
 

@@ -3,6 +3,7 @@ package io.tidemark.broker.net;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * connection's shard.
  */
 final class ConnectionMute {
+    /** How often a long mute checks whether it was lifted, in milliseconds. */
+    private static final long CHECK_MS = 1_000;
+
     private final Shard shard;
     private final Clock clock;
     private final Runnable onEnd;
@@ -27,14 +31,27 @@ final class ConnectionMute {
         return timer != null;
     }
 
-    /** Begins such a time, or extends it; a shorter one has no effect. */
-    void extendTo(long fromNowMs) {
+    /**
+     * Begins such a time, or extends it; a shorter one has no effect.
+     *
+     * @param isLifted whether it ends early, because the quota was raised
+     */
+    void extendTo(long fromNowMs, BooleanSupplier isLifted) {
         long end = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(fromNowMs);
         if (timer != null && end - endNanos <= 0)
             return;
         cancel();
         endNanos = end;
-        timer = shard.schedule(fromNowMs, () -> {
+        await(fromNowMs, isLifted);
+    }
+
+    private void await(long remainingMs, BooleanSupplier isLifted) {
+        timer = shard.schedule(Math.min(remainingMs, CHECK_MS), () -> {
+            if (remainingMs > CHECK_MS && !isLifted.getAsBoolean()) {
+                await(Math.max(0, TimeUnit.NANOSECONDS.toMillis(endNanos - clock.monotonicNanos())),
+                        isLifted);
+                return;
+            }
             timer = null;
             onEnd.run();
         });

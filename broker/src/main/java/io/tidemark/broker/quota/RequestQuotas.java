@@ -13,6 +13,7 @@ import io.tidemark.common.quota.ThrottledUsage;
 import io.tidemark.common.quota.UsageMeters;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -46,7 +47,7 @@ public final class RequestQuotas {
         meters.put(QuotaKind.MUTATIONS, new UsageMeters<>(windows, Integer.MAX_VALUE, nowMs));
     }
 
-    /** Replaces all limits. The usage so far counts towards the new ones. */
+    /** Replaces all limits. The usage so far counts towards the new ones, except those that were raised. */
     public void limit(QuotasImage quotas) {
         Map<QuotaKind, ClientLimits> newest = new EnumMap<>(QuotaKind.class);
         for (QuotaKind kind : meters.keySet()) {
@@ -54,7 +55,15 @@ public final class RequestQuotas {
             if (!ofKind.isEmpty())
                 newest.put(kind, ofKind);
         }
+        Map<QuotaKind, ClientLimits> before = limits;
         limits = newest.isEmpty() ? Map.of() : newest;
+        before.forEach((kind, was) -> forgive(kind, was, newest.get(kind)));
+    }
+
+    private void forgive(QuotaKind kind, ClientLimits before, @Nullable ClientLimits now) {
+        Objects.requireNonNull(meters.get(kind))
+                .forgive(clients -> now == null || now.isRelaxedSince(before, clients),
+                        MeteredLimit.nowMs(clock));
     }
 
     /** Returns whether nobody has a limit. */

@@ -5,6 +5,7 @@ import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.quota.QuotaKind;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -99,7 +100,7 @@ final class ThrottledHandler<Q extends ApiMessage, R extends ApiMessage> impleme
             if (own != null)
                 requestDelayMs = rule.onRequest(request, own);
             if (requestDelayMs > 0)
-                request.connection().muteFor(requestDelayMs);
+                request.connection().muteFor(requestDelayMs, isForgiven());
             chargedNanos = clock.monotonicNanos();
             isHandling = true;
             handler.handle(request, this);
@@ -117,13 +118,18 @@ final class ThrottledHandler<Q extends ApiMessage, R extends ApiMessage> impleme
             if (time != null)
                 delayMs = Math.max(delayMs, time.charge(work()));
             if (delayMs > 0)
-                request.connection().muteFor(delayMs);
+                request.connection().muteFor(delayMs, isForgiven());
             if (delayMs > 0 || requestDelayMs > 0)
                 ThrottleTime.set(response, Math.max(delayMs, requestDelayMs));
             long sendingNanos = clock.monotonicNanos();
             responder.respond(response);
             if (time != null)
                 time.add(clock.monotonicNanos() - sendingNanos);
+        }
+
+        /** Does not refer to the request, which a mute would keep in memory. Delays for request time are short. */
+        private BooleanSupplier isForgiven() {
+            return own == null ? () -> false : own.meter()::isForgiven;
         }
 
         /** Returns the time that the shard has worked for the request. */

@@ -137,6 +137,24 @@ class ConnectionQuotaTest {
         assertThat(accepted(quota, 2)).isEqualTo(100);
     }
 
+    @Test
+    void anAddressBeginsAnewWhenItsQuotaIsRaisedOrWasRemoved() throws Exception {
+        ConnectionQuota quota = new ConnectionQuota(limits("", Map.of()), addresses, clock);
+        limitAddresses(1);
+        assertThat(accepted(quota, 1)).isBetween(10, 11);
+        limitAddresses(2);
+        assertThat(accepted(quota, 1)).isBetween(20, 21);
+        addresses.limit(ClusterImage.EMPTY.quotas());
+        limitAddresses(2);
+        assertThat(accepted(quota, 1)).isBetween(20, 21);
+    }
+
+    private void limitAddresses(int perSecond) {
+        addresses.limit(ClusterImage.EMPTY
+                .replay(List.of(Events.quota("ip", null, "connection_creation_rate", perSecond)), 1).after()
+                .quotas());
+    }
+
     private static int accepted(ConnectionQuota quota, int address) throws Exception {
         int accepted = 0;
         for (int i = 0; i < 100; i++)

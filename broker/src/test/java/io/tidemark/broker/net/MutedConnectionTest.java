@@ -23,7 +23,7 @@ class MutedConnectionTest {
     }
 
     private static void mute(ReceivedRequest request, long ms) {
-        request.connection().shard().execute(() -> request.connection().muteFor(ms));
+        request.connection().shard().execute(() -> request.connection().muteFor(ms, () -> false));
     }
 
     @Test

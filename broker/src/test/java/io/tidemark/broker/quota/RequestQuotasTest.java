@@ -102,6 +102,38 @@ class RequestQuotasTest {
         assertThat(throttled.getFirst().user()).isEmpty();
     }
 
+    /** The connection was muted for hours. */
+    @Test
+    void aRaisedQuotaForgivesTheDebtAndEndsTheMute() throws Exception {
+        broker.limitClients(QuotaKind.PRODUCED_BYTES, 1);
+        assertThat(produce().throttleTimeMs()).isGreaterThan(3_600_000);
+
+        broker.limitClients(QuotaKind.PRODUCED_BYTES, RECORD_BYTES);
+
+        assertThat(produce().throttleTimeMs()).isZero();
+    }
+
+    @Test
+    void aRaisedQuotaLetsAConsumerReadAtOnce() throws Exception {
+        produce();
+        broker.limitClients(QuotaKind.CONSUMED_BYTES, 1);
+        assertThat(fetch(0, NO_SESSION, -1).throttleTimeMs()).isGreaterThan(3_600_000);
+
+        broker.limitClients(QuotaKind.CONSUMED_BYTES, RECORD_BYTES / 5.0);
+
+        assertThat(recordBytes(fetch(0, NO_SESSION, -1))).isGreaterThan(RECORD_BYTES);
+    }
+
+    @Test
+    void aLoweredQuotaKeepsTheUsage() throws Exception {
+        broker.limitClients(QuotaKind.PRODUCED_BYTES, RECORD_BYTES);
+        assertThat(produce().throttleTimeMs()).isZero();
+
+        broker.limitClients(QuotaKind.PRODUCED_BYTES, RECORD_BYTES / 8.0);
+
+        assertThat(produce().throttleTimeMs()).isPositive();
+    }
+
     @Test
     void aThrottledFetchReturnsNoRecordsButTheOffsets() throws Exception {
         produce();

@@ -116,4 +116,12 @@ public final class ClientLimits {
             limit = ofDefaultUser.find(user, clientId, false);
         return limit == null ? ofClientIds.find("", clientId, true) : limit;
     }
+
+    /** Returns whether the limit that some clients shared is higher now than it was, or no longer applies to them. */
+    public boolean isRelaxedSince(ClientLimits before, MeteredClients clients) {
+        ClientLimit was = before.find(clients.user(), clients.clientId());
+        ClientLimit now = find(clients.user(), clients.clientId());
+        return was == null || now == null || !now.clients().equals(was.clients())
+                || now.value() > was.value();
+    }
 }

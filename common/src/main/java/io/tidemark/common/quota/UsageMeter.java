@@ -38,6 +38,7 @@ public final class UsageMeter {
     private final AtomicLong spreadUntil = new AtomicLong(Long.MIN_VALUE);
     private volatile long lastUsedMs;
     private volatile @Nullable Delay lastDelay;
+    private volatile boolean isForgiven;
 
     UsageMeter(RateWindows windows, long maxDelayMs, long nowMs) {
         this.windows = windows;
@@ -129,6 +130,16 @@ public final class UsageMeter {
 
     private boolean isRecent(Delay delay, long nowMs) {
         return nowMs - delay.untilMs() < windows.totalMs();
+    }
+
+    /** Marks the meter as replaced, because its limit was raised or removed. */
+    void forgive() {
+        isForgiven = true;
+    }
+
+    /** Returns whether the delays that this meter has caused no longer apply. */
+    public boolean isForgiven() {
+        return isForgiven;
     }
 
     /** Returns whether nothing was recorded for some time. */

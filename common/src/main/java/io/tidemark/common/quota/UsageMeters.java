@@ -5,6 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * The meters of all users of one kind of quota. Those that are not used for an hour are forgotten. Safe on any thread;
@@ -24,7 +25,7 @@ public final class UsageMeters<K> {
     private final RateWindows windows;
     private final long maxDelayMs;
     private final ConcurrentMap<K, UsageMeter> meters = new ConcurrentHashMap<>();
-    private final UsageMeter ofOthers;
+    private volatile UsageMeter ofOthers;
     private final AtomicLong cleanedUpMs;
 
     /** @param maxDelayMs the longest delay */
@@ -58,6 +59,20 @@ public final class UsageMeters<K> {
         if (nowMs - last >= CLEAN_UP_EVERY_MS && cleanedUpMs.compareAndSet(last, nowMs))
             forget(windows.totalMs(), nowMs);
         return meters.size() >= MAX_METERS;
+    }
+
+    /**
+     * Drops the usage of those whose limit was raised or removed: a limit that was far too low leaves a debt of hours.
+     * The meter that further names share begins anew in any case. Called by one thread at a time.
+     */
+    public void forgive(Predicate<K> isRelaxed, long nowMs) {
+        meters.forEach((who, meter) -> {
+            if (isRelaxed.test(who) && meters.remove(who, meter))
+                meter.forgive();
+        });
+        UsageMeter shared = ofOthers;
+        ofOthers = new UsageMeter(windows, maxDelayMs, nowMs);
+        shared.forgive();
     }
 
     /** Removes the meters that were not used for an hour. */

@@ -70,9 +70,13 @@ final class MutationQuotas {
 
     @SuppressWarnings("ReferenceEquality") // The metadata that did not change is the same object.
     private ClientLimits limits(QuotasImage newest) {
-        if (newest != known)
-            limits = ClientLimits.of(newest, QuotaKind.MUTATIONS);
+        if (newest == known)
+            return limits;
+        ClientLimits before = limits;
+        limits = ClientLimits.of(newest, QuotaKind.MUTATIONS);
         known = newest;
+        // A limit that was raised does not keep the debt of the former one.
+        buckets.keySet().removeIf(clients -> limits.isRelaxedSince(before, clients));
         return limits;
     }
 

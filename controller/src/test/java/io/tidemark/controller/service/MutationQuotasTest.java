@@ -92,6 +92,18 @@ class MutationQuotasTest {
     }
 
     @Test
+    void aRaisedQuotaForgivesTheDebt() {
+        call("ann", create(500, "a"), STRICT, CreateTopicsResponseData.class);
+        fixture.submit((_, _) -> new ControllerResult<>(
+                List.of(Events.quota("user", "ann", QuotaKind.MUTATIONS.key(), 4)), ""));
+        fixture.quorum.commitAll();
+        fixture.settle();
+
+        assertThat(errors(call("ann", create(15, "b"), STRICT, CreateTopicsResponseData.class)))
+                .containsExactly(Errors.NONE);
+    }
+
+    @Test
     void anOlderClientIsOnlyDelayed() {
         CreateTopicsResponseData response = call("ann", create(15, "a", "b", "c"), PERMISSIVE,
                 CreateTopicsResponseData.class);

@@ -101,7 +101,11 @@ public final class BrokerLink implements RequestLink {
         try {
             resolver.execute(() -> {
                 InetSocketAddress address = new InetSocketAddress(host, port);
-                shard.execute(() -> link.connect(host, address, timeoutMs));
+                try {
+                    shard.execute(() -> link.connect(host, address, timeoutMs));
+                } catch (RejectedExecutionException stopped) {
+                    // A slow lookup may outlast the node's shards; then the link is not needed any more.
+                }
             });
         } catch (RejectedExecutionException full) {
             shard.execute(() -> link.fail("nobody is free to look up " + host));

@@ -18,16 +18,18 @@ import java.util.concurrent.Executor;
  *
  * @param store the open logs
  * @param io threads that may block
+ * @param lookups threads that resolve host names
  * @param images the newest metadata
  * @param tls the key and trust stores
  * @param authentication of clients
  * @param linkSecurity secures the connections to other brokers
  */
 record BrokerContext(NodeConfig config, NodeEnvironment environment, ShardGroup shards, LogStore store,
-        Executor io, MetadataCache images, Forwarding forwarding, BrokerTls tls,
+        Executor io, Executor lookups, MetadataCache images, Forwarding forwarding, BrokerTls tls,
         NodeAuthentication authentication, LinkSecurity linkSecurity) {
     BrokerContext with(Forwarding other) {
-        return new BrokerContext(config, environment, shards, store, io, images, other, tls, authentication,
+        return new BrokerContext(config, environment, shards, store, io, lookups, images, other, tls,
+                authentication,
                 linkSecurity);
     }
 

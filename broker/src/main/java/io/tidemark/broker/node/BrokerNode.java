@@ -19,6 +19,7 @@ import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.EventLoopShard;
+import io.tidemark.common.port.HostNames;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.controller.client.BrokerDescription;
 import io.tidemark.controller.client.ClientEnvironment;
@@ -70,6 +71,7 @@ final class BrokerNode {
     private final BoundedPool io;
     private final BoundedPool workers;
     private final BoundedPool handshakes;
+    private final BoundedPool lookups;
     private final BrokerTls tls;
     private final ConnectionSecurity security;
     private final ClientNetwork network;
@@ -92,6 +94,7 @@ final class BrokerNode {
         workers = new BoundedPool("rpc-worker", WORKERS, MAX_WAITING_WORK, environment.faults());
         handshakes = new BoundedPool("tls-handshake", ShardGroup.defaultShards(), MAX_WAITING_HANDSHAKES,
                 environment.faults());
+        lookups = HostNames.newPool("lookup", environment.faults());
         tls = BrokerTls.load(config);
         handshake = new BrokerHandshake(config.nodeId());
         voters = new VoterAddresses(config.voters(), config.bootstrapServers(),
@@ -105,8 +108,9 @@ final class BrokerNode {
         network = new ClientNetwork(config, shards, environment.clock(), security);
         networkMetrics = new NetworkMetrics(shards.all(), network, environment.clock());
         RpcTransport transport = new RpcTransport(shard().eventLoop(), workers, RpcCallServer.TYPES,
-                tls.controllers(), logins(), handshake, new RpcCounters()).with(TlsTransition.of(config));
-        calls = new RpcControllerCalls(shard(), transport, voters::address, CONNECT_TIMEOUT_MS);
+                tls.controllers(), logins(), handshake, new RpcCounters()).with(TlsTransition.of(config))
+                .withLookups(lookups);
+        calls = new RpcControllerCalls(shard(), transport, voters, CONNECT_TIMEOUT_MS);
     }
 
     /** Returns how this node logs in to controllers. */
@@ -152,18 +156,21 @@ final class BrokerNode {
     void serve() throws NodeStartException, InterruptedException {
         if (voters.ids().isEmpty())
             voters.setBootstrapVoters(
-                    await(BootstrapSearch.of(shard(), calls, voters.servers(), handshake::hello).begin()));
+                    await(BootstrapSearch
+                            .of(shard(), calls, voters.servers(), handshake::hello, rejectionTimeoutMs())
+                            .begin()));
         String clusterId = clusterId();
         handshake.clusterId(clusterId);
         LogStore opened = BrokerLogs.open(config, environment, shards.size(), clusterId);
         store = opened;
         ControllerClient started = client(clusterId, opened);
         client = started;
-        BrokerServices created = new BrokerServices(new BrokerContext(config, environment, shards, opened, io,
-                images,
-                new StoreCheck(config.nodeId(), new ForwardingToController(shard(), started),
-                        () -> images.settings().broker(), this::validate, io),
-                tls, security.authentication(), LinkSecurity.of(config.listeners(), security)),
+        BrokerServices created = new BrokerServices(
+                new BrokerContext(config, environment, shards, opened, io, lookups,
+                        images,
+                        new StoreCheck(config.nodeId(), new ForwardingToController(shard(), started),
+                                () -> images.settings().broker(), this::validate, io),
+                        tls, security.authentication(), LinkSecurity.of(config.listeners(), security)),
                 network::limit, network.addressQuotas(), () -> isStopping);
         services = created;
         created.begin();
@@ -270,9 +277,13 @@ final class BrokerNode {
         String known = BrokerLogs.clusterId(config, environment);
         if (!known.isEmpty())
             return known;
-        CompletableFuture<String> found = new ClusterIdSearch(shard(), calls, voters.ids(), handshake.hello())
-                .begin();
+        CompletableFuture<String> found = new ClusterIdSearch(shard(), calls, voters.ids(), handshake.hello(),
+                rejectionTimeoutMs()).begin();
         return await(found);
+    }
+
+    private long rejectionTimeoutMs() {
+        return config.get(QuorumKeys.INITIAL_BROKER_REGISTRATION_TIMEOUT_MS);
     }
 
     private ControllerClient client(String clusterId, LogStore logs) {
@@ -309,6 +320,7 @@ final class BrokerNode {
         io.close(REST_MS);
         workers.close(REST_MS);
         handshakes.close(REST_MS);
+        lookups.close(0);
         security.authentication().close();
     }
 

@@ -7,6 +7,8 @@ import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
+import io.tidemark.controller.identity.Rejections;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -14,7 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Requests the cluster id from the controllers, for a node that has not joined a cluster yet. Repeats that until a
- * controller returns one: a new cluster has no id until its first active controller has created it. Owned by a shard.
+ * controller returns one: a new cluster has no id until its first active controller has created it. Gives up when
+ * the controllers do not let the node in ({@link Rejections}). Owned by a shard.
  */
 final class ClusterIdSearch {
     /** The delay between two rounds, in milliseconds. */
@@ -25,9 +28,6 @@ final class ClusterIdSearch {
     /** The number of rounds between two log messages: ten seconds. */
     private static final int ROUNDS_PER_LINE = 200;
 
-    /** The peer is not known to be a controller of this cluster. */
-    private static final int MAX_REFUSAL_CHARS = 400;
-
     private static final Logger LOG = LoggerFactory.getLogger(ClusterIdSearch.class);
 
     private final Shard shard;
@@ -35,20 +35,23 @@ final class ClusterIdSearch {
     private final Set<Integer> controllers;
     private final HelloRequest hello;
     private final CompletableFuture<String> found = new CompletableFuture<>();
+    private final Set<Integer> pending = new HashSet<>();
+    private final Rejections rejections;
     private int rounds;
-    private String lastRefusal = "";
 
-    ClusterIdSearch(Shard shard, ControllerCalls calls, Set<Integer> controllers, HelloRequest hello) {
+    ClusterIdSearch(Shard shard, ControllerCalls calls, Set<Integer> controllers, HelloRequest hello,
+            long timeoutMs) {
         this.shard = shard;
         this.calls = calls;
         this.controllers = controllers;
         this.hello = hello;
+        this.rejections = new Rejections(shard, controllers.size(), timeoutMs);
     }
 
     /**
      * Starts the search.
      *
-     * @return completes with the id; to cancel the search, complete it from outside
+     * @return completes with the id, or fails with a sentence; to cancel the search, complete it from outside
      */
     CompletableFuture<String> begin() {
         shard.execute(this::requestFromAll);
@@ -59,31 +62,24 @@ final class ClusterIdSearch {
         if (found.isDone())
             return;
         if (++rounds % ROUNDS_PER_LINE == 0)
-            LOG.info("Asking the controllers {} which cluster they are; none of them has said so yet",
-                    controllers);
-        for (int each : controllers)
-            calls.call(each, hello, CALL_TIMEOUT_MS, this::onOutcome);
+            LOG.info(
+                    "Asking the controllers {} which cluster they are; none of them has said so yet; errors: {}",
+                    controllers, rejections.errors());
+        for (int each : controllers) {
+            if (pending.add(each))
+                calls.call(each, hello, CALL_TIMEOUT_MS, outcome -> onOutcome(each, outcome));
+        }
         shard.schedule(ROUND_MS, this::requestFromAll);
     }
 
-    private void onOutcome(Outcome<Message> outcome) {
-        if (!(outcome instanceof Outcome.Answered<Message>(HelloResponse response)))
+    private void onOutcome(int controller, Outcome<Message> outcome) {
+        pending.remove(controller);
+        if (found.isDone())
             return;
-        if (!response.getClusterId().isEmpty())
+        rejections.onOutcome(controller, outcome)
+                .ifPresent(why -> found.completeExceptionally(new IllegalStateException(why)));
+        if (outcome instanceof Outcome.Answered<Message>(HelloResponse response)
+                && response.getStatus() == CallStatus.ANSWERED && !response.getClusterId().isEmpty())
             found.complete(response.getClusterId());
-        else if (response.getStatus() == CallStatus.REFUSED)
-            warn(response.getRefusal());
-    }
-
-    /** Logs why a controller has refused this broker, once for each reason. */
-    private void warn(String refusal) {
-        if (!refusal.equals(lastRefusal))
-            LOG.warn("A controller has turned this broker away: {}", printable(refusal));
-        lastRefusal = refusal;
-    }
-
-    private static String printable(String refusal) {
-        return refusal.substring(0, Math.min(refusal.length(), MAX_REFUSAL_CHARS)).replaceAll("\\p{Cntrl}",
-                "?");
     }
 }

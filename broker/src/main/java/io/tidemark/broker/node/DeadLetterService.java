@@ -22,7 +22,7 @@ final class DeadLetterService implements BrokerService {
         // A fenced broker leads no partition, so no request is sent to it.
         BrokerAddresses unfenced = broker -> context.images().isAlive(broker) ? context.address(broker)
                 : Optional.empty();
-        calls = new BrokerCalls(context.firstShard(), unfenced, context.io(), context.linkSecurity());
+        calls = new BrokerCalls(context.firstShard(), unfenced, context.lookups(), context.linkSecurity());
         writer = new DeadLetterWriter(context.firstShard(), context.images(), host, context.forwarding(),
                 calls, context.environment().clock(), context.io());
     }

@@ -55,7 +55,7 @@ final class GroupService implements BrokerService {
         Clock clock = context.environment().clock();
         BrokerAddresses live = broker -> context.images().isAlive(broker) ? context.address(broker)
                 : Optional.empty();
-        lagCalls = new BrokerCalls(context.firstShard(), live, context.io(), context.linkSecurity());
+        lagCalls = new BrokerCalls(context.firstShard(), live, context.lookups(), context.linkSecurity());
         lag = new GroupLag(coordinators, context.images(), host, readings,
                 new RemotePartitions(context.firstShard(), lagCalls, context.images(), clock), clock);
     }

@@ -1,13 +1,21 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.common.config.ConfigSource;
+import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.ListenerKeys;
+import io.tidemark.common.config.key.QuorumKeys;
+import io.tidemark.common.port.HostNames;
 import io.tidemark.controller.identity.IdentityRefused;
 import io.tidemark.controller.node.ControllerNode;
 import io.tidemark.controller.raft.RaftRefused;
+import io.tidemark.replication.directory.KafkaDirectories;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One node: a broker, a controller, or both. Used by the thread that runs it, except {@link #fatal}. */
@@ -34,7 +42,12 @@ public final class Node {
      */
     @SuppressWarnings("FutureReturnValueIgnored") // The future never fails.
     public String start() throws NodeStartException, InterruptedException {
+        Optional<String> foreign = KafkaDirectories.refusal(environment.disk(),
+                Stream.concat(config.logDirs().stream(), Stream.of(config.metadataLogDir())).toList());
+        if (foreign.isPresent())
+            throw new NodeStartException(foreign.get(), null);
         monitoring.begin(config, environment.clock());
+        awaitListenerHosts();
         BrokerNode newBroker = null;
         if (config.roles().contains(NodeConfig.Role.BROKER)) {
             newBroker = new BrokerNode(config, environment);
@@ -53,6 +66,17 @@ public final class Node {
         monitoring.onServing();
         return "Node %d serves %s".formatted(config.nodeId(),
                 newBroker == null ? controllers() : newBroker.addresses());
+    }
+
+    /** A container's name may appear in the DNS only after its process has started. */
+    private void awaitListenerHosts() throws InterruptedException {
+        Stream<String> hosts = config.listeners().bound().stream().filter(each -> !each.isWildcard())
+                .map(Listener::host);
+        if (config.roles().contains(NodeConfig.Role.CONTROLLER)
+                && config.source(ListenerKeys.LISTENERS) == ConfigSource.DEFAULT_CONFIG)
+            hosts = Stream.of(config.asVoter().host());
+        HostNames.await(hosts.toList(), config.get(QuorumKeys.INITIAL_BROKER_REGISTRATION_TIMEOUT_MS),
+                environment.clock(), environment.stop());
     }
 
     private ControllerNode startController() throws NodeStartException {

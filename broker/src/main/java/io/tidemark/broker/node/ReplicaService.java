@@ -70,12 +70,13 @@ final class ReplicaService implements BrokerService {
         leaderContact = new LeaderContact(context.environment().clock());
         fetchers = context.shards().all().stream()
                 .map(shard -> new ShardFetchers(shard, context.config(), context.images()::ownBrokerEpoch,
-                        context::address, context.io(), context.linkSecurity(), leaderContact))
+                        context::address, context.lookups(), context.linkSecurity(), leaderContact))
                 .toList();
         BrokerAddresses live = broker -> context.images().isAlive(broker) ? context.address(broker)
                 : Optional.empty();
         repairCalls = context.shards().all().stream()
-                .map(shard -> new BrokerCalls(shard, live, context.io(), context.linkSecurity())).toList();
+                .map(shard -> new BrokerCalls(shard, live, context.lookups(), context.linkSecurity()))
+                .toList();
         damaged = new DamagedReplicas(context.environment().clock());
         host = new ReplicaHost(new ReplicaHost.Dependencies(context.config(), context.shards().all(),
                 context.store(), context.io(), context.environment().clock(), context.environment().faults(),

@@ -27,7 +27,7 @@ final class ShareStateService implements BrokerService {
                 context.environment().clock(), context.io());
         BrokerAddresses live = broker -> context.images().isAlive(broker) ? context.address(broker)
                 : Optional.empty();
-        calls = new BrokerCalls(context.firstShard(), live, context.io(), context.linkSecurity());
+        calls = new BrokerCalls(context.firstShard(), live, context.lookups(), context.linkSecurity());
         store = new CoordinatedStateStore(context.config(), context.firstShard(),
                 context.environment().clock(), context.images(), coordinators, calls,
                 () -> topicCreator.createForBroker(Topic.SHARE_GROUP_STATE_TOPIC_NAME));

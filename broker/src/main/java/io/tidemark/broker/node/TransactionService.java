@@ -46,9 +46,9 @@ final class TransactionService implements BrokerService {
         // A fenced broker leads no partition, so no request is sent to it.
         BrokerAddresses unfencedAddresses = broker -> images.isAlive(broker) ? context.address(broker)
                 : Optional.empty();
-        verificationCalls = new BrokerCalls(context.firstShard(), unfencedAddresses, context.io(),
+        verificationCalls = new BrokerCalls(context.firstShard(), unfencedAddresses, context.lookups(),
                 context.linkSecurity());
-        markerCalls = new BrokerCalls(context.firstShard(), unfencedAddresses, context.io(),
+        markerCalls = new BrokerCalls(context.firstShard(), unfencedAddresses, context.lookups(),
                 context.linkSecurity());
         verifier = new TransactionVerifier(context.config(), host, images, verificationCalls, clock);
         markers = new MarkerAppends(images, host, verifier, groups::endTransaction, clock);

@@ -74,7 +74,7 @@ class EveryKeyAccessTest {
             MetadataCache images = new MetadataCache(config);
             images.set(ClusterImage.EMPTY.replay(Events.topic(TOPIC, "secret")));
             ApiRouter router = new BrokerServices(
-                    new BrokerContext(config, environment, shards, store, Runnable::run,
+                    new BrokerContext(config, environment, shards, store, Runnable::run, Runnable::run,
                             images, (key, _, _, _, _, _) -> {
                                 throw new AssertionError(key + " was forwarded");
                             }, BrokerTls.load(config),

@@ -19,6 +19,7 @@ import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -30,6 +31,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
@@ -119,6 +121,69 @@ class NodeStartTest {
         assertThatThrownBy(() -> new RawClient(clientPort)).isInstanceOf(ConnectException.class);
         starting.stop.trigger();
         CompletableFuture.runAsync(() -> stopCancelled(starting)).get(STOPS_WITHIN_S, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void nodeServesItsTopicsAtNewAddresses() throws Exception {
+        for (int start = 0; start < 2; start++) {
+            findPorts();
+            Starting starting = start("controller.quorum.voters=1@127.0.0.1:" + controllerPort,
+                    "listeners=PLAINTEXT://127.0.0.1:" + clientPort + ",CONTROLLER://127.0.0.1:"
+                            + controllerPort);
+            starting.served.get();
+            if (start == 0)
+                create();
+            MetadataResponseData response = firstResponse();
+            assertThat(response.brokers().find(1).port()).isEqualTo(clientPort);
+            assertThat(response.topics().find(TOPIC).partitions()).hasSize(1);
+            stop(starting.node);
+        }
+    }
+
+    /** The peer closes each connection, as a controller with TLS does for a broker without. */
+    @ParameterizedTest
+    @ValueSource(strings = {"controller.quorum.voters=9@", "controller.quorum.bootstrap.servers="})
+    void newBrokerWhoseHandshakesFailEndsAndSaysWhy(String quorum) throws Exception {
+        try (ServerSocket controller = new ServerSocket(controllerPort)) {
+            CompletableFuture<Void> _ = CompletableFuture.runAsync(() -> closeConnections(controller),
+                    Thread::startVirtualThread);
+            Starting starting = start("process.roles=broker", quorum + "127.0.0.1:" + controllerPort,
+                    "listeners=PLAINTEXT://127.0.0.1:" + clientPort,
+                    "initial.broker.registration.timeout.ms=300");
+            assertThatThrownBy(starting.served::get).hasMessageContaining("during the handshake")
+                    .hasMessageContaining("listener.security.protocol.map");
+            stop(starting.node);
+        }
+    }
+
+    private static void closeConnections(ServerSocket server) {
+        while (!server.isClosed()) {
+            try (Socket connection = server.accept()) {
+                connection.getInputStream().skipNBytes(1);
+            } catch (IOException closed) {
+                // The test has ended, or the broker has closed the connection first.
+            }
+        }
+    }
+
+    @Test
+    void directoryOfApacheKafkaIsRefusedAndUnchanged() throws Exception {
+        Path kafkas = root.resolve("kafka");
+        Path state = Files.writeString(
+                Files.createDirectories(kafkas.resolve("__cluster_metadata-0")).resolve("quorum-state"),
+                "{}");
+
+        Starting starting = start("log.dirs=" + root.resolve("new") + "," + kafkas,
+                "listeners=PLAINTEXT://127.0.0.1:" + clientPort + ",CONTROLLER://127.0.0.1:"
+                        + controllerPort);
+
+        assertThatThrownBy(starting.served::get)
+                .hasMessageContaining(kafkas + " holds the data of Apache Kafka");
+        stop(starting.node);
+        try (Stream<Path> files = Files.walk(kafkas)) {
+            assertThat(files).containsExactly(kafkas, state.getParent(), state);
+        }
+        assertThat(root.resolve("new")).doesNotExist();
     }
 
     @Test

@@ -22,14 +22,19 @@ final class BootstrapServers {
     }
 
     /**
-     * This controller as a voter, with its address among the bootstrap servers, or else that of its first controller
-     * listener.
+     * This controller as a voter, with its address among the bootstrap servers, or else the one that it advertises to
+     * them, or else that of its first controller listener.
      */
     static Voter thisVoter(ConfigValues values, Listeners listeners) {
         int nodeId = values.get(ListenerKeys.NODE_ID);
         Listener own = listeners.ofControllers().getFirst();
-        return parse(values).stream().filter(each -> isItself(listeners, each)).findFirst()
+        List<InetSocketAddress> servers = parse(values);
+        return servers.stream().filter(each -> isItself(listeners, each)).findFirst()
                 .map(each -> new Voter(nodeId, each.getHostString(), each.getPort()))
+                .or(() -> listeners.advertised().stream()
+                        .filter(each -> !servers.isEmpty() && each.name().equals(own.name())
+                                && !each.isWildcard())
+                        .findFirst().map(each -> new Voter(nodeId, each.host(), each.port())))
                 .orElseGet(() -> new Voter(nodeId, own.isWildcard() ? "localhost" : own.host(), own.port()));
     }
 

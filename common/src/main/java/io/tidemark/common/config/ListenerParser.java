@@ -45,7 +45,18 @@ final class ListenerParser {
         checkRoles(bound, controllerNames);
         checkControllersProtocol(bound, controllerNames);
         Listeners listeners = new Listeners(bound, List.of(), controllerNames, interBroker());
-        return isBroker ? advertised(listeners, protocols) : listeners;
+        return isBroker ? advertised(listeners, protocols) : advertisedByController(listeners, protocols);
+    }
+
+    /** A node that is only a controller often shares its file with brokers, so it ignores all other entries. */
+    private Listeners advertisedByController(Listeners listeners, Map<String, SecurityProtocol> protocols) {
+        List<Listener> advertised = values.isSet(ADVERTISED_LISTENERS)
+                ? new ListenerParser(values, new ArrayList<>()).parse(ADVERTISED_LISTENERS, protocols)
+                        .stream()
+                        .filter(each -> listeners.controllerNames().contains(each.name())).toList()
+                : List.of();
+        return new Listeners(listeners.bound(), advertised, listeners.controllerNames(),
+                listeners.interBroker());
     }
 
     private Map<String, SecurityProtocol> protocols() {

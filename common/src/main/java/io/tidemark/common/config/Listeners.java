@@ -10,7 +10,7 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
  * The bound and the advertised listeners of a node, which were checked against each other. Names are in capitals.
  *
  * @param bound the listeners that the node binds, in the file's order
- * @param advertised the listeners that clients and other brokers receive; none on a node that is only a controller
+ * @param advertised the addresses at which clients and other nodes reach the listeners
  * @param controllerNames the names of the controller listeners; other nodes use the first one
  * @param interBroker the name of the inter-broker listener
  */

@@ -98,7 +98,7 @@ public final class NodeConfig {
 
     /**
      * This controller as a voter, with its address among the voters or the bootstrap servers, or else that of its
-     * listener.
+     * listener: the address that it advertises.
      */
     public Voter asVoter() {
         return voters.stream().filter(each -> each.nodeId() == nodeId()).findFirst()

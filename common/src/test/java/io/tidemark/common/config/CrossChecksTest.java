@@ -111,6 +111,14 @@ class CrossChecksTest {
         assertThat(load(file.replace("localhost", "c")).asVoter()).hasToString("1@127.0.0.1:9093");
     }
 
+    @Test
+    void aControllerAdvertisesItsEntryOfAdvertisedListeners() throws Exception {
+        String file = "process.roles=controller;node.id=1;listeners=CONTROLLER://:9093;"
+                + "advertised.listeners=OF_BROKERS://a:1,CONTROLLER://service:19093;"
+                + "controller.quorum.bootstrap.servers=b:9093";
+        assertThat(load(file).asVoter()).hasToString("1@service:19093");
+    }
+
     @Property(tries = 300, seed = "20")
     void noFileDoesWorseThanATypedProblem(@ForAll String text) {
         readOrRefuse(text);

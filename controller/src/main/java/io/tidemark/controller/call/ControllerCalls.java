@@ -3,9 +3,13 @@ package io.tidemark.controller.call;
 import com.google.protobuf.Message;
 import io.tidemark.common.port.Outcome;
 import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.Errors;
 
 /** Sends a node's calls to the controllers. Confined to the caller's shard, on which the callbacks run as well. */
 public interface ControllerCalls {
+    /** The error of a hello whose peer was reached, but ended the connection during the handshake. */
+    Errors HANDSHAKE_FAILED = Errors.NETWORK_EXCEPTION;
+
     /**
      * Sends a request to a controller, and connects first if necessary.
      *

@@ -10,6 +10,7 @@ import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -62,6 +63,7 @@ final class ActiveControllerSearch {
     private final Set<Integer> pending = new LinkedHashSet<>();
     private final TreeMap<Integer, String> refusals = new TreeMap<>();
     private Set<Integer> voters = Set.of();
+    private List<Integer> servers = List.of();
     private Shard.Timer nextRound = () -> {};
     private boolean searching;
     private int rounds;
@@ -80,6 +82,11 @@ final class ActiveControllerSearch {
     void voters(Set<Integer> nodeIds) {
         voters = new TreeSet<>(nodeIds);
         refusals.keySet().retainAll(voters);
+    }
+
+    /** Sets the numbers of the bootstrap servers, which a long search asks as well: all voters may have moved. */
+    void bootstrapServers(List<Integer> numbers) {
+        servers = List.copyOf(numbers);
     }
 
     /** Starts a search, with short pauses at first; does nothing if one is in progress. */
@@ -106,9 +113,22 @@ final class ActiveControllerSearch {
             if (pending.add(voter))
                 calls.call(voter, hello, ANSWER_TIMEOUT_MS, outcome -> onOutcome(voter, outcome));
         }
+        if (rounds >= QUICK_ROUNDS)
+            servers.forEach(server -> askForVoters(server, hello));
         rounds++;
         int pauseMs = rounds <= QUICK_ROUNDS ? ROUND_MS + randomness.nextInt(ROUND_MS / 2) : backoff.nextMs();
         nextRound = shard.schedule(pauseMs, this::round);
+    }
+
+    private void askForVoters(int server, HelloRequest hello) {
+        if (pending.add(server))
+            calls.call(server, hello, ANSWER_TIMEOUT_MS, outcome -> {
+                pending.remove(server);
+                if (outcome instanceof Outcome.Answered<Message>(HelloResponse response)) {
+                    calls.disconnect(server);
+                    handshake.onAnswered(response);
+                }
+            });
     }
 
     private void onOutcome(int voter, Outcome<Message> outcome) {

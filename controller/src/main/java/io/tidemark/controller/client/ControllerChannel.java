@@ -118,6 +118,11 @@ final class ControllerChannel {
         search.voters(nodeIds);
     }
 
+    /** Sets the numbers under which the bootstrap servers are called. */
+    void bootstrapServers(List<Integer> numbers) {
+        search.bootstrapServers(numbers);
+    }
+
     /**
      * Called with an epoch from another source, such as the metadata: from now on no controller of an older epoch is
      * followed.

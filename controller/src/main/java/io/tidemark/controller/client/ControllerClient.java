@@ -9,6 +9,7 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.controller.call.ForwardRequest;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
+import io.tidemark.controller.identity.BootstrapSearch;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -76,6 +77,7 @@ public final class ControllerClient {
     public void start() {
         shard.requireOwner(this);
         channel.voters(voters.ids());
+        channel.bootstrapServers(BootstrapSearch.numbers(voters.servers().size()));
         channel.start();
         session.start();
     }

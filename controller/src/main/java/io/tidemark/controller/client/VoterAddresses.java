@@ -4,7 +4,9 @@ import io.tidemark.common.config.Voter;
 import io.tidemark.common.metadata.image.QuorumImage;
 import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.metadata.record.VoterAdded;
+import io.tidemark.controller.call.ControllerLocator;
 import io.tidemark.controller.call.HelloResponse;
+import io.tidemark.controller.identity.AddressRotation;
 import io.tidemark.controller.identity.BootstrapSearch;
 import io.tidemark.controller.identity.ReportedVoters;
 import java.net.InetSocketAddress;
@@ -13,22 +15,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The addresses of the controllers, from three sources: the node's configuration file, the metadata, and the voters
  * that a controller names in its response to a hello. Where they differ on an address, the source with the later epoch
- * wins, and the file comes last. Controllers that only the file names are queried as well, because this node's
+ * wins, and the file comes last. The others are tried when that address fails.
+ * Controllers that only the file names are queried as well, because this node's
  * metadata may be outdated; they may respond that they are not active. Modified by one thread; may be read by any.
  */
-public final class VoterAddresses {
+public final class VoterAddresses implements ControllerLocator {
     private final Set<String> listenerNames;
     private final List<InetSocketAddress> servers;
+    private final AddressRotation<InetSocketAddress> rotation = new AddressRotation<>();
     private final ReportedVoters helloVoters = new ReportedVoters();
     private volatile Map<Integer, InetSocketAddress> fileVoters = Map.of();
     private volatile Map<Integer, InetSocketAddress> metadataVoters = Map.of();
     private volatile int metadataEpoch;
-    private volatile Map<Integer, InetSocketAddress> known = Map.of();
+    private volatile Map<Integer, List<InetSocketAddress>> known = Map.of();
 
     /**
      * Creates the book with the addresses of the configuration file.
@@ -95,10 +101,13 @@ public final class VoterAddresses {
 
     private void combine() {
         boolean helloIsNewer = helloVoters.epoch() > metadataEpoch;
-        Map<Integer, InetSocketAddress> addresses = new HashMap<>(fileVoters);
-        addresses.putAll(helloIsNewer ? metadataVoters : helloVoters.addresses());
-        addresses.putAll(helloIsNewer ? helloVoters.addresses() : metadataVoters);
-        known = Map.copyOf(addresses);
+        Map<Integer, InetSocketAddress> reported = helloVoters.addresses();
+        known = Stream
+                .of(helloIsNewer ? reported : metadataVoters, helloIsNewer ? metadataVoters : reported,
+                        fileVoters)
+                .flatMap(source -> source.entrySet().stream())
+                .collect(Collectors.groupingBy(Map.Entry::getKey,
+                        Collectors.mapping(Map.Entry::getValue, Collectors.toUnmodifiableList())));
     }
 
     private @Nullable Listener listener(VoterAdded voter) {
@@ -117,7 +126,15 @@ public final class VoterAddresses {
     /**
      * The unresolved address of a controller, or of a bootstrap server by its negative number; null if it is unknown.
      */
+    @Override
     public @Nullable InetSocketAddress address(int nodeId) {
-        return nodeId < 0 ? BootstrapSearch.address(servers, nodeId) : known.get(nodeId);
+        return nodeId < 0 ? BootstrapSearch.address(servers, nodeId)
+                : rotation.next(nodeId, known.getOrDefault(nodeId, List.of())).orElse(null);
+    }
+
+    @Override
+    public void onUnreachable(int nodeId, InetSocketAddress address) {
+        if (nodeId >= 0)
+            rotation.onFailed(nodeId, address);
     }
 }

@@ -10,6 +10,7 @@ import io.tidemark.controller.rpc.Handshake;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -36,6 +37,7 @@ public final class AdmissionRound {
     private final ReportedVoters helloVoters;
     private final Consumer<Verdict> callback;
     private final Map<Integer, HelloResponse> answers = new HashMap<>();
+    private final Map<Integer, String> errors = new TreeMap<>();
     private int pendingResponses;
     private int rounds;
 
@@ -61,6 +63,7 @@ public final class AdmissionRound {
     public void begin() {
         shard.requireOwner(this);
         answers.clear();
+        errors.clear();
         rounds++;
         Set<Integer> others = new TreeSet<>(voters);
         others.addAll(helloVoters.addresses().keySet());
@@ -80,7 +83,8 @@ public final class AdmissionRound {
         if (outcome instanceof Outcome.Answered<Message>(HelloResponse response)) {
             answers.put(voter, response);
             helloVoters.update(response);
-        }
+        } else if (outcome instanceof Outcome.NotDone<Message> notSent)
+            errors.put(voter, notSent.reason());
         pendingResponses--;
         if (pendingResponses == 0)
             evaluate();
@@ -95,8 +99,8 @@ public final class AdmissionRound {
         if (rounds % ROUNDS_PER_LINE == 1)
             LOG.info(
                     "This controller has no metadata log yet. Before it takes part it asks the other voters; of those"
-                            + " of its file, {}, and those that they name, {}, these have answered: {}",
-                    voters, helloVoters.addresses().keySet(), answers.keySet());
+                            + " of its file, {}, and those that they name, {}, these have answered: {}; errors: {}",
+                    voters, helloVoters.addresses().keySet(), answers.keySet(), errors);
         shard.schedule(ROUND_MS, this::begin);
     }
 }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -63,22 +64,29 @@ public final class BootstrapSearch {
 
     private final CompletableFuture<List<Voter>> found = new CompletableFuture<>();
     private final Map<Integer, HelloResponse> answers = new HashMap<>();
+    private final Rejections rejections;
+    private Optional<String> rejected = Optional.empty();
     private int pendingResponses;
     private int rounds;
 
     private BootstrapSearch(Shard shard, ControllerCalls calls, List<InetSocketAddress> servers,
-            Supplier<HelloRequest> hello, int founder) {
+            Supplier<HelloRequest> hello, int founder, long timeoutMs) {
         this.shard = shard;
         this.calls = calls;
         this.servers = List.copyOf(servers);
         this.hello = hello;
         this.founder = founder;
+        this.rejections = new Rejections(shard, servers.size(), timeoutMs);
     }
 
-    /** Creates the search of a node that accepts the voters from any response. */
+    /**
+     * Creates the search of a node that accepts the voters from any response.
+     *
+     * @param timeoutMs see {@link Rejections}
+     */
     public static BootstrapSearch of(Shard shard, ControllerCalls calls, List<InetSocketAddress> servers,
-            Supplier<HelloRequest> hello) {
-        return new BootstrapSearch(shard, calls, servers, hello, -1);
+            Supplier<HelloRequest> hello, long timeoutMs) {
+        return new BootstrapSearch(shard, calls, servers, hello, -1, timeoutMs);
     }
 
     /**
@@ -88,8 +96,13 @@ public final class BootstrapSearch {
      */
     public static BootstrapSearch ofController(Shard shard, ControllerCalls calls,
             List<InetSocketAddress> servers,
-            Supplier<HelloRequest> hello, int nodeId) {
-        return new BootstrapSearch(shard, calls, servers, hello, nodeId);
+            Supplier<HelloRequest> hello, int nodeId, long timeoutMs) {
+        return new BootstrapSearch(shard, calls, servers, hello, nodeId, timeoutMs);
+    }
+
+    /** The numbers under which that many servers are called. */
+    public static List<Integer> numbers(int servers) {
+        return IntStream.range(0, servers).mapToObj(index -> FIRST_NUMBER - index).toList();
     }
 
     /** The address of the server with that number; null if there is none. */
@@ -101,7 +114,7 @@ public final class BootstrapSearch {
     /**
      * Starts the search.
      *
-     * @return the voters, not empty; fails with a sentence when all servers refuse this node. The caller can cancel
+     * @return the voters, not empty; fails with a sentence when the servers reject this node. The caller can cancel
      *     the search by completing the future
      */
     public CompletableFuture<List<Voter>> begin() {
@@ -131,6 +144,8 @@ public final class BootstrapSearch {
             if (!reportedVoters.isEmpty())
                 complete(reportedVoters);
         }
+        Optional<String> reason = rejections.onOutcome(number, outcome);
+        rejected = rejected.or(() -> reason);
         pendingResponses--;
         if (pendingResponses == 0)
             endOfRound();
@@ -145,9 +160,6 @@ public final class BootstrapSearch {
     }
 
     private void endOfRound() {
-        List<String> refusals = answers.values().stream()
-                .filter(each -> each.getStatus() == CallStatus.REFUSED)
-                .map(HelloResponse::getRefusal).toList();
         List<Voter> founders = founders();
         Optional<Uuid> known = answers.values().stream().filter(_ -> founder >= 0)
                 .map(each -> DirectoryIds.toUuid(each.getKnownDirectoryId()))
@@ -156,19 +168,17 @@ public final class BootstrapSearch {
             return;
         if (known.isPresent())
             found.completeExceptionally(new KnownByAnotherDirectory(known.get()));
-        else if (refusals.size() == servers.size())
-            found.completeExceptionally(
-                    new IllegalStateException(
-                            "The controllers turn this node away: " + refusals.getFirst()));
+        else if (rejected.isPresent())
+            found.completeExceptionally(new IllegalStateException(rejected.get()));
         else if (!founders.isEmpty())
             complete(founders);
         else {
             if (rounds % ROUNDS_PER_LINE == 1)
                 LOG.info(
-                        "Asking {} who the controllers are; {} of {} have answered, and none of them knows yet",
+                        "Asking {} who the controllers are; {} of {} have answered, and none of them knows yet; errors: {}",
                         servers.stream().map(each -> each.getHostString() + ":" + each.getPort())
                                 .toList(),
-                        answers.size(), servers.size());
+                        answers.size(), servers.size(), rejections.errors());
             shard.schedule(ROUND_MS, this::round);
         }
     }

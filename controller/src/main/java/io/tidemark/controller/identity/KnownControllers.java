@@ -1,5 +1,6 @@
 package io.tidemark.controller.identity;
 
+import io.tidemark.common.config.Voter;
 import io.tidemark.common.metadata.record.SupportedFeature;
 import io.tidemark.controller.call.FeatureRange;
 import io.tidemark.controller.call.HelloResponse;
@@ -22,14 +23,21 @@ public final class KnownControllers {
      *
      * @param directoryId the id of the directory with its metadata log
      * @param features the supported feature levels
+     * @param address the address that it advertises; empty for a node of an older version
      */
-    public record ControllerInfo(Uuid directoryId, List<SupportedFeature> features) {
+    public record ControllerInfo(Uuid directoryId, List<SupportedFeature> features, Optional<Voter> address) {
         public ControllerInfo {
             features = List.copyOf(features);
         }
     }
 
     private final Map<Integer, ControllerInfo> byNode = new ConcurrentHashMap<>();
+    private volatile Runnable listener = () -> {};
+
+    /** Sets the listener that runs when a controller is new or has changed; on any thread, so it must not block. */
+    public void setListener(Runnable onChange) {
+        listener = onChange;
+    }
 
     /** Records a controller's response to a hello. */
     void update(HelloResponse hello) {
@@ -37,10 +45,14 @@ public final class KnownControllers {
         if (directoryId.equals(Uuid.ZERO_UUID))
             return;
         int nodeId = hello.getNodeId();
-        if (byNode.size() < MAX_CONTROLLERS || byNode.containsKey(nodeId))
-            byNode.put(nodeId,
-                    new ControllerInfo(directoryId, hello.getFeaturesList().stream().limit(MAX_FEATURES)
-                            .map(KnownControllers::toFeature).toList()));
+        if (byNode.size() >= MAX_CONTROLLERS && !byNode.containsKey(nodeId))
+            return;
+        ControllerInfo info = new ControllerInfo(directoryId,
+                hello.getFeaturesList().stream().limit(MAX_FEATURES).map(KnownControllers::toFeature)
+                        .toList(),
+                VoterMessages.toVoter(hello.getAddress()));
+        if (!info.equals(byNode.put(nodeId, info)))
+            listener.run();
     }
 
     private static SupportedFeature toFeature(FeatureRange range) {

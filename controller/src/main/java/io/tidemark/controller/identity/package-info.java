@@ -9,6 +9,10 @@
  *   each connection: {@link io.tidemark.controller.identity.ControllerHandshake} sends a hello, {@link io.tidemark.controller.identity.HelloHandler} responds
  * </pre>
  *
+ * <p>An address is no part of the identity. Raft keeps the name under which a voter joined
+ * ({@link io.tidemark.controller.identity.RaftNames}); {@link io.tidemark.controller.identity.ControllerAddresses}
+ * finds the voter wherever it is now, and {@link io.tidemark.controller.identity.AddressExchange} adds both to hellos.
+ *
  * <p><b>Threads.</b> Hellos are handled on the controller's shard, and sent on event loops; the state that both use is
  * safe on any thread. Files are read by the thread that starts the node, and written by a pool.
  */

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The voters in raft's configuration, which is authoritative; the records in the image follow it. Called on the
+ * The voters in raft's configuration, which is authoritative; the records in the image follow it. Host and
+ * port of a voter are its name there, which may not be its address any more.
+ * Called on the
  * controller's shard, and never blocks; callbacks run once, on the shard, after the method returned.
  */
 public interface QuorumMembers {

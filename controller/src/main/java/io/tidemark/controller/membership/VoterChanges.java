@@ -10,6 +10,7 @@ import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.call.CallerConnection;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.identity.DirectoryIds;
+import io.tidemark.controller.identity.VoterMessages;
 import io.tidemark.controller.membership.QuorumMembers.Change;
 import java.util.List;
 import java.util.function.Consumer;
@@ -132,7 +133,8 @@ public final class VoterChanges {
             return;
         }
         registrar.onChange();
-        members.add(voter, outcome -> onChanged("added: " + voter, outcome, change));
+        Voter name = VoterMessages.toVoter(hello.getRaftName()).orElse(voter);
+        members.add(name, outcome -> onChanged("added: " + voter, outcome, change));
     }
 
     // ---- removing

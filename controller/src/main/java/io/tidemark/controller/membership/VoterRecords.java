@@ -29,7 +29,7 @@ public record VoterRecords(String listenerName, String securityProtocol) {
      * other features, and for each that is no voter any more. A voter whose directory id is not known yet is left out,
      * and so is one with another directory id than in the image: it has to be removed first.
      *
-     * @param voters the voters in raft's configuration
+     * @param voters the names of the voters in raft's configuration
      * @param known returns what a node has reported about itself, by its id, where that is known
      */
     public List<MetadataRecord> missing(ClusterImage image, List<Voter> voters,
@@ -56,10 +56,11 @@ public record VoterRecords(String listenerName, String securityProtocol) {
 
     /** Creates the event for a new voter. */
     VoterAdded event(Voter voter, ControllerInfo node) {
+        Voter address = node.address().orElse(voter);
         return VoterAdded.newBuilder().setVoterId(voter.nodeId())
                 .setDirectoryId(UuidValues.of(node.directoryId()))
-                .addListeners(Listener.newBuilder().setName(listenerName).setHost(voter.host())
-                        .setPort(voter.port()).setSecurityProtocol(securityProtocol))
+                .addListeners(Listener.newBuilder().setName(listenerName).setHost(address.host())
+                        .setPort(address.port()).setSecurityProtocol(securityProtocol))
                 .addAllFeatures(node.features()).build();
     }
 

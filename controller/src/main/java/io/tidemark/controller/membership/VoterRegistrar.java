@@ -87,7 +87,8 @@ public final class VoterRegistrar implements ControllerActivationListener {
         changes++;
     }
 
-    private void reconcile() {
+    /** Checks now, such as when a voter has advertised another address. */
+    public void reconcile() {
         next.cancel();
         if (!controller.isActive()) {
             completeWaiting();

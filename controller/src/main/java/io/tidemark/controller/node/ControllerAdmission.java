@@ -1,6 +1,8 @@
 package io.tidemark.controller.node;
 
+import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.Voter;
+import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.controller.identity.Admission.Verdict;
@@ -35,6 +37,7 @@ final class ControllerAdmission {
     private final ControllerIdentity identity;
     private final Voter self;
     private final List<InetSocketAddress> servers;
+    private final long rejectionTimeoutMs;
     private final Function<Uuid, IdentityRefused> lackOfLog;
     private final ReportedVoters reported = new ReportedVoters();
     private volatile List<Voter> voters;
@@ -42,19 +45,18 @@ final class ControllerAdmission {
     /**
      * Creates the admission of one controller.
      *
-     * @param self this controller, with its address for the others
-     * @param voters the voters of the configuration file, including this one
-     * @param servers the bootstrap servers, which are queried for the voters when the file does not name them
+     * @param config has the voters, including this one, or else the bootstrap servers that are queried for them
      * @param lackOfLog creates the error for a node that the cluster knows by the directory with the given id
      */
-    ControllerAdmission(Shard shard, RpcTransport transport, ControllerIdentity identity, Voter self,
-            List<Voter> voters, List<InetSocketAddress> servers, Function<Uuid, IdentityRefused> lackOfLog) {
+    ControllerAdmission(Shard shard, RpcTransport transport, ControllerIdentity identity, NodeConfig config,
+            Function<Uuid, IdentityRefused> lackOfLog) {
         this.shard = shard;
         this.transport = transport;
         this.identity = identity;
-        this.self = self;
-        this.voters = List.copyOf(voters);
-        this.servers = List.copyOf(servers);
+        this.self = config.asVoter();
+        this.voters = config.voters();
+        this.servers = config.bootstrapServers();
+        this.rejectionTimeoutMs = config.get(QuorumKeys.INITIAL_BROKER_REGISTRATION_TIMEOUT_MS);
         this.lackOfLog = lackOfLog;
     }
 
@@ -92,7 +94,9 @@ final class ControllerAdmission {
         RpcControllerCalls calls = new RpcControllerCalls(shard, transport,
                 number -> BootstrapSearch.address(servers, number), CONNECT_TIMEOUT_MS);
         CompletableFuture<List<Voter>> findVoters = BootstrapSearch
-                .ofController(shard, calls, servers, transport.handshake()::hello, identity.nodeId()).begin();
+                .ofController(shard, calls, servers, transport.handshake()::hello, identity.nodeId(),
+                        rejectionTimeoutMs)
+                .begin();
         try {
             return requireOwnAddress(await(findVoters, stop));
         } finally {
@@ -113,16 +117,14 @@ final class ControllerAdmission {
         }
     }
 
-    /** Requires that the others know this node by its own address: raft identifies nodes by their addresses. */
+    /** Requires that the founders of a quorum agree on their addresses, which become their names in raft. */
     private List<Voter> requireOwnAddress(List<Voter> reported) throws IdentityRefused {
         for (Voter each : reported) {
             if (each.nodeId() == self.nodeId() && !each.equals(self))
                 throw new IdentityRefused(
                         "Controller %d is called %s by others, but is %s to itself: give its %s"
                                 .formatted(self.nodeId(), each, self,
-                                        "CONTROLLER listener that name, in listeners or in "
-                                                + "advertised.listeners; or, if it has moved for good, remove it from"
-                                                + " the voters, start it, and add it again."));
+                                        "CONTROLLER listener that name, in listeners or in advertised.listeners."));
         }
         return reported;
     }

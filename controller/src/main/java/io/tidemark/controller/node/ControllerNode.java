@@ -13,6 +13,7 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.FaultHandler;
+import io.tidemark.common.port.HostNames;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.StopRequest;
@@ -24,6 +25,9 @@ import io.tidemark.controller.active.ControllerActivationListener;
 import io.tidemark.controller.active.ControllerLimits;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.balance.AutomaticBalance;
+import io.tidemark.controller.identity.AddressExchange;
+import io.tidemark.controller.identity.BootstrapSearch;
+import io.tidemark.controller.identity.ControllerAddresses;
 import io.tidemark.controller.identity.ControllerHandshake;
 import io.tidemark.controller.identity.ControllerIdentity;
 import io.tidemark.controller.identity.HelloHandler;
@@ -32,7 +36,7 @@ import io.tidemark.controller.identity.InitialUsers;
 import io.tidemark.controller.identity.KnownControllers;
 import io.tidemark.controller.identity.MetadataLogDirectory;
 import io.tidemark.controller.identity.MissingLogErrors;
-import io.tidemark.controller.identity.OwnAddressCheck;
+import io.tidemark.controller.identity.QuorumSearch;
 import io.tidemark.controller.identity.VoterFile;
 import io.tidemark.controller.lifecycle.BrokerLifecycle;
 import io.tidemark.controller.pull.MetadataPullService;
@@ -46,6 +50,7 @@ import io.tidemark.controller.rpc.PeerAccess;
 import io.tidemark.controller.rpc.PeerLogins;
 import io.tidemark.controller.rpc.RaftRpcServer;
 import io.tidemark.controller.rpc.RpcCallServer;
+import io.tidemark.controller.rpc.RpcControllerCalls;
 import io.tidemark.controller.rpc.RpcCounters;
 import io.tidemark.controller.rpc.RpcTransport;
 import io.tidemark.controller.rpc.TcpPortProbe;
@@ -89,6 +94,7 @@ public final class ControllerNode implements AutoCloseable {
     private final BoundedPool workers;
     private final BoundedPool snapshots;
     private final BoundedPool balances;
+    private final BoundedPool lookups;
     private final RaftRpcServer port;
     private final RaftNode raft;
     private final QuorumController active;
@@ -96,42 +102,47 @@ public final class ControllerNode implements AutoCloseable {
     private final ControllerIdentity identity;
     private final ControllerAdmission admission;
     private final RpcCounters counters = new RpcCounters();
-    private final List<MetricSource> metrics;
+    private final List<MetricSource> metrics = new ArrayList<>();
 
     private ControllerNode(NodeConfig config, Environment env, VoterFile file,
             MetadataLogDirectory directory, ClusterFormation formation) throws IOException {
         loop = ShardGroup.start("controller", 1, env.faults());
         workers = new BoundedPool("controller-worker", WORKERS, MAX_WAITING_WORK, env.faults());
         snapshots = new BoundedPool("controller-snapshot", 2, MAX_WAITING_SNAPSHOTS, env.faults());
+        balances = new BoundedPool("controller-balance", 1, 1, env.faults());
+        lookups = HostNames.newPool("controller-lookup", env.faults());
         identity = new ControllerIdentity(file, env.disk(),
                 RaftSettings.directory(config), directory, snapshots, env.faults());
         KnownControllers others = new KnownControllers();
-        Voter self = config.asVoter();
-        RpcTransport transport = transport(config,
-                new OwnAddressCheck(new ControllerHandshake(identity, others), self));
+        ControllerAddresses addresses = new ControllerAddresses(config.asVoter(), config.voters());
+        AddressExchange exchange = new AddressExchange(new ControllerHandshake(identity, others), addresses);
+        RpcTransport transport = transport(config, exchange);
         admission = admission(config, env.disk(), transport);
-        port = new RaftRpcServer(new InetSocketAddress(self.host(), self.port()), transport, snapshots);
-        raft = new RaftNode(RaftSettings.of(config, self), new RaftEnvironment(shard(), transport, port,
-                snapshots, env.faults(), logs(env)));
+        port = new RaftRpcServer(transport, snapshots);
+        raft = new RaftNode(RaftSettings.of(config, config.asVoter()),
+                new RaftEnvironment(shard(), transport, port,
+                        addresses, snapshots, env.faults(), logs(env)));
+        searchQuorum(config.bootstrapServers(), transport, addresses);
         active = new QuorumController(shard(), env.clock(), env.randomness(), config, raft.quorum(),
                 env.faults(), formation, ControllerLimits.DEFAULT);
-        BrokerLifecycle lifecycle = new BrokerLifecycle(shard(), env.clock(), config, active,
-                new TcpPortProbe(transport, shard()), raft::formerLeaderContactNanos);
         MetadataPullService pulls = new MetadataPullService(shard(), env.clock(), this::whoIsActive);
-        balances = new BoundedPool("controller-balance", 1, 1, env.faults());
         AutomaticBalance balance = new AutomaticBalance(shard(), env.clock(), config, active, balances);
-        shard().execute(() -> pulls.balance(balance));
         committed = new CommittedFanOut(config, active, pulls, identity, balance, formation.users());
-        metrics = new ArrayList<>(List.of(
-                new ControllerMetrics(shard(), active, committed::uncleanElections, counters),
+        metrics.addAll(List.of(new ControllerMetrics(shard(), active, committed::uncleanElections, counters),
                 raft.metrics(), balance));
         watchDisk(config, env.disk());
         exchangeStores(config, transport.tls(), env.clock());
-        QuorumCommands quorum = new QuorumCommands(config, shard(), env.clock(), active, raft, pulls,
-                transport, identity, others);
-        serve(new HelloHandler(identity, admission::voters), pulls, lifecycle, quorum);
-        observe(pulls, lifecycle, quorum.registrar(), new BootstrapConfigWriter(config, active),
-                new TokenExpiry(shard(), config, active), balance);
+        serve(config, env.clock(), transport, exchange, others, pulls, balance);
+    }
+
+    private void searchQuorum(List<InetSocketAddress> servers, RpcTransport transport,
+            ControllerAddresses addresses) {
+        if (servers.isEmpty())
+            return;
+        RpcControllerCalls calls = new RpcControllerCalls(shard(), transport,
+                number -> BootstrapSearch.address(servers, number), QuorumSearch.ROUND_MS);
+        shard().execute(
+                new QuorumSearch(shard(), calls, servers.size(), transport.handshake(), addresses)::begin);
     }
 
     private void watchDisk(NodeConfig config, BallastDisk disk) {
@@ -144,7 +155,8 @@ public final class ControllerNode implements AutoCloseable {
 
     private RpcTransport transport(NodeConfig config, Handshake handshake) throws IOException {
         return new RpcTransport(shard().eventLoop(), workers, RpcCallServer.TYPES, ConfiguredTls.of(config),
-                PeerLogins.of(config), handshake, counters).with(TlsTransition.of(config));
+                PeerLogins.of(config), handshake, counters).with(TlsTransition.of(config))
+                .withLookups(lookups);
     }
 
     /** Exchanges the key and trust stores of the port when their files or settings change. */
@@ -171,18 +183,24 @@ public final class ControllerNode implements AutoCloseable {
     }
 
     private ControllerAdmission admission(NodeConfig config, Disk disk, RpcTransport transport) {
-        return new ControllerAdmission(shard(), transport, identity, config.asVoter(), config.voters(),
-                config.bootstrapServers(),
+        return new ControllerAdmission(shard(), transport, identity, config,
                 known -> MissingLogErrors.of(config, disk, RaftSettings.directory(config)).ofVoter(known));
     }
 
-    private void serve(HelloHandler helloHandler, MetadataPullService pulls, BrokerLifecycle lifecycle,
-            QuorumCommands quorum) {
+    private void serve(NodeConfig config, Clock clock, RpcTransport transport, AddressExchange exchange,
+            KnownControllers others, MetadataPullService pulls, AutomaticBalance balance) {
+        BrokerLifecycle lifecycle = new BrokerLifecycle(shard(), clock, config, active,
+                new TcpPortProbe(transport, shard()), raft::formerLeaderContactNanos);
+        QuorumCommands quorum = new QuorumCommands(config, shard(), clock, active, raft, pulls, transport,
+                identity, others);
+        HelloHandler hellos = new HelloHandler(identity, () -> exchange.votersOr(admission.voters()));
         ForwardService forwards = new ForwardService(active, quorum.addTo(ServedCommands.of(lifecycle)));
         new RpcCallServer(shard(), new ControllerCallServer(
-                hello -> helloHandler.handle(hello, active.committed(), whoIsActive()), forwards,
-                pulls,
-                lifecycle)).serveOn(port);
+                hello -> exchange.respond(hello, hellos.handle(hello, active.committed(), whoIsActive())),
+                forwards, pulls, lifecycle)).serveOn(port);
+        shard().execute(() -> pulls.balance(balance));
+        observe(pulls, lifecycle, quorum.registrar(), new BootstrapConfigWriter(config, active),
+                new TokenExpiry(shard(), config, active), balance);
     }
 
     private static LogEnvironment logs(Environment environment) {
@@ -224,10 +242,7 @@ public final class ControllerNode implements AutoCloseable {
         ControllerNode controller = create(config, environment);
         try {
             controller.port.setAccess(PeerAccess.of(config, controller.active::committed));
-            if (!controller.port.init(null))
-                throw new IOException(
-                        "The controller's port " + config.asVoter() + " cannot be opened; correct "
-                                + "controller.quorum.voters and listeners, or stop who has the port.");
+            new ControllerBinding(config).open(controller.port);
             boolean isNew = !VoterFile.hasLog(environment.disk(), RaftSettings.directory(config));
             List<Voter> firstVoters = isNew ? controller.admission.firstVoters(environment.stop())
                     : List.of();
@@ -339,6 +354,7 @@ public final class ControllerNode implements AutoCloseable {
             workers.close(REST_MS);
             snapshots.close(REST_MS);
             balances.close(REST_MS);
+            lookups.close(0);
             loop.close(REST_MS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

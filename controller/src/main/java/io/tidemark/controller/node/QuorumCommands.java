@@ -2,6 +2,7 @@ package io.tidemark.controller.node;
 
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.Voter;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
@@ -38,17 +39,20 @@ final class QuorumCommands {
             KnownControllers others) {
         Listener listener = config.listeners().ofControllers().getFirst();
         registrar = new VoterRegistrar(shard, active, raft.members(),
-                new VoterRecords(listener.name(), listener.protocol().name), known(self, others));
+                new VoterRecords(listener.name(), listener.protocol().name),
+                known(self, config.asVoter(), others));
+        others.setListener(() -> shard.execute(registrar::reconcile));
         changes = new VoterChanges(config.nodeId(), shard, active, raft.quorum(), raft.members(), registrar,
                 new VoterInquiry(shard, transport));
         description = new QuorumDescription(config.nodeId(), shard, clock, active, raft.members(),
                 () -> observers(pulls));
     }
 
-    private static IntFunction<Optional<ControllerInfo>> known(ControllerIdentity self,
+    private static IntFunction<Optional<ControllerInfo>> known(ControllerIdentity self, Voter address,
             KnownControllers others) {
         return nodeId -> nodeId == self.nodeId()
-                ? Optional.of(new ControllerInfo(self.directoryId(), KnownFeatures.OF_CONTROLLERS))
+                ? Optional.of(new ControllerInfo(self.directoryId(), KnownFeatures.OF_CONTROLLERS,
+                        Optional.of(address)))
                 : others.of(nodeId);
     }
 

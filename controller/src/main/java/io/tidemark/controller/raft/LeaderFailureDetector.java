@@ -1,11 +1,13 @@
 package io.tidemark.controller.raft;
 
+import io.tidemark.common.config.Voter;
 import io.tidemark.controller.call.PortProbe;
 import io.tidemark.controller.call.PortProbe.ProbeResult;
 import io.tidemark.controller.raft.ElectionOrder.FollowedLeader;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,11 +35,15 @@ final class LeaderFailureDetector {
     private final ElectionOrder order;
     private final ElectionTimers timers;
     private final PortProbe probe;
+    private final UnaryOperator<Voter> addresses;
 
-    LeaderFailureDetector(ElectionOrder order, ElectionTimers timers, PortProbe probe) {
+    /** @param addresses returns the address of the voter with a name */
+    LeaderFailureDetector(ElectionOrder order, ElectionTimers timers, PortProbe probe,
+            UnaryOperator<Voter> addresses) {
         this.order = order;
         this.timers = timers;
         this.probe = probe;
+        this.addresses = addresses;
     }
 
     /** Called by a worker when a connection of another controller has closed. */
@@ -52,7 +58,8 @@ final class LeaderFailureDetector {
     private void probe(FollowedLeader lost, AtomicBoolean refused) {
         if (refused.get() || !lost.equals(order.followedLeader()))
             return;
-        probe.probe(lost.leader().getIp(), lost.leader().getPort(), result -> {
+        Voter leader = addresses.apply(RaftSettings.voter(lost.leader()));
+        probe.probe(leader.host(), leader.port(), result -> {
             if (result == ProbeResult.REFUSED && refused.compareAndSet(false, true)
                     && lost.equals(order.followedLeader()))
                 startElectionInTurn(lost);

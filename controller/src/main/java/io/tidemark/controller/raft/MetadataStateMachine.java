@@ -200,6 +200,7 @@ final class MetadataStateMachine extends StateMachineAdapter {
     @Override
     public void onConfigurationCommitted(Configuration configuration) {
         leadershipLog.onConfigurationCommitted(configuration);
+        connections.onConfiguration(configuration);
     }
 
     /** The term in which this node is the leader, or 0. Callable on any thread. */

@@ -22,6 +22,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The quorum's members, from JRaft's configuration, and the progress of the followers, from their responses to
@@ -52,14 +53,20 @@ final class RaftMembers implements QuorumMembers, AppendObserver {
     private final Map<Integer, MemberProgress> progress = new ConcurrentHashMap<>();
     private final SilentVoters silent;
 
-    /** @param lastIndex the last index of this node's log; called on any thread */
-    RaftMembers(Node node, Shard shard, Executor workers, Clock clock, LongSupplier lastIndex) {
+    /**
+     * Creates the members of one node.
+     *
+     * @param lastIndex the last index of this node's log; called on any thread
+     * @param addresses returns the address of the voter with a name
+     */
+    RaftMembers(Node node, Shard shard, Executor workers, Clock clock, LongSupplier lastIndex,
+            UnaryOperator<Voter> addresses) {
         this.node = node;
         this.shard = shard;
         this.workers = workers;
         this.clock = clock;
         this.lastIndex = lastIndex;
-        silent = new SilentVoters(clock);
+        silent = new SilentVoters(clock, addresses);
         node.addReplicatorStateListener(silent);
     }
 

@@ -3,7 +3,9 @@ package io.tidemark.controller.raft;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.RaftServiceFactory;
+import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.State;
+import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.ApplyTaskMode;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
@@ -12,6 +14,7 @@ import io.tidemark.common.config.Voter;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.controller.active.MetadataQuorum;
 import io.tidemark.controller.active.QuorumListener;
+import io.tidemark.controller.inspect.MetadataDirectory;
 import io.tidemark.controller.membership.QuorumMembers;
 import io.tidemark.controller.rpc.RaftNodeOptions;
 import io.tidemark.controller.rpc.TcpPortProbe;
@@ -78,9 +81,8 @@ public final class RaftNode implements AutoCloseable {
                 environment.snapshots(), node, settings.bytesBetweenSnapshots());
         storage = new RaftStorage(settings.directory(), environment.log(), settings.log());
         members = new RaftMembers(node, environment.shard(), environment.transport().workers(),
-                environment.log().clock(),
-                storage::lastIndex);
-        connections = new VoterConnections(node, settings.self().nodeId());
+                environment.log().clock(), storage::lastIndex, environment.addresses()::addressOf);
+        connections = new VoterConnections(node, settings.self().nodeId(), environment.addresses());
         order = new ElectionOrder(settings.self().nodeId());
         machine = new MetadataStateMachine(events, environment.faults(), snapshotGenerator,
                 members::onLeading,
@@ -101,11 +103,11 @@ public final class RaftNode implements AutoCloseable {
 
     private void watchLeader() {
         LeaderFailureDetector detector = new LeaderFailureDetector(order, timers,
-                new TcpPortProbe(environment.transport(), environment.shard()));
+                new TcpPortProbe(environment.transport(), environment.shard()),
+                environment.addresses()::addressOf);
         environment.port().registerControllerDisconnectedListener(detector::onControllerDisconnected);
         environment.port().setVoteGuard(new LeaderStickiness(this::isLeaderOrTransferring, timers, order));
         environment.port().registerLeaderContactListener(timers::onLeaderContact);
-        SharedRaftTimers.register(node.getNodeId(), timers);
     }
 
     /**
@@ -120,12 +122,14 @@ public final class RaftNode implements AutoCloseable {
      */
     public void start(List<Voter> firstVoters, QuorumListener listener) throws IOException, RaftRefused {
         events.setListener(listener);
-        RaftNodeOptions options = new RaftNodeOptions(environment.transport(), members,
+        RaftNodeOptions options = new RaftNodeOptions(environment.transport(), environment.addresses(),
+                members,
                 timers.heartbeatSettings(this::isLeaderOrTransferring));
         storage.configure(options);
         configure(options);
-        options.setInitialConf(RaftSettings.configuration(firstVoters));
-        NodeManager.getInstance().addAddress(settings.selfPeer().getEndpoint());
+        List<Voter> founders = environment.addresses().names().ofFounders(firstVoters);
+        options.setInitialConf(RaftSettings.configuration(founders));
+        assumeName(founders);
         if (node.init(options) && machine.refusal() == null) {
             options.started();
             machine.onStarted();
@@ -138,6 +142,28 @@ public final class RaftNode implements AutoCloseable {
         if (refusal == null)
             refusal = storage.refusal();
         throw new RaftRefused(refusal == null ? "The raft node did not start; the log says why." : refusal);
+    }
+
+    /**
+     * Gives JRaft's node the name that the quorum has for it. That is known only now, from the log or from the other
+     * voters, while the node was needed earlier; JRaft does not use the name before the node is initialized.
+     */
+    private void assumeName(List<Voter> founders) throws IOException {
+        List<Voter> stored;
+        try {
+            stored = StoredConfiguration.read(storage,
+                    new MetadataDirectory(environment.log().disk(), settings.directory()));
+        } catch (IOException e) {
+            storage.close();
+            throw e;
+        }
+        PeerId name = RaftSettings
+                .peer(environment.addresses().chooseOwnName(stored.isEmpty() ? founders : stored));
+        if (!(node instanceof NodeImpl raft && raft.getServerId().parse(name.toString())
+                && node.getNodeId().getPeerId().equals(name)))
+            throw new IllegalStateException("JRaft's node does not accept the name " + name);
+        SharedRaftTimers.register(node.getNodeId(), timers);
+        NodeManager.getInstance().addAddress(name.getEndpoint());
     }
 
     private void configure(RaftNodeOptions options) {

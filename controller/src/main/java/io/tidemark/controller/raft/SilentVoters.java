@@ -8,6 +8,7 @@ import io.tidemark.common.port.Clock;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,11 +23,14 @@ final class SilentVoters implements ReplicatorStateListener {
     private static final Logger LOG = LoggerFactory.getLogger(SilentVoters.class);
 
     private final Clock clock;
+    private final UnaryOperator<Voter> addresses;
     private final Map<PeerId, Silence> silences = new ConcurrentHashMap<>();
 
     private record Silence(long sinceNanos, boolean logged) {}
 
-    SilentVoters(Clock clock) {
+    /** @param addresses returns the address of the voter with a name */
+    SilentVoters(Clock clock, UnaryOperator<Voter> addresses) {
+        this.addresses = addresses;
         this.clock = clock;
     }
 
@@ -63,8 +67,8 @@ final class SilentVoters implements ReplicatorStateListener {
         return TimeUnit.NANOSECONDS.toMillis(toNanos - fromNanos);
     }
 
-    private static String name(PeerId peer) {
-        Voter voter = RaftSettings.voter(peer);
+    private String name(PeerId peer) {
+        Voter voter = addresses.apply(RaftSettings.voter(peer));
         return "Controller " + voter.nodeId() + " at " + voter.host() + ":" + voter.port();
     }
 }

@@ -1,11 +1,12 @@
 package io.tidemark.controller.raft;
 
 import com.alipay.sofa.jraft.Node;
+import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.common.config.Voter;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.record.Listener;
-import io.tidemark.common.metadata.record.VoterAdded;
+import io.tidemark.controller.identity.ControllerAddresses;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -22,17 +23,18 @@ final class VoterConnections {
 
     private final Node node;
     private final int nodeId;
-    private volatile ClusterImage image = ClusterImage.EMPTY;
+    private final ControllerAddresses addresses;
     private volatile @Nullable ScheduledFuture<?> timer;
     private volatile boolean stopped;
 
-    VoterConnections(Node node, int nodeId) {
+    VoterConnections(Node node, int nodeId, ControllerAddresses addresses) {
         this.node = node;
         this.nodeId = nodeId;
+        this.addresses = addresses;
     }
 
     void start() {
-        scheduleCheck(CHECK_MS);
+        scheduleCheck(RETRY_MS);
     }
 
     private void scheduleCheck(int ms) {
@@ -57,19 +59,23 @@ final class VoterConnections {
         }
     }
 
-    /** Updates the voters from the latest image. */
+    /** Updates the voters' addresses from the latest image. */
     void onImage(ClusterImage latest) {
-        image = latest;
+        addresses.onImage(latest);
+    }
+
+    /** Updates the voters from a committed configuration. */
+    void onConfiguration(Configuration configuration) {
+        addresses.names()
+                .onConfiguration(configuration.listPeers().stream().map(RaftSettings::voter).toList());
     }
 
     /** Opens missing connections without blocking. Returns whether all voters were connected. */
     private boolean connectMissing() {
         boolean allConnected = true;
-        for (VoterAdded voter : image.quorum().voters().values()) {
-            if (voter.getVoterId() == nodeId || voter.getListenersCount() == 0)
-                continue;
-            Listener listener = voter.getListeners(0);
-            allConnected &= isConnected(node, new Endpoint(listener.getHost(), listener.getPort()));
+        for (Voter name : addresses.names().configured()) {
+            if (name.nodeId() != nodeId)
+                allConnected &= isConnected(node, new Endpoint(name.host(), name.port()));
         }
         return allConnected;
     }

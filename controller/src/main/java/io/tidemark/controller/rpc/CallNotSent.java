@@ -21,6 +21,11 @@ final class CallNotSent extends RemotingException {
         this.refusal = refusal;
     }
 
+    /** Whether the peer was reached, but the connection ended during the handshake. */
+    boolean isHandshakeFailure() {
+        return getCause() instanceof HandshakeFailed;
+    }
+
     /** The peer's response to the hello when it refused this node; null when the call failed for another reason. */
     @Nullable
     HelloResponse refusal() {

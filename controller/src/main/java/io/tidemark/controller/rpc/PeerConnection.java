@@ -14,6 +14,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
@@ -57,19 +58,23 @@ final class PeerConnection {
     }
 
     /**
-     * Begins to connect. A worker resolves host names, because that may block the event loop. An IP address does not
-     * use a worker: all workers may be blocked on the very lock that JRaft holds while it waits for this connection.
+     * Begins to connect. Each connection looks its host name up again, on a thread for that alone: a slow name server
+     * must block neither the event loop nor the workers that serve votes.
      *
      * @param timeoutMs applies to each of the two steps, connecting and the exchange of hellos
      */
     static PeerConnection open(Endpoint endpoint, RpcTransport transport, Handshake greeting, int timeoutMs) {
         PeerConnection connection = new PeerConnection(endpoint, transport, greeting, timeoutMs);
+        if (endpoint.getIp().endsWith(VoterRoutes.NO_ADDRESS)) {
+            connection.connected.tryFailure(new RemotingException("its address is not known"));
+            return connection;
+        }
         if (NetUtil.isValidIpV4Address(endpoint.getIp()) || NetUtil.isValidIpV6Address(endpoint.getIp())) {
             connection.connect();
             return connection;
         }
         try {
-            transport.workers().execute(connection::connect);
+            transport.lookups().execute(connection::connect);
         } catch (RejectedExecutionException full) {
             connection.connected.tryFailure(full);
         }
@@ -79,7 +84,7 @@ final class PeerConnection {
     private void connect() {
         InetSocketAddress address = new InetSocketAddress(endpoint.getIp(), endpoint.getPort());
         if (address.isUnresolved()) {
-            connected.tryFailure(new RemotingException(endpoint + " has no address"));
+            connected.tryFailure(new RemotingException("the name " + endpoint.getIp() + " does not resolve"));
             return;
         }
         new Bootstrap().group(transport.eventLoop()).channel(transport.clientChannel())
@@ -108,7 +113,8 @@ final class PeerConnection {
                 if (tlsHandshake.isSuccess())
                     sendHello(channel);
                 else
-                    connected.tryFailure(tlsHandshake.cause());
+                    connected.tryFailure(tlsHandshake.cause() instanceof SslHandshakeTimeoutException late
+                            ? late : HandshakeFailed.of(tlsHandshake.cause()));
             });
             channel.pipeline().addLast(handler);
         }
@@ -123,7 +129,7 @@ final class PeerConnection {
                     if (cause == null)
                         onHello(channel, (HelloResponse) response);
                     else
-                        failToConnect(channel, cause);
+                        failToConnect(channel, channel.isActive() ? cause : HandshakeFailed.of(null));
                 }, Runnable::run);
         send(hello, channel, timeoutMs);
     }
@@ -275,12 +281,13 @@ final class PeerConnection {
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            connected.tryFailure(new RemotingException(endpoint + " has closed the connection"));
+            connected.tryFailure(HandshakeFailed.of(null));
             for (PendingCall call : pending.values()) call.fail(new RemotingException(endpoint + " is gone"));
         }
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            connected.tryFailure(HandshakeFailed.of(cause));
             context.close();
         }
     }

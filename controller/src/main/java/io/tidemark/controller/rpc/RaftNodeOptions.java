@@ -23,13 +23,14 @@ public final class RaftNodeOptions extends NodeOptions {
             int leaseMs) {}
 
     private final RpcTransport transport;
+    private final VoterRoutes routes;
     private final AppendObserver appends;
     private final @Nullable HeartbeatSettings heartbeatSettings;
     private volatile boolean isStarted;
 
     /** Options of a node that sends only JRaft's own heartbeats. */
     public RaftNodeOptions(RpcTransport transport) {
-        this(transport, AppendObserver.NONE, null);
+        this(transport, VoterRoutes.BY_NAME, AppendObserver.NONE, null);
     }
 
     /**
@@ -37,9 +38,10 @@ public final class RaftNodeOptions extends NodeOptions {
      *
      * @param appends observes what this node sends while it is the leader
      */
-    public RaftNodeOptions(RpcTransport transport, AppendObserver appends,
+    public RaftNodeOptions(RpcTransport transport, VoterRoutes routes, AppendObserver appends,
             @Nullable HeartbeatSettings heartbeatSettings) {
         this.transport = transport;
+        this.routes = routes;
         this.appends = appends;
         this.heartbeatSettings = heartbeatSettings;
     }
@@ -74,6 +76,10 @@ public final class RaftNodeOptions extends NodeOptions {
     @Nullable
     HeartbeatSettings heartbeatSettings() {
         return heartbeatSettings;
+    }
+
+    VoterRoutes routes() {
+        return routes;
     }
 
     AppendObserver appendObserver() {

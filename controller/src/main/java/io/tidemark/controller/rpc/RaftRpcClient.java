@@ -15,6 +15,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
+import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -52,6 +53,7 @@ final class RaftRpcClient implements RpcClient {
     private final Map<Endpoint, PeerConnection> connections = new ConcurrentHashMap<>();
     private volatile @Nullable RpcTransport transport;
     private volatile @Nullable ReplicatorGroup replicators;
+    private volatile VoterRoutes routes = VoterRoutes.BY_NAME;
     private volatile AppendObserver appends = AppendObserver.NONE;
     private volatile @Nullable HeartbeatSender heartbeats;
     private volatile boolean stopped;
@@ -63,6 +65,7 @@ final class RaftRpcClient implements RpcClient {
             throw new IllegalArgumentException("a raft node needs RaftNodeOptions, for its network");
         connectTimeoutMs = options.getRpcConnectTimeoutMs();
         transport = node.transport();
+        routes = node.routes();
         appends = node.appendObserver();
         heartbeats = node.heartbeatSettings() == null ? null
                 : new HeartbeatSender(node.transport().eventLoop(), node.heartbeatSettings());
@@ -118,13 +121,35 @@ final class RaftRpcClient implements RpcClient {
 
     private PeerConnection open(Endpoint endpoint) {
         RpcTransport known = transport();
-        PeerConnection opened = PeerConnection.open(endpoint, known, known.handshake(), connectTimeoutMs);
+        VoterRoutes.Route route = routes.to(endpoint);
+        PeerConnection opened = PeerConnection.open(route.address(), known,
+                new RoutedHandshake(route, known.handshake()), connectTimeoutMs);
         opened.connected().addListener(result -> {
             HelloResponse hello = opened.peerHello();
-            if (result.isSuccess() && hello != null)
-                onConnected(new PeerId(endpoint, hello.getNodeId()));
+            if (!result.isSuccess() || hello == null) {
+                route.onFailed();
+                return;
+            }
+            route.onConnected(hello);
+            opened.connected().getNow().closeFuture().addListener(_ -> route.onClosed());
+            onConnected(new PeerId(endpoint, hello.getNodeId()));
         });
         return opened;
+    }
+
+    /** The node's handshake, which also checks that the peer is the voter: another one may have its address now. */
+    private record RoutedHandshake(VoterRoutes.Route route, Handshake handshake) implements Handshake {
+        @Override
+        public HelloRequest hello() {
+            return handshake.hello();
+        }
+
+        @Override
+        public @Nullable String rejectionReason(String peer, HelloResponse response) {
+            String objection = handshake.rejectionReason(peer, response);
+            return objection != null || route.leadsTo(response) ? objection
+                    : "another controller, " + response.getNodeId() + ", answers at " + peer;
+        }
     }
 
     /** Resumes the replicator to a peer that was unreachable before. */

@@ -19,7 +19,10 @@ import io.netty.channel.ChannelOption;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.rpc.RpcCounters.Refusal;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +60,7 @@ public final class RaftRpcServer implements RpcServer {
     private final PartialFrames partialFrames = new PartialFrames();
     private final GuardedVoteProcessor votes;
     private volatile Optional<PeerAccess> access = Optional.empty();
-    private volatile @Nullable Channel listening;
+    private final List<Channel> listening = new CopyOnWriteArrayList<>();
 
     /** The latest term in which a leader has sent entries; confined to the event loop. */
     private long latestLeaderTerm;
@@ -87,12 +90,30 @@ public final class RaftRpcServer implements RpcServer {
         registerProcessor(new ReadIndexRequestProcessor(transport.workers()));
     }
 
+    /** Creates a server that gets its addresses by {@link #bind}. */
+    public RaftRpcServer(RpcTransport transport, Executor snapshots) {
+        this(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), transport, snapshots);
+    }
+
     /**
      * Binds the port. Returns false, and logs the reason, when the address cannot be bound. Blocks, so it must not run
      * on the event loop.
      */
     @Override
     public boolean init(@Nullable Void unused) {
+        try {
+            bind(address);
+            return true;
+        } catch (IOException e) {
+            LOG.error("Failed to bind the controller listener {}: {}", address, e.getMessage());
+            return false;
+        }
+    }
+
+    /** Listens on an address, in addition to those that are bound already. Blocks, like {@link #init}. */
+    public void bind(InetSocketAddress local) throws IOException {
+        if (local.isUnresolved())
+            throw new UnknownHostException("the name " + local.getHostString() + " does not resolve");
         ChannelFuture bound = new ServerBootstrap().group(transport.eventLoop())
                 .channel(transport.serverChannel())
                 .option(ChannelOption.SO_REUSEADDR, true).childOption(ChannelOption.TCP_NODELAY, true)
@@ -102,13 +123,10 @@ public final class RaftRpcServer implements RpcServer {
                     protected void initChannel(Channel channel) {
                         accept(channel);
                     }
-                }).bind(address).awaitUninterruptibly();
-        if (!bound.isSuccess()) {
-            LOG.error("The controller's port {} cannot be had: {}", address, String.valueOf(bound.cause()));
-            return false;
-        }
-        listening = bound.channel();
-        return true;
+                }).bind(local).awaitUninterruptibly();
+        if (!bound.isSuccess())
+            throw new IOException(bound.cause().getMessage(), bound.cause());
+        listening.add(bound.channel());
     }
 
     private void accept(Channel channel) {
@@ -228,22 +246,19 @@ public final class RaftRpcServer implements RpcServer {
 
     @Override
     public int boundPort() {
-        Channel channel = listening;
-        return channel != null && channel.localAddress() instanceof InetSocketAddress bound ? bound.getPort()
+        return !listening.isEmpty() && listening.getFirst().localAddress() instanceof InetSocketAddress bound
+                ? bound.getPort()
                 : address.getPort();
     }
 
     @Override
     public boolean isStarted() {
-        Channel channel = listening;
-        return channel != null && channel.isActive();
+        return listening.stream().anyMatch(Channel::isActive);
     }
 
     @Override
     public void shutdown() {
-        Channel channel = listening;
-        if (channel != null)
-            channel.close().awaitUninterruptibly();
+        listening.forEach(channel -> channel.close().awaitUninterruptibly());
         connections.forEach(Channel::close);
     }
 }

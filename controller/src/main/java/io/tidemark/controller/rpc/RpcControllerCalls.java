@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
 import io.tidemark.controller.call.ControllerCalls;
+import io.tidemark.controller.call.ControllerLocator;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import java.net.InetSocketAddress;
@@ -13,7 +14,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +29,7 @@ public final class RpcControllerCalls implements ControllerCalls {
 
     private final Shard shard;
     private final RpcTransport transport;
-    private final IntFunction<@Nullable InetSocketAddress> addresses;
+    private final ControllerLocator addresses;
     private final int connectTimeoutMs;
     private final Map<Integer, PeerConnection> connections = new HashMap<>();
 
@@ -42,7 +42,7 @@ public final class RpcControllerCalls implements ControllerCalls {
      * @param connectTimeoutMs applies to each of the two steps, connecting and the exchange of hellos
      */
     public RpcControllerCalls(Shard shard, RpcTransport transport,
-            IntFunction<@Nullable InetSocketAddress> addresses, int connectTimeoutMs) {
+            ControllerLocator addresses, int connectTimeoutMs) {
         this.shard = shard;
         this.transport = transport;
         this.addresses = addresses;
@@ -72,13 +72,17 @@ public final class RpcControllerCalls implements ControllerCalls {
         PeerConnection known = connections.get(nodeId);
         if (known != null && known.isUsable())
             return known;
-        InetSocketAddress address = addresses.apply(nodeId);
+        InetSocketAddress address = addresses.address(nodeId);
         if (address == null) {
             connections.remove(nodeId);
             return null;
         }
         PeerConnection opened = PeerConnection.open(new Endpoint(address.getHostString(), address.getPort()),
                 transport, new ExpectedPeerHandshake(nodeId, transport.handshake()), connectTimeoutMs);
+        opened.connected().addListener(result -> {
+            if (!result.isSuccess())
+                addresses.onUnreachable(nodeId, address);
+        });
         connections.put(nodeId, opened);
         return opened;
     }
@@ -141,6 +145,9 @@ public final class RpcControllerCalls implements ControllerCalls {
                     && unsent.refusal() != null)
                 return new Outcome.Answered<>(unsent.refusal());
             String reason = cause == null ? "no response" : String.valueOf(cause.getMessage());
+            if (request instanceof HelloRequest && cause instanceof CallNotSent unsent
+                    && unsent.isHandshakeFailure())
+                return new Outcome.NotDone<>(HANDSHAKE_FAILED, reason);
             return cause instanceof CallNotSent ? new Outcome.NotDone<>(reason)
                     : new Outcome.Unknown<>(reason);
         }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param eventLoop the thread of all its connections
  * @param workers runs request processors and tasks that may block; bounded, and rejects tasks when it is full
+ * @param lookups resolves host names, which may block for seconds; bounded likewise
  * @param types the supported messages
  * @param tls null for plaintext
  * @param logins of nodes to each other
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param counters counts closed connections
  * @param transition how strictly TLS is required, if there is any
  */
-public record RpcTransport(EventLoop eventLoop, Executor workers, MessageTypes types,
+public record RpcTransport(EventLoop eventLoop, Executor workers, Executor lookups, MessageTypes types,
         @Nullable ListenerTls tls, PeerLogins logins, Handshake handshake, RpcCounters counters,
         TlsTransition transition) {
     /** The maximum length of a frame: the largest raft entry, and room for JRaft's other fields. */
@@ -55,15 +56,22 @@ public record RpcTransport(EventLoop eventLoop, Executor workers, MessageTypes t
 
     private static final int FLUSH_AFTER = 256;
 
-    /** Creates a transport that requires TLS if there is any. */
+    /** Creates a transport that requires TLS if there is any, and whose workers resolve host names. */
     public RpcTransport(EventLoop eventLoop, Executor workers, MessageTypes types, @Nullable ListenerTls tls,
             PeerLogins logins, Handshake handshake, RpcCounters counters) {
-        this(eventLoop, workers, types, tls, logins, handshake, counters, TlsTransition.REQUIRED);
+        this(eventLoop, workers, workers, types, tls, logins, handshake, counters, TlsTransition.REQUIRED);
     }
 
     /** Returns a copy for a cluster that adopts TLS. */
     public RpcTransport with(TlsTransition newTransition) {
-        return new RpcTransport(eventLoop, workers, types, tls, logins, handshake, counters, newTransition);
+        return new RpcTransport(eventLoop, workers, lookups, types, tls, logins, handshake, counters,
+                newTransition);
+    }
+
+    /** Returns a copy that resolves host names on other threads. */
+    public RpcTransport withLookups(Executor pool) {
+        return new RpcTransport(eventLoop, workers, pool, types, tls, logins, handshake, counters,
+                transition);
     }
 
     /** The TLS of the connections that this node opens; null for plaintext. */

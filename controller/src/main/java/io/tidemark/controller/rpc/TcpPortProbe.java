@@ -27,7 +27,7 @@ public final class TcpPortProbe implements PortProbe {
     /**
      * Creates the probe of a controller.
      *
-     * @param transport its workers look names up, which blocks
+     * @param transport looks names up, which blocks
      * @param shard the controller's shard
      */
     public TcpPortProbe(RpcTransport transport, Shard shard) {
@@ -72,7 +72,7 @@ public final class TcpPortProbe implements PortProbe {
         Attempt attempt = new Attempt(callback);
         attempt.startTimer();
         try {
-            transport.workers().execute(() -> lookUp(host, port, attempt));
+            transport.lookups().execute(() -> lookUp(host, port, attempt));
         } catch (RejectedExecutionException full) {
             attempt.complete(ProbeResult.UNKNOWN);
         }

@@ -2,26 +2,26 @@ package io.tidemark.controller.storage;
 
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
-import com.alipay.sofa.jraft.conf.ConfigurationManager;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
+import java.util.List;
 import org.apache.kafka.common.InvalidRecordException;
 
 /**
  * Scans the whole log once when it is opened: requires that there is no gap and no damage and that terms never
- * decrease, and passes each configuration to JRaft.
+ * decrease, and collects the configurations.
  */
 final class RaftLogScan {
     private static final int CHUNK_BYTES = 1 << 20;
 
     private final PartitionLog log;
-    private final ConfigurationManager configurations;
+    private final List<ConfigurationEntry> configurations;
     private int term;
 
-    RaftLogScan(PartitionLog log, ConfigurationManager configurations) {
+    RaftLogScan(PartitionLog log, List<ConfigurationEntry> configurations) {
         this.log = log;
         this.configurations = configurations;
     }

@@ -1,6 +1,7 @@
 package io.tidemark.controller.storage;
 
 import com.alipay.sofa.jraft.JRaftServiceFactory;
+import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.codec.LogEntryCodecFactory;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
@@ -15,6 +16,7 @@ import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,9 +60,18 @@ public final class RaftStorage implements JRaftServiceFactory {
         options.getRaftOptions().setSyncMeta(true);
     }
 
+    /** Opens the log before the node starts, and returns its newest configuration, if it has one. Blocks. */
+    public Optional<ConfigurationEntry> lastConfiguration() {
+        SegmentLogStorage created = new SegmentLogStorage(directory, environment, logConfig);
+        log = created;
+        return created.lastConfiguration();
+    }
+
     @Override
     public LogStorage createLogStorage(String uri, RaftOptions raftOptions) {
-        SegmentLogStorage created = new SegmentLogStorage(directory, environment, logConfig);
+        SegmentLogStorage opened = log;
+        SegmentLogStorage created = opened != null ? opened
+                : new SegmentLogStorage(directory, environment, logConfig);
         log = created;
         return created;
     }

@@ -1,5 +1,6 @@
 package io.tidemark.controller.storage;
 
+import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
@@ -17,7 +18,9 @@ import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.kafka.common.InvalidRecordException;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +76,8 @@ public final class SegmentLogStorage implements LogStorage {
     private final ReentrantLock lock = new ReentrantLock();
     private final EntryCache cache = new EntryCache(RECENT_BYTES);
     private final EntryEncoder encoder = new EntryEncoder();
+    /** The configurations in the log, from opening it until JRaft has them. */
+    private final List<ConfigurationEntry> configurations = new ArrayList<>();
     private volatile @Nullable Opened opened;
     private volatile @Nullable String refusal;
     private volatile long firstIndex = FIRST_INDEX;
@@ -80,7 +85,7 @@ public final class SegmentLogStorage implements LogStorage {
     private long prefixRemovalNanos = NEVER;
 
     /**
-     * Creates the storage of one raft node; nothing is opened before {@link #init}.
+     * Creates the storage of one raft node; nothing is opened yet.
      *
      * @param directory the directory of the segments, named {@link #DIRECTORY_NAME}
      * @param environment not shared with another log
@@ -96,6 +101,22 @@ public final class SegmentLogStorage implements LogStorage {
 
     @Override
     public boolean init(LogStorageOptions options) {
+        if (refusal != null || !open())
+            return false;
+        configurations.forEach(options.getConfigurationManager()::add);
+        configurations.clear();
+        return true;
+    }
+
+    /**
+     * Opens the log ahead of {@link #init}, on the same thread, and returns its newest configuration; empty if it has
+     * none or cannot be opened, which {@link #init} reports.
+     */
+    Optional<ConfigurationEntry> lastConfiguration() {
+        return open() && !configurations.isEmpty() ? Optional.of(configurations.getLast()) : Optional.empty();
+    }
+
+    private boolean open() {
         lock.lock();
         try {
             if (opened != null)
@@ -103,7 +124,7 @@ public final class SegmentLogStorage implements LogStorage {
             StandaloneLog standalone = StandaloneLog.open(directory, environment, config, FIRST_INDEX);
             Opened current = new Opened(standalone, new EntryReader(standalone.log(), cache));
             try {
-                new RaftLogScan(standalone.log(), options.getConfigurationManager())
+                new RaftLogScan(standalone.log(), configurations)
                         .run(standalone.logStartOffset());
             } catch (IOException | RuntimeException e) {
                 standalone.close();

@@ -41,6 +41,18 @@ class VoterAddressesTest {
     }
 
     @Test
+    void theOtherSourcesAreTriedWhenAnAddressFails() {
+        addresses.update(helloResponse(3, 1, "reported"));
+
+        addresses.onUnreachable(1, InetSocketAddress.createUnresolved("reported", 9));
+        assertAt(1, "old");
+        assertAt(1, "old");
+
+        addresses.onUnreachable(1, InetSocketAddress.createUnresolved("old", 1));
+        assertAt(1, "reported");
+    }
+
+    @Test
     void theSourceWithTheLatestEpochWinsAndTheFileComesLast() {
         addresses.update(helloResponse(3, 1, "new"));
         assertAt(1, "new");

@@ -2,7 +2,6 @@ package io.tidemark.controller.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.config.Voter;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.KnownFeatures;
@@ -10,12 +9,12 @@ import io.tidemark.controller.call.ActiveController;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
-import io.tidemark.controller.call.VoterAddress;
 import io.tidemark.controller.identity.KnownControllers.ControllerInfo;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.SimulatedDisk;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
@@ -98,26 +97,11 @@ class HelloTest {
                 "ours");
         assertThat(others.of(1)).isEmpty();
         assertThat(handshake.rejectionReason("host:1", response.setClusterId("ours").build())).isNull();
-        assertThat(others.of(1)).contains(new ControllerInfo(DIRECTORY_1, KnownFeatures.ALL));
+        assertThat(others.of(1))
+                .contains(new ControllerInfo(DIRECTORY_1, KnownFeatures.ALL, Optional.empty()));
         for (int i = 2; i < 2 * KnownControllers.MAX_CONTROLLERS; i++)
             assertThat(handshake.rejectionReason("host:1", response.setNodeId(i).build())).isNull();
         assertThat(others.of(KnownControllers.MAX_CONTROLLERS)).isPresent();
         assertThat(others.of(KnownControllers.MAX_CONTROLLERS + 1)).isEmpty();
-    }
-
-    /** Raft identifies voters by their addresses, so this one has no vote. */
-    @Test
-    void aVoterDetectsThatTheClusterKnowsItByAnotherAddress() {
-        HelloResponse known = HelloResponse.newBuilder().setStatus(CallStatus.ANSWERED).setClusterId("ours")
-                .setKnownDirectoryId(DirectoryIds.of(DIRECTORY_2))
-                .addVoters(VoterAddress.newBuilder().setNodeId(2).setHost("two").setPort(9093)).build();
-        ControllerHandshake handshake = new ControllerHandshake(identity(2, DIRECTORY_2, "ours"),
-                new KnownControllers());
-        assertThat(new OwnAddressCheck(handshake, new Voter(2, "two", 9093)).differingAddress(known))
-                .isNull();
-        OwnAddressCheck moved = new OwnAddressCheck(handshake, new Voter(2, "two", 9094));
-        assertThat(moved.differingAddress(known)).isEqualTo(new Voter(2, "two", 9093));
-        assertThat(moved.differingAddress(known.toBuilder().clearKnownDirectoryId().build())).as("no voter")
-                .isNull();
     }
 }

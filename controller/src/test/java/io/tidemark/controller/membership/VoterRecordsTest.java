@@ -29,7 +29,7 @@ class VoterRecordsTest {
 
     private List<MetadataRecord> missing(Voter... voters) {
         return RECORDS.missing(image, List.of(voters), id -> Optional.ofNullable(directories.get(id))
-                .map(directory -> new ControllerInfo(directory, features)));
+                .map(directory -> new ControllerInfo(directory, features, Optional.empty())));
     }
 
     private void replay(Voter... voters) {

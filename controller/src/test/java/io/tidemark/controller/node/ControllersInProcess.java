@@ -45,6 +45,7 @@ final class ControllersInProcess {
     private final List<Voter> voters = new ArrayList<>();
     private final Map<Integer, ControllerNode> running = new ConcurrentSkipListMap<>();
     private final ControllerCaller caller = new ControllerCaller();
+    private String settings = "";
 
     /** Reserves the ports; no controller is started yet. */
     ControllersInProcess(Path root) throws IOException {
@@ -81,13 +82,38 @@ final class ControllersInProcess {
                 %s
                 listeners=CONTROLLER://127.0.0.1:%d
                 log.dirs=%s
-                """.formatted(id, quorum, voters.get(id - 1).port(), directory.resolve("data")));
+                %s
+                """.formatted(id, quorum, voters.get(id - 1).port(), directory.resolve("data"), settings));
         return new ConfigLoader(OsDisk.INSTANCE, root).load(file).config();
     }
 
     /** Starts a node whose file names the given number of voters; the future completes when it has started. */
     CompletableFuture<ControllerNode> start(int id, int voterCount) throws Exception {
         return start(id, config(id, voterCount));
+    }
+
+    /** Adds lines to the files of the nodes that start from now on; they replace earlier lines with their keys. */
+    void set(String lines) {
+        settings = lines;
+    }
+
+    /** Gives a node a port that no node has had, from its next start on. */
+    void move(int id) throws IOException {
+        try (ServerSocket socket = new ServerSocket(0)) {
+            move(id, socket.getLocalPort());
+        }
+    }
+
+    /** Gives a node a port, from its next start on. */
+    void move(int id, int port) {
+        voters.set(id - 1, new Voter(id, "127.0.0.1", port));
+        caller.addVoter(voter(id));
+    }
+
+    /** Starts a node whose file names these voters. */
+    CompletableFuture<ControllerNode> startWith(int id, List<Voter> named) throws Exception {
+        return start(id, config(id, "controller.quorum.voters="
+                + named.stream().map(Voter::toString).collect(Collectors.joining(","))));
     }
 
     /** Starts a node whose file names these bootstrap servers. */
@@ -175,12 +201,24 @@ final class ControllersInProcess {
 
     /** The quorum as the active controller describes it in the given version. */
     PartitionData quorum(short version) throws Exception {
+        return describe(version).topics().getFirst().partitions().getFirst();
+    }
+
+    /** The voters with the addresses that the metadata has for them. */
+    List<Voter> registeredVoters() throws Exception {
+        return describe(ApiKeys.DESCRIBE_QUORUM.latestVersion()).nodes().stream()
+                .flatMap(node -> node.listeners().stream()
+                        .map(each -> new Voter(node.nodeId(), each.host(), each.port())))
+                .toList();
+    }
+
+    private DescribeQuorumResponseData describe(short version) throws Exception {
         DescribeQuorumRequestData request = new DescribeQuorumRequestData().setTopics(List.of(
                 new DescribeQuorumRequestData.TopicData().setTopicName("__cluster_metadata")
                         .setPartitions(List.of(new DescribeQuorumRequestData.PartitionData()))));
         DescribeQuorumResponseData response = send(version, request, DescribeQuorumResponseData.class);
         assertThat(response.errorCode()).isZero();
-        return response.topics().getFirst().partitions().getFirst();
+        return response;
     }
 
     Voter voter(int id) {

@@ -6,6 +6,7 @@ import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.controller.identity.ControllerAddresses;
 import io.tidemark.controller.rpc.AcceptAllCallServer;
 import io.tidemark.controller.rpc.RaftRpcServer;
 import io.tidemark.controller.rpc.RpcCallServer;
@@ -59,7 +60,8 @@ final class RaftMember implements AutoCloseable {
                 RaftSettings.Sending.STANDARD, bytesBetweenSnapshots,
                 SMALL_SEGMENTS);
         node = new RaftNode(settings,
-                new RaftEnvironment(shards.shard(0), transport, port, snapshots, faults, log));
+                new RaftEnvironment(shards.shard(0), transport, port, new ControllerAddresses(self, voters),
+                        snapshots, faults, log));
         controller.use(node.quorum());
         try {
             node.start(voters, controller);

@@ -45,7 +45,8 @@ class RaftMembersTest {
                     return null;
                 });
         SimulatedShard shard = scheduler.shard("controller");
-        RaftMembers members = new RaftMembers(node, shard, Runnable::run, scheduler.clock(), () -> 0);
+        RaftMembers members = new RaftMembers(node, shard, Runnable::run, scheduler.clock(), () -> 0,
+                name -> name);
         shard.execute(() -> members.add(NEW, changes::add));
         scheduler.runUntil("the change ends", () -> !changes.isEmpty(), 60_000, 100_000);
         return changes;

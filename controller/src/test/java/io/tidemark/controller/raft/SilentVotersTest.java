@@ -20,7 +20,7 @@ class SilentVotersTest {
     final LoggedLines lines = new LoggedLines(SilentVoters.class);
 
     private final SimulatedClock clock = new SimulatedClock();
-    private final SilentVoters voters = new SilentVoters(clock);
+    private final SilentVoters voters = new SilentVoters(clock, name -> name);
 
     private void failFor(int ms) {
         for (int passed = 0; passed < ms; passed += HEARTBEAT_MS) {

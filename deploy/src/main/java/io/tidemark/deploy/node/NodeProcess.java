@@ -8,6 +8,7 @@ import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.HaltingFaultHandler;
+import io.tidemark.common.port.HostNames;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.common.port.SystemClock;
@@ -57,6 +58,7 @@ public final class NodeProcess {
      */
     @SuppressWarnings("FutureReturnValueIgnored") // Fatal errors complete the future; the callback does not fail.
     public void run() throws CommandException, InterruptedException {
+        HostNames.shortenCaches();
         HaltingFaultHandler faults = new HaltingFaultHandler();
         Node node = new Node(config(), new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
                 SystemRandomness.INSTANCE, faults, LogbackLevels.ofProcess(), version(), stop));

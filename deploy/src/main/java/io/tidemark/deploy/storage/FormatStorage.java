@@ -8,11 +8,13 @@ import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.controller.identity.InitialUsers;
 import io.tidemark.controller.identity.VoterFile;
 import io.tidemark.controller.storage.SegmentLogStorage;
+import io.tidemark.replication.directory.KafkaDirectories;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -76,6 +78,10 @@ final class FormatStorage implements Callable<Integer>, OptionHints {
     public Integer call() throws CommandException {
         NodeConfig config = KafkaStorage.config(file);
         PrintWriter out = spec.commandLine().getOut();
+        Optional<String> foreign = KafkaDirectories.refusal(OsDisk.INSTANCE,
+                KafkaStorage.directories(config));
+        if (foreign.isPresent())
+            throw new CommandException(foreign.get());
         if (quorum != null)
             QuorumCheck.check(config, quorum.standalone, quorum.initialControllers)
                     .ifPresent(spec.commandLine().getErr()::println);

@@ -86,7 +86,8 @@ public final class QuorumKeys {
     public static final ConfigKey<Integer> INITIAL_BROKER_REGISTRATION_TIMEOUT_MS = TABLE
             .ms("initial.broker.registration.timeout.ms", 60_000)
             .atLeast(1).served()
-            .doc("How long a starting broker tries to register before it gives up and ends.");
+            .doc("How long a starting broker tries to register before it gives up and ends. A node waits as long "
+                    + "for the host of one of its listeners to resolve.");
     public static final ConfigKey<Boolean> CONTROLLED_SHUTDOWN_ENABLE = TABLE
             .flag("controlled.shutdown.enable", true)
             .doc("Whether a broker hands over what it leads before it stops.");

@@ -1,0 +1,27 @@
+package io.tidemark.controller.rpc;
+
+import com.alipay.sofa.jraft.error.RemotingException;
+import io.netty.handler.codec.DecoderException;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/** A peer has accepted a connection, but TLS failed, or the peer closed the connection before it answered the hello. */
+final class HandshakeFailed extends RemotingException {
+    private static final long serialVersionUID = 1L;
+
+    private HandshakeFailed(String why) {
+        super(why);
+    }
+
+    /** @param cause the error of the connection; null if it was closed without one */
+    static HandshakeFailed of(@Nullable Throwable cause) {
+        Throwable failure = cause instanceof DecoderException ? cause.getCause() : cause;
+        if (failure instanceof SSLException)
+            return new HandshakeFailed("the TLS handshake failed (" + failure.getMessage()
+                    + "); check ssl.keystore.* and ssl.truststore.* of the controller listener on both nodes");
+        return new HandshakeFailed(
+                "it closed the connection during the handshake, and its log has the reason; check"
+                        + " that both nodes use the same protocol for the controller listener in"
+                        + " listener.security.protocol.map, and with TLS that it trusts this node's certificate");
+    }
+}

@@ -1,5 +1,6 @@
 package io.tidemark.broker.catalog;
 
+import io.tidemark.common.port.Randomness;
 import io.tidemark.replication.tier.Contents;
 import io.tidemark.replication.tier.DamagedObjectException;
 import io.tidemark.replication.tier.JsonObject;
@@ -8,7 +9,6 @@ import io.tidemark.replication.tier.ObjectStore.StoredObject;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -26,7 +26,9 @@ import org.apache.kafka.common.Uuid;
  *   catalog/topics/TOPICID                           {@link CatalogTopic}
  *   catalog/offsets/TOPICID/PARTITION/LEADEREPOCH    {@link CatalogOffsets} of a partition of __consumer_offsets; the
  *                                                    last one counts
- *   catalog/clusters/CLUSTERID                       {@link CatalogHeartbeat}
+ *   catalog/clusters/CLUSTERID.WRITERID              {@link CatalogHeartbeat}
+ *   catalog/writers/WRITERID                         {@link WriterLease}
+ *   catalog/identity                                 the id of the store
  * </pre>
  */
 public record Catalog(ObjectStore store) {
@@ -34,9 +36,13 @@ public record Catalog(ObjectStore store) {
     public static final String TOPICS = FOLDER + "topics/";
     private static final String OFFSETS = FOLDER + "offsets/";
     private static final String CLUSTERS = FOLDER + "clusters/";
+    private static final String WRITERS = FOLDER + "writers/";
+    private static final String IDENTITY = FOLDER + "identity";
 
     /** The greatest size of an object: two million offsets of one coordinator. */
     private static final int MAX_BYTES = 256 << 20;
+
+    private record Identity(int format, String storeId) {}
 
     /** Returns the objects whose names begin with a prefix. */
     public List<StoredObject> list(String prefix) throws IOException {
@@ -47,11 +53,7 @@ public record Catalog(ObjectStore store) {
 
     /** Reads an object, unless it has just been deleted. */
     <T> Optional<T> read(String name, Class<T> type) throws IOException {
-        try {
-            return Optional.of(JsonObject.read(store, name, MAX_BYTES, type));
-        } catch (NoSuchFileException deleted) {
-            return Optional.empty();
-        }
+        return JsonObject.find(store, name, MAX_BYTES, type);
     }
 
     private <T> Map<String, T> readAll(List<StoredObject> objects, Class<T> type,
@@ -101,13 +103,50 @@ public record Catalog(ObjectStore store) {
 
     // ---- heartbeats
 
-    static String heartbeatOf(String clusterId) {
-        return CLUSTERS + URLEncoder.encode(clusterId, StandardCharsets.UTF_8).replace(".", "%2E");
+    /** The writer distinguishes clusters that have the same cluster id. */
+    static String heartbeatOf(String clusterId, String writerId) {
+        return CLUSTERS + encode(clusterId) + "." + encode(writerId);
+    }
+
+    private static String encode(String id) {
+        return URLEncoder.encode(id, StandardCharsets.UTF_8).replace(".", "%2E");
     }
 
     /** Reads the heartbeats of all clusters, by their names. */
     public Map<String, CatalogHeartbeat> heartbeats(Consumer<DamagedObjectException> damage)
             throws IOException {
         return readAll(list(CLUSTERS), CatalogHeartbeat.class, damage);
+    }
+
+    // ---- the store and its writers
+
+    /** Returns an id for a store or a process. */
+    public static String randomId(Randomness randomness) {
+        return "%016x%016x".formatted(randomness.nextLong(), randomness.nextLong());
+    }
+
+    /** Reads the id of the store; it has none until a broker of this release has written there. */
+    public Optional<String> identity() throws IOException {
+        return read(IDENTITY, Identity.class).map(Identity::storeId);
+    }
+
+    /** Gives the store an id unless it has one; returns the one that it has then. */
+    public String initialize(String storeId) throws IOException {
+        store.putIfAbsent(IDENTITY, Contents.of(JsonObject.encode(new Identity(JsonObject.FORMAT, storeId))));
+        return identity().orElseThrow(() -> new IOException("The store has not kept the object " + IDENTITY));
+    }
+
+    static String leaseOf(String writerId) {
+        return WRITERS + encode(writerId);
+    }
+
+    /** Reads the lease of one broker's disks. */
+    public Optional<WriterLease> lease(String writerId) throws IOException {
+        return read(leaseOf(writerId), WriterLease.class);
+    }
+
+    /** Reads the leases of all clusters, by their names. */
+    public Map<String, WriterLease> leases(Consumer<DamagedObjectException> damage) throws IOException {
+        return readAll(list(WRITERS), WriterLease.class, damage);
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 public record CatalogHeartbeat(int format, String clusterId, long writtenMs, long intervalMs,
         List<String> topicIds) {
     /** So many heartbeats may be missing of a cluster that runs. */
-    private static final int MISSED = 3;
+    static final int MISSED = 3;
 
     public CatalogHeartbeat {
         topicIds = List.copyOf(topicIds);

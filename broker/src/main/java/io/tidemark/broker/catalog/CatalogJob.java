@@ -25,7 +25,7 @@ public final class CatalogJob {
      *
      * @param groups reads the states of this broker's group coordinators
      */
-    public record Ports(Catalog catalog, Transfers transfers, MetadataCache images,
+    public record Ports(Catalog catalog, StoreRegistration writer, Transfers transfers, MetadataCache images,
             Consumer<QueryCallback<CommittedState<GroupsState>>> groups, Clock clock, Backoff backoff) {}
 
     private final Ports ports;
@@ -38,12 +38,16 @@ public final class CatalogJob {
     private TopicSettings settings;
     private volatile boolean isClosed;
 
+    /** The broker epoch of this process, and whether the metadata has reached it. */
+    private long brokerEpoch = -1;
+    private boolean hasStarted;
+
     public CatalogJob(Ports ports, long intervalMs) {
         this.ports = ports;
         this.intervalMs = intervalMs;
-        this.topics = new TopicPublisher(ports.catalog);
+        this.topics = new TopicPublisher(ports.catalog, ports.writer);
         this.offsets = new OffsetPublisher(ports.catalog);
-        this.deleted = new DeletedTopics(ports.catalog);
+        this.deleted = new DeletedTopics(ports.catalog, ports.writer);
         this.settings = ports.images.settings();
     }
 
@@ -57,6 +61,21 @@ public final class CatalogJob {
         isClosed = true;
     }
 
+    /** Notes the broker epoch that this process has got. */
+    public void onRegistered(long epoch) {
+        brokerEpoch = epoch;
+        startIfRegistered();
+    }
+
+    /** Renews the lease at once: until then other brokers take this one's claims for those of another cluster. */
+    private void startIfRegistered() {
+        if (hasStarted || brokerEpoch < 0 || ports.images.ownBrokerEpoch() != brokerEpoch)
+            return;
+        hasStarted = true;
+        ports.writer.started();
+        ports.transfers.run(ports.writer::renewIfInUse, _ -> {}, _ -> {});
+    }
+
     /** Notes the deleted topics that may have objects. Called after the new image was published. */
     public void onDelta(ClusterDelta delta) {
         for (TopicDelta each : delta.topics().values()) {
@@ -65,6 +84,7 @@ public final class CatalogJob {
                 deleted.add(gone);
         }
         settings = ports.images.settings();
+        startIfRegistered();
     }
 
     private boolean mayHaveObjects(TopicImage topic) {
@@ -83,7 +103,8 @@ public final class CatalogJob {
     private void pass(List<CommittedState<GroupsState>> states) {
         ClusterImage image = ports.images.get();
         TopicSettings configs = settings;
-        if (isClosed || ports.images.isSessionExpired() || !ports.images.isAlive(ports.images.brokerId())) {
+        if (isClosed || !hasStarted || ports.images.isSessionExpired()
+                || !ports.images.isAlive(ports.images.brokerId())) {
             passIn(intervalMs);
             return;
         }
@@ -97,12 +118,16 @@ public final class CatalogJob {
     private boolean publish(List<CommittedState<GroupsState>> states, ClusterImage image,
             TopicSettings configs)
             throws IOException {
-        if (isFirstBroker(image))
-            topics.publish(image, configs, ports.clock.wallMs(), intervalMs);
-        offsets.publish(states, image, configs);
-        deleted.pass(ports.images);
-        if (ports.transfers.health().outage() != null)
-            ports.catalog.list(Catalog.heartbeatOf(image.clusterId()));
+        if (!deleted.isEmpty())
+            ports.writer.verify();
+        if (ports.writer.renewIfInUse()) {
+            if (isFirstBroker(image))
+                topics.publish(image, configs, ports.clock.wallMs(), intervalMs);
+            offsets.publish(states, image, configs);
+            deleted.pass(ports.images);
+        } else if (isFirstBroker(image) || ports.transfers.health().outage() != null) {
+            ports.catalog.list(Catalog.heartbeatOf(image.clusterId(), ports.writer.writerId()));
+        }
         return true;
     }
 

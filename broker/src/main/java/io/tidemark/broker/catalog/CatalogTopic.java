@@ -3,6 +3,7 @@ package io.tidemark.broker.catalog;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.TopicKeys;
+import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -28,9 +29,6 @@ import org.apache.kafka.common.internals.Topic;
 public record CatalogTopic(int format, String name, String id, String clusterId, int leaderEpoch,
         long metadataOffset,
         int partitions, int replicationFactor, Map<String, String> configs, Map<String, String> effective) {
-    /** By how many leader epochs a restored topic begins after the last known one: elections may not have been stored. */
-    public static final int RESTORE_EPOCHS = 1_000;
-
     private static final List<ConfigKey<?>> DECISIVE = List.of(TopicKeys.CLEANUP_POLICY,
             TopicKeys.RETENTION_MS,
             TopicKeys.RETENTION_BYTES, TopicKeys.DELETE_RETENTION_MS, TopicKeys.MIN_COMPACTION_LAG_MS,
@@ -80,14 +78,14 @@ public record CatalogTopic(int format, String name, String id, String clusterId,
         return Boolean.parseBoolean(effective.get(TopicKeys.REMOTE_STORAGE_ENABLE.name()));
     }
 
-    /** Returns whether this is newer than another description of the topic, and differs in what matters. */
+    /** Returns whether this is a newer description of the same topic, and differs in what matters. */
     boolean supersedes(CatalogTopic stored) {
         boolean isNewer = leaderEpoch > stored.leaderEpoch
                 || (leaderEpoch == stored.leaderEpoch && metadataOffset >= stored.metadataOffset);
         boolean isSame = clusterId.equals(stored.clusterId)
-                && leaderEpoch - stored.leaderEpoch < RESTORE_EPOCHS / 2
+                && !RestoredTopic.isBetween(stored.leaderEpoch, leaderEpoch)
                 && partitions == stored.partitions && replicationFactor == stored.replicationFactor
                 && configs.equals(stored.configs) && effective.equals(stored.effective);
-        return isNewer && !isSame;
+        return name.equals(stored.name) && isNewer && !isSame;
     }
 }

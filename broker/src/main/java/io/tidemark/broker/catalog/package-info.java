@@ -8,6 +8,9 @@
  * {@code DeletedTopics} for the topics whose deletion it has seen. Nothing is deleted only because the metadata lacks it:
  * that is also so in a new cluster that is about to be restored.
  *
+ * <p>{@link io.tidemark.broker.catalog.StoreRegistration} decides whether the broker may write into the store at all. The
+ * job renews it before each pass, and leaders check it before they claim a partition.
+ *
  * <p><b>Threads.</b> The job is owned by the shard that applies the metadata. Its parts block, and run on one I/O thread at
  * a time.
  */

@@ -37,6 +37,7 @@ final class BrokerServices {
     private final Optional<AccessService> access;
     private final ShareConsumerService shareConsumers;
     private final QuotaService quotas;
+    private final CatalogService catalog;
     private final List<BrokerService> services;
 
     /**
@@ -69,11 +70,11 @@ final class BrokerServices {
         quotas = new QuotaService(context, addresses);
         status = new StatusService(context, replicas, new ThrottleStatus(quotas.requests(), addresses),
                 shareConsumers.partitions(), replicas.loadReporter()::status, isStopping);
+        catalog = new CatalogService(context, replicas.remoteStorage(), groups.coordinators());
         // Deltas are applied in this order, and services are closed in the reverse one. The replicas must be first:
         // they publish the new image, which the others read; and until the others are closed, these may still use logs.
         services = List.of(replicas, shareStates, groups, transactions, deadLetters, shareConsumers, status,
-                quotas, new DiskService(context, replicas.host()),
-                new CatalogService(context, replicas.remoteStorage(), groups.coordinators()),
+                quotas, new DiskService(context, replicas.host()), catalog,
                 new Handlers(RecordApis.all(context.config(), context.images(), replicas.host(),
                         context.environment().clock(), transactions.verifier(), fetchConnections)),
                 new Handlers(ClusterApis.all(context.config(), context.images(), context.forwarding(),
@@ -113,6 +114,7 @@ final class BrokerServices {
     void onRegistered(long epoch) {
         replicas.onRegistered(epoch);
         status.onRegistered(epoch);
+        catalog.onRegistered(epoch);
     }
 
     /** Applies a change of the metadata. Called on the shard that applies the metadata. */

@@ -15,7 +15,8 @@ final class CatalogService implements BrokerService {
     CatalogService(BrokerContext context, Optional<RemoteStorage> remoteStorage, GroupCoordinators groups) {
         NodeEnvironment environment = context.environment();
         job = remoteStorage.map(storage -> new CatalogJob(
-                new CatalogJob.Ports(new Catalog(storage.store()), storage.transfers(context.firstShard()),
+                new CatalogJob.Ports(new Catalog(storage.store()), storage.writer(),
+                        storage.transfers(context.firstShard()),
                         context.images(), groups::committedStates, environment.clock(),
                         Transfers.backoff(environment.randomness())),
                 storage.intervalMs()));
@@ -24,6 +25,10 @@ final class CatalogService implements BrokerService {
     @Override
     public void begin() {
         job.ifPresent(CatalogJob::begin);
+    }
+
+    void onRegistered(long brokerEpoch) {
+        job.ifPresent(each -> each.onRegistered(brokerEpoch));
     }
 
     @Override

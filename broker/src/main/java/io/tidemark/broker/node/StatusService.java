@@ -11,12 +11,12 @@ import io.tidemark.broker.status.OwnStatus;
 import io.tidemark.broker.status.ShareGroupStatuses;
 import io.tidemark.broker.status.ThrottleStatus;
 import io.tidemark.broker.status.TierStatuses;
+import io.tidemark.broker.tier.RemoteStorage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.wire.NodeStatusBody;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -31,7 +31,7 @@ final class StatusService implements BrokerService {
     private final RequestedScrubs scrubs;
     private final ThrottleStatus throttled;
     private final ShareGroupStatuses shareGroups;
-    private final Optional<TierStatuses> tiers;
+    private final TierStatuses tiers;
     private final Supplier<String> balance;
 
     /**
@@ -51,9 +51,9 @@ final class StatusService implements BrokerService {
         damage = new DamageStatus(replicas.damaged());
         disks = new DiskStatuses(context.store().directories());
         certificates = new CertificateStatus(context.tls()::expiries, context.environment().clock());
-        tiers = replicas.remoteStorage().map(
-                storage -> new TierStatuses(replicas.host().shards(), storage.health(),
-                        context.environment().clock()));
+        tiers = new TierStatuses(replicas.host().shards(),
+                replicas.remoteStorage().map(RemoteStorage::health).orElse(null),
+                context.environment().clock());
         scrubs = new RequestedScrubs(context.firstShard(), context.environment().clock(), replicas.host());
     }
 
@@ -87,8 +87,8 @@ final class StatusService implements BrokerService {
     }
 
     private void addTiers(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
-        if (tiers.isPresent() && (request.getIncludeCluster() || request.getIncludeTiers()))
-            tiers.get().addTo(response, request, done);
+        if (request.getIncludeCluster() || request.getIncludeTiers())
+            tiers.addTo(response, request, done);
         else
             done.run();
     }

@@ -131,6 +131,15 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     }
 
     @Override
+    public boolean isEligibleIn(TopicIdPartition partition, int partitionEpoch, int brokerId) {
+        TopicImage topic = image.topics().topic(partition.topicId());
+        if (topic == null || partition.partition() >= topic.partitions().size())
+            return false;
+        PartitionImage known = topic.partitions().get(partition.partition());
+        return known.partitionEpoch() == partitionEpoch && known.eligibleLeaderReplicas().contains(brokerId);
+    }
+
+    @Override
     public boolean isNear(int brokerId, ConsumerLocation location) {
         BrokerImage broker = image.brokers().broker(brokerId);
         return broker != null && !broker.isFenced()

@@ -25,15 +25,12 @@ public final class TopicSettings {
     /** The value of a local retention that is the same as the total one. */
     private static final long AS_TOTAL = -2;
 
-    private final boolean hasRemoteStorage;
     private final ClusterImage image;
     private final DynamicBrokerConfig broker;
     private final TopicDefaults defaults;
 
     public TopicSettings(NodeConfig node, ClusterImage image) {
         this.image = image;
-        hasRemoteStorage = node.get(TieringKeys.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)
-                && node.get(TieringKeys.REMOTE_LOG_STORAGE_URL).isPresent();
         Map<String, String> ofBroker = image.configs().of(ConfigResource.broker(node.nodeId())).values();
         Map<String, String> ofAll = image.configs().of(ConfigResource.CLUSTER_DEFAULT).values();
         broker = new DynamicBrokerConfig(node, ofBroker, ofAll);
@@ -90,7 +87,7 @@ public final class TopicSettings {
                 broker.currentValue(TieringKeys.REMOTE_LOG_BACKLOG_MAX_DISK_PERCENT),
                 broker.currentValue(TieringKeys.REMOTE_LOG_BACKLOG_POLICY).equals("delete")
                         && !isCompacted(topic));
-        return new LogConfig.Tiering(hasRemoteStorage && topic.get(TopicKeys.REMOTE_STORAGE_ENABLE), local,
+        return new LogConfig.Tiering(topic.get(TopicKeys.REMOTE_STORAGE_ENABLE), local,
                 !topic.get(TopicKeys.REMOTE_LOG_COPY_DISABLE),
                 topic.get(TopicKeys.REMOTE_LOG_DELETE_ON_DISABLE), lag,
                 backlog);

@@ -21,14 +21,16 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Describes the remote storage of the node, and the partitions there that it leads. Safe on any thread. */
 public final class TierStatuses {
     private final List<ShardReplicas> shards;
-    private final StoreHealth health;
+    private final @Nullable StoreHealth health;
     private final Clock clock;
 
-    public TierStatuses(List<ShardReplicas> shards, StoreHealth health, Clock clock) {
+    /** @param health null on a node without remote storage, which reports only partitions that need one */
+    public TierStatuses(List<ShardReplicas> shards, @Nullable StoreHealth health, Clock clock) {
         this.shards = shards;
         this.health = health;
         this.clock = clock;
@@ -40,7 +42,7 @@ public final class TierStatuses {
      * @param done called once, on any thread
      */
     public void addTo(NodeStatusResponse.Builder response, NodeStatusRequest request, Runnable done) {
-        Outage outage = health.outage();
+        Outage outage = health == null ? null : health.outage();
         RemoteStorageStatus.Builder status = RemoteStorageStatus.newBuilder();
         if (outage != null)
             status.setProblem(outage.cause())
@@ -50,7 +52,9 @@ public final class TierStatuses {
         boolean wantsAll = request.getIncludeTiers() || outage != null;
         Queue<TieredPartition> found = new ConcurrentLinkedQueue<>();
         Countdown running = new Countdown(shards.size(), () -> {
-            response.setRemoteStorage(status.setPartitionCount(found.size()).addAllPartitions(first(found)));
+            if (health != null || !found.isEmpty())
+                response.setRemoteStorage(
+                        status.setPartitionCount(found.size()).addAllPartitions(first(found)));
             done.run();
         });
         for (ShardReplicas shard : shards)

@@ -1,5 +1,8 @@
 package io.tidemark.broker.tier;
 
+import io.tidemark.broker.catalog.Catalog;
+import io.tidemark.broker.catalog.StoreRegistration;
+import io.tidemark.broker.catalog.WriterFiles;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.CompactionKeys;
@@ -53,6 +56,7 @@ public final class RemoteStorage implements MetricSource {
     private final BackgroundCopyThrottle compactions;
     private final BoundedPool uploads;
     private final BoundedPool downloads;
+    private final StoreRegistration writer;
 
     private RemoteStorage(NodeConfig config, MetadataCache images, Disk disk, Clock clock,
             Randomness randomness,
@@ -77,6 +81,9 @@ public final class RemoteStorage implements MetricSource {
                 new BackgroundCopyThrottle(1,
                         () -> setting(TieringKeys.REMOTE_LOG_MANAGER_FETCH_MAX_BYTES_PER_SECOND),
                         clock.monotonicNanos()));
+        this.writer = new StoreRegistration(new Catalog(store()), new WriterFiles(disk, config.logDirs()),
+                images,
+                clock, randomness, intervalMs());
     }
 
     private <T> T setting(ConfigKey<T> key) {
@@ -114,13 +121,18 @@ public final class RemoteStorage implements MetricSource {
     /** Adds the remote storage to the context of the replicas of a shard. */
     public ReplicaContext extend(ReplicaContext context, int shard) {
         return context.with(
-                new ShardTier(clock, randomness, store(), transfers(context.shard()), copies, compactions,
+                new ShardTier(clock, randomness, store(), writer, transfers(context.shard()), copies,
+                        compactions,
                         () -> setting(CompactionKeys.LOG_CLEANER_DEDUPE_BUFFER_SIZE),
                         new RemoteReads(context.shard(), clock, reads), intervalMs()));
     }
 
     public ObjectStore store() {
         return reads.store();
+    }
+
+    public StoreRegistration writer() {
+        return writer;
     }
 
     public StoreHealth health() {

@@ -9,6 +9,7 @@ import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfigs;
+import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
@@ -16,8 +17,10 @@ import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.replication.tier.Contents;
 import io.tidemark.replication.tier.DirectoryStore;
 import io.tidemark.replication.tier.FaultyStore;
+import io.tidemark.replication.tier.JsonObject;
 import io.tidemark.replication.tier.ObjectNames;
 import io.tidemark.replication.tier.ObjectStore.StoredObject;
+import io.tidemark.replication.tier.PartitionClaim;
 import io.tidemark.replication.tier.StoreHealth;
 import io.tidemark.replication.tier.Transfers;
 import io.tidemark.sim.SeededRandomness;
@@ -44,12 +47,14 @@ class CatalogJobTest {
     private static final int INTERVAL_MS = 1_000;
 
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
+    private final SimulatedDisk disk = new SimulatedDisk(1).withClock(scheduler.clock());
     private final Catalog catalog;
     private final FaultyStore faulty;
+    private int processes;
 
     CatalogJobTest() throws IOException {
-        SimulatedDisk disk = new SimulatedDisk(1).withClock(scheduler.clock());
-        disk.createDirectories(Path.of("/remote"));
+        for (String each : List.of("/remote", "/data1", "/data2"))
+            disk.createDirectories(Path.of(each));
         catalog = new Catalog(
                 DirectoryStore.open(disk, Path.of("/remote"), scheduler.clock(), new SeededRandomness(1)));
         faulty = new FaultyStore(catalog.store(), 1);
@@ -59,19 +64,30 @@ class CatalogJobTest {
         private final MetadataCache images = new MetadataCache(
                 NodeConfigs.of("node.id=1", "log.retention.ms=-1"));
         private final TopicIdPartition coordinator;
+        private final StoreRegistration writer;
         private final CatalogJob job;
         private GroupsState groups = GroupsState.EMPTY;
         private int coordinatorEpoch;
 
         Cluster(int number) {
+            this(number, true);
+        }
+
+        /** @param isNew whether its broker registers before there are topics */
+        Cluster(int number, boolean isNew) {
             coordinator = new TopicIdPartition(new Uuid(number, 1), 0, "__consumer_offsets");
             SimulatedShard shard = scheduler.shard("cluster " + number);
-            job = new CatalogJob(new CatalogJob.Ports(new Catalog(faulty),
+            writer = new StoreRegistration(new Catalog(faulty),
+                    new WriterFiles(disk, List.of(Path.of("/data" + number))), images, scheduler.clock(),
+                    new SeededRandomness(++processes), INTERVAL_MS);
+            job = new CatalogJob(new CatalogJob.Ports(new Catalog(faulty), writer,
                     new Transfers(shard, shard, new StoreHealth(scheduler.clock())), images,
                     done -> done.accept(List.of(new CommittedState<>(coordinator, coordinatorEpoch, groups)),
                             Errors.NONE),
                     scheduler.clock(), Transfers.backoff(new SeededRandomness(number))), INTERVAL_MS);
             apply(Events.clusterFormed("same"), Events.registered(1, 0), Events.unfenced(1, 0));
+            if (isNew)
+                job.onRegistered(0);
             job.begin();
         }
 
@@ -92,6 +108,12 @@ class CatalogJobTest {
             return apply(Events.config(ConfigResourceType.TOPIC, "orders", Map.of(key, value)));
         }
 
+        /** Claims the partition, as its leader does. */
+        void claim(int leaderEpoch) throws IOException {
+            catalog.put(ObjectNames.folderOf("orders", ORDERS) + "0/owner",
+                    new PartitionClaim.Owner(JsonObject.FORMAT, leaderEpoch, writer.verify()));
+        }
+
         void commit(String topic, long offset) {
             groups = new GroupLogFormat().replay(groups, new GroupRecord.OffsetCommitted("billing",
                     new TopicPartition(topic, 0), new CommittedOffset(offset, 0, "", 0, -1, Uuid.ZERO_UUID)));
@@ -106,8 +128,11 @@ class CatalogJobTest {
         pass(3 * INTERVAL_MS + 1);
     }
 
+    /** The names of the objects, without those of the store's identity and of its writers. */
     private List<String> names() throws IOException {
-        return catalog.list("").stream().map(StoredObject::name).toList();
+        return catalog.list("").stream().map(StoredObject::name)
+                .filter(each -> !each.equals("catalog/identity") && !each.startsWith("catalog/writers/"))
+                .toList();
     }
 
     private List<CatalogTopic> topics() throws IOException {
@@ -194,7 +219,7 @@ class CatalogJobTest {
         Cluster former = new Cluster(1).withOrders(3);
         put(SEGMENT, "");
         settle();
-        new Cluster(2).withOrders(3 + CatalogTopic.RESTORE_EPOCHS);
+        new Cluster(2).withOrders(3 + RestoredTopic.EPOCH_GAP);
         settle();
         former.configure("segment.ms", "5000");
         settle();
@@ -229,5 +254,76 @@ class CatalogJobTest {
         new Cluster(1).withOrders(0);
         settle();
         assertThat(topics()).hasSize(1);
+    }
+
+    private Cluster describedWithASegment() throws IOException {
+        Cluster cluster = new Cluster(1).withOrders(3);
+        put(SEGMENT, "");
+        settle();
+        return cluster;
+    }
+
+    @Test
+    void aRestoredTopicIsSafeBeforeItsNewClusterHasDescribedIt() throws IOException {
+        Cluster former = describedWithASegment();
+        Cluster next = new Cluster(2);
+        next.job.close();
+        next.claim(3 + RestoredTopic.EPOCH_GAP);
+        former.apply(Events.topicDeleted(ORDERS));
+        faulty.shortenListings(Integer.MAX_VALUE,
+                all -> all.stream().filter(each -> !each.name().endsWith("owner")).toList());
+        settle();
+        assertThat(names()).contains(SEGMENT, Catalog.nameOf(ORDERS));
+    }
+
+    @Test
+    void aDescriptionThatTheListingLacksIsNotOverwritten() throws IOException {
+        Cluster former = describedWithASegment();
+        Cluster next = new Cluster(2).withOrders(3 + RestoredTopic.EPOCH_GAP);
+        settle();
+        next.job.close();
+        faulty.shortenListings(Integer.MAX_VALUE, _ -> List.of());
+        former.configure("segment.ms", "5000");
+        settle();
+        assertThat(topics()).singleElement().matches(topic -> topic.leaderEpoch() > RestoredTopic.EPOCH_GAP);
+    }
+
+    @Test
+    void aTopicWithTheIdOfAnotherOneNeitherOverwritesNorDeletesItsDescription() throws IOException {
+        describedWithASegment().job.close();
+        Cluster next = new Cluster(2).apply(Events.topic(ORDERS, "ann.x"),
+                Events.created(Events.partition(ORDERS, 0, 1).setLeaderEpoch(5_000)),
+                Events.config(ConfigResourceType.TOPIC, "ann.x", Map.of("remote.storage.enable", "true")));
+        settle();
+        next.apply(Events.topicDeleted(ORDERS));
+        settle();
+        assertThat(topics()).extracting(CatalogTopic::name).containsExactly("orders");
+    }
+
+    @Test
+    void aDeletedTopicWhoseDescriptionIsDamagedStays() throws IOException {
+        Cluster cluster = describedWithASegment().apply(Events.topicDeleted(ORDERS));
+        put(Catalog.nameOf(ORDERS), "{");
+        settle();
+        cluster.job.close();
+        assertThat(names()).contains(SEGMENT);
+    }
+
+    @Test
+    void aCopyOfTheDisksChangesNothingInTheCatalog() throws IOException {
+        Cluster original = describedWithASegment();
+        disk.createDirectories(Path.of("/data3"));
+        new WriterFiles(disk, List.of(Path.of("/data3")))
+                .write(new WriterFiles(disk, List.of(Path.of("/data1"))).read().orElseThrow());
+        original.commit("orders", 5);
+        settle();
+        List<String> before = names();
+        Cluster copy = new Cluster(3, false).withOrders(9).configure("segment.ms", "5000");
+        copy.job.onRegistered(0);
+        settle();
+        copy.apply(Events.topicDeleted(ORDERS));
+        pass(70_000);
+        assertThat(names()).isEqualTo(before);
+        assertThat(topics()).singleElement().satisfies(topic -> assertThat(topic.configs()).hasSize(1));
     }
 }

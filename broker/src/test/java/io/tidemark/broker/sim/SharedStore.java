@@ -5,6 +5,7 @@ import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import io.tidemark.replication.tier.CacheFiles;
 import io.tidemark.replication.tier.CrashingStore;
 import io.tidemark.replication.tier.DirectoryStore;
+import io.tidemark.replication.tier.FakeWriter;
 import io.tidemark.replication.tier.FaultyStore;
 import io.tidemark.replication.tier.ObjectNames;
 import io.tidemark.replication.tier.ObjectStore;
@@ -25,7 +26,7 @@ import org.apache.kafka.common.TopicIdPartition;
 
 /**
  * The remote storage of a simulated cluster, on a disk of its own that outlives the brokers. Its requests fail before or
- * after they were carried out, it is away for a while, and brokers crash while they use it.
+ * after they were carried out, it is away for a while, its listings lack objects, and brokers crash while they use it.
  */
 final class SharedStore {
     private static final Path ROOT = Path.of("/remote");
@@ -86,6 +87,7 @@ final class SharedStore {
                 new CacheFiles(disk, CACHE),
                 () -> CACHE_BYTES, unlimited(context));
         return context.with(new ShardTier(context.clock(), random.fork(name), store,
+                new FakeWriter("cluster", "broker " + incarnation.broker().id),
                 new Transfers(context.shard(), uploads, health), unlimited(context), unlimited(context),
                 () -> KEY_TABLE_BYTES, new RemoteReads(context.shard(), context.clock(), settings),
                 50 + random.nextInt(300)));
@@ -114,7 +116,7 @@ final class SharedStore {
         }
     }
 
-    /** Checks that after a sweep each partition has one leader, one manifest, its segments, and nothing else. */
+    /** Checks that after a sweep each partition has one claim, one manifest, its segments, and nothing else. */
     void requireNoOrphans() {
         for (SimulatedPartition partition : world.partitions) {
             for (long untilMs = world.nowMs() + MAX_TIDYING_MS; hasOrphans(partition.id()); world
@@ -129,7 +131,7 @@ final class SharedStore {
 
     private boolean hasOrphans(TopicIdPartition partition) {
         long objects = sweep(partition).names().stream().filter(each -> !each.endsWith(".snapshot")).count();
-        return objects != 2 + 2L * contentOf(partition).segmentCount();
+        return objects != 3 + 2L * contentOf(partition).segmentCount();
     }
 
     /** Returns how many requests have failed. */
@@ -142,13 +144,16 @@ final class SharedStore {
     private void next() {
         if (isHealed)
             return;
-        switch (random.nextInt(9)) {
+        switch (random.nextInt(11)) {
             case 0 -> faulty.failOneIn(3);
             case 1 -> faulty.failOneIn(4 + random.nextInt(30));
             case 2 -> faulty.beginOutageOneIn(20, 10);
             case 3 -> faulty.takeDown();
             case 4, 5 -> requestsUntilCrash = 1 + random.nextInt(MAX_REQUESTS_UNTIL_CRASH);
             case 6 -> world.partitions.forEach(each -> sweep(each.id()));
+            case 7 -> faulty.shortenListings(1, FaultyStore::withoutNewestManifest);
+            case 8 -> faulty.shortenListings(1 + random.nextInt(5),
+                    listing -> listing.subList(0, random.nextInt(listing.size() + 1)));
             default -> faulty.heal();
         }
         shard.schedule(random.nextInt(MAX_CALM_MS), this::next);

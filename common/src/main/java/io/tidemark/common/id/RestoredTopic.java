@@ -15,6 +15,9 @@ import org.apache.kafka.common.Uuid;
 public record RestoredTopic(Uuid topicId, int leaderEpoch) {
     public static final String CONFIG = "remote.storage.restore";
 
+    /** By how many leader epochs a restored topic begins after the last known one: elections may not have been stored. */
+    public static final int EPOCH_GAP = 1_000;
+
     private static final Pattern TEXT = Pattern.compile("([A-Za-z0-9_-]{22}):([1-9][0-9]{0,8})");
 
     /** Reads {@code TOPICID:LEADEREPOCH}; returns nothing for another text, or an id that Kafka reserves. */
@@ -25,6 +28,11 @@ public record RestoredTopic(Uuid topicId, int leaderEpoch) {
         Uuid id = Uuid.fromString(parts.group(1));
         return id.getMostSignificantBits() == 0 ? Optional.empty()
                 : Optional.of(new RestoredTopic(id, Integer.parseInt(parts.group(2))));
+    }
+
+    /** Returns whether two leader epochs of a partition are so far apart that a restore lies between them. */
+    public static boolean isBetween(int earlierEpoch, int laterEpoch) {
+        return laterEpoch - earlierEpoch >= EPOCH_GAP / 2;
     }
 
     /** The value of the config. */

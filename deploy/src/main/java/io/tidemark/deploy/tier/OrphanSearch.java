@@ -1,6 +1,7 @@
 package io.tidemark.deploy.tier;
 
 import io.tidemark.broker.catalog.Catalog;
+import io.tidemark.broker.catalog.CatalogOffsets;
 import io.tidemark.cli.CommandException;
 import io.tidemark.replication.tier.DamagedObjectException;
 import io.tidemark.replication.tier.ObjectNames;
@@ -12,6 +13,7 @@ import io.tidemark.replication.tier.StoreHealth;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +25,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 
-/** Finds the objects that no cluster will read again. Objects with names that no node writes are left alone. */
+/**
+ * Finds the objects that no cluster will read again. Objects with names that no node writes are left alone, and so are
+ * topics that are merely unknown: they may be those of another cluster, whose description is lost or not listed.
+ */
 final class OrphanSearch {
     private static final Pattern PARTITION = Pattern
             .compile(Pattern.quote(ObjectNames.TOPICS) + "[^/]+/([A-Za-z0-9_-]{22})/\\d+/");
@@ -41,20 +46,26 @@ final class OrphanSearch {
     /**
      * What counts as an orphan.
      *
-     * @param writtenBeforeMs incomplete uploads and objects of unknown topics count only if they are older: an upload
-     *     may still run, and a new topic is described later
-     * @param withDiverged whether segments count whose history an unclean election has ended
-     * @param abandoned topics that could be restored, but are not wanted any more
+     * @param writtenBeforeMs incomplete uploads, offsets and heartbeats count only if they are older: an upload may
+     *     still run, and a new topic is described later
+     * @param withDiverged whether segments of this cluster count whose history an unclean election has ended
+     * @param abandoned topics that no cluster has, and that are not wanted any more
      */
     record Criteria(long writtenBeforeMs, boolean withDiverged, Set<Uuid> abandoned) {}
 
+    /** The topics of the cluster that sweeps. */
+    interface ClusterTopics {
+        boolean has(Uuid topicId) throws CommandException;
+    }
+
     private final Catalog catalog;
-    private final StoredTopics topics;
+    private final ClusterTopics topics;
     private final Criteria criteria;
     private final Consumer<String> problems;
     private final List<Orphans> found = new ArrayList<>();
+    private final Map<Uuid, String> undescribed = new LinkedHashMap<>();
 
-    OrphanSearch(Catalog catalog, StoredTopics topics, Criteria criteria, Consumer<String> problems) {
+    OrphanSearch(Catalog catalog, ClusterTopics topics, Criteria criteria, Consumer<String> problems) {
         this.catalog = catalog;
         this.topics = topics;
         this.criteria = criteria;
@@ -81,6 +92,11 @@ final class OrphanSearch {
         return found;
     }
 
+    /** The folders of the topics that were kept although nothing describes them, by their ids. */
+    Map<Uuid, String> undescribed() {
+        return undescribed;
+    }
+
     private static Map<String, List<StoredObject>> byFolder(List<StoredObject> objects) {
         return objects.stream().collect(Collectors.groupingBy(
                 OrphanSearch::folderOf, LinkedHashMap::new,
@@ -95,17 +111,20 @@ final class OrphanSearch {
             throws IOException, CommandException {
         if (criteria.abandoned.contains(topicId))
             add(folder, "abandoned topic", objects);
-        else if (described.contains(Catalog.nameOf(topicId)) || topics.isInCluster(topicId))
-            examinePartition(folder, objects);
-        else if (objects.stream().allMatch(this::isOld))
-            add(folder, "deleted topic", objects);
+        else if (topics.has(topicId))
+            examinePartition(folder, objects, criteria.withDiverged);
+        else if (described.contains(Catalog.nameOf(topicId)))
+            examinePartition(folder, objects, false);
+        else
+            undescribed.put(topicId, folder.replaceFirst("\\d+/$", ""));
     }
 
-    private void examinePartition(String folder, List<StoredObject> objects) throws IOException {
+    private void examinePartition(String folder, List<StoredObject> objects, boolean withDiverged)
+            throws IOException {
         PartitionFolder listing = new PartitionFolder(catalog.store(), folder,
                 objects.stream().map(each -> each.name().substring(folder.length())).toList());
         try {
-            Set<String> orphans = new HashSet<>(orphansOf(listing));
+            Set<String> orphans = new HashSet<>(orphansOf(listing, withDiverged));
             add(folder, "in no manifest",
                     objects.stream().filter(each -> orphans.contains(each.name().substring(folder.length())))
                             .toList());
@@ -118,32 +137,44 @@ final class OrphanSearch {
     }
 
     /** A busy leader has replaced its manifest since the whole store was listed. */
-    private List<String> orphansOf(PartitionFolder listing) throws IOException {
+    private List<String> orphansOf(PartitionFolder listing, boolean withDiverged) throws IOException {
         PartitionFolder current = listing;
         for (int attempt = 1; attempt < MAX_ATTEMPTS; attempt++) {
             try {
-                return current.orphans(criteria.withDiverged);
+                return current.orphans(withDiverged);
             } catch (NoSuchFileException replaced) {
                 current = PartitionFolder.list(catalog.store(), listing.folder(), "");
             }
         }
-        return current.orphans(criteria.withDiverged);
+        return current.orphans(withDiverged);
     }
 
     /** Finds the offsets and heartbeats of clusters none of whose topics is described any more. */
     private void examineCatalog(Set<String> described) throws IOException {
+        Map<String, List<String>> topicIds = new HashMap<>();
+        catalog.offsets(_ -> {}).forEach((name, offsets) -> topicIds.put(name,
+                offsets.offsets().stream().map(CatalogOffsets.Commit::topicId).distinct().toList()));
+        catalog.heartbeats(_ -> {}).forEach((name, heartbeat) -> topicIds.put(name, heartbeat.topicIds()));
         Set<String> obsolete = new HashSet<>();
-        catalog.offsets(_ -> {}).forEach((name, offsets) -> {
-            if (offsets.offsets().stream()
-                    .noneMatch(each -> described.contains(Catalog.TOPICS + each.topicId())))
-                obsolete.add(name);
-        });
-        catalog.heartbeats(_ -> {}).forEach((name, heartbeat) -> {
-            if (heartbeat.topicIds().stream().noneMatch(each -> described.contains(Catalog.TOPICS + each)))
-                obsolete.add(name);
-        });
+        for (Map.Entry<String, List<String>> each : topicIds.entrySet()) {
+            if (areAllGone(each.getValue(), described))
+                obsolete.add(each.getKey());
+        }
         add(Catalog.FOLDER, "only of deleted topics", catalog.list(Catalog.FOLDER).stream()
                 .filter(each -> obsolete.contains(each.name()) && isOld(each)).toList());
+    }
+
+    /** A description that the listing lacks is looked for by its name. */
+    private boolean areAllGone(List<String> topicIds, Set<String> described) throws IOException {
+        for (String text : topicIds) {
+            boolean isAbandoned = criteria.abandoned.stream().anyMatch(each -> each.toString().equals(text));
+            boolean hasObjects = undescribed.keySet().stream().anyMatch(each -> each.toString().equals(text));
+            String description = Catalog.TOPICS + text;
+            if (!isAbandoned
+                    && (hasObjects || described.contains(description) || catalog.store().exists(description)))
+                return false;
+        }
+        return true;
     }
 
     /** Finds the parts of segments whose brokers have died while they uploaded them. Listing these is a right of its own. */

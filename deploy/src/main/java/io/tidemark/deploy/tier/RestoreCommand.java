@@ -78,7 +78,7 @@ final class RestoreCommand extends StoreCommand {
                 chosen.add(stored.named(each.name()));
         }
         for (CatalogTopic each : chosen) {
-            Optional<String> user = stored.userOf(each);
+            Optional<String> user = stored.userOf(each.id(), each.name());
             if (user.isPresent() && !isForced && !stored.isInCluster(each.topicId()))
                 throw new CommandException(
                         user.get() + ". Two clusters cannot share a topic: stop that one and wait,"
@@ -92,7 +92,9 @@ final class RestoreCommand extends StoreCommand {
         try {
             return Optional.of(TopicRestore.read(store, topic, stored.isInCluster(topic.topicId())));
         } catch (DamagedObjectException e) {
-            problems.add("The topic '" + topic.name() + "' is not restored: " + e.getMessage());
+            problems.add(
+                    "The topic '%s' is not restored: %s; 'tidemark tier repair %s' rebuilds its manifests"
+                            .formatted(topic.name(), e.getMessage(), topic.id()));
             return Optional.empty();
         }
     }

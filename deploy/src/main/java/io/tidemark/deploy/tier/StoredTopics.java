@@ -3,10 +3,14 @@ package io.tidemark.deploy.tier;
 import io.tidemark.broker.catalog.Catalog;
 import io.tidemark.broker.catalog.CatalogHeartbeat;
 import io.tidemark.broker.catalog.CatalogTopic;
+import io.tidemark.broker.catalog.WriterLease;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.health.Wording;
+import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.port.SystemClock;
+import io.tidemark.replication.tier.PartitionClaim;
+import io.tidemark.replication.tier.PartitionClaim.Owner;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,6 +25,7 @@ import org.apache.kafka.common.errors.UnknownTopicIdException;
 /** The topics that the store describes, and which cluster has each of them now. */
 final class StoredTopics {
     private final ClusterClient cluster;
+    private final Catalog catalog;
     private final List<CatalogTopic> topics;
     private final Collection<CatalogHeartbeat> heartbeats;
     private final Map<Uuid, Boolean> inCluster = new HashMap<>();
@@ -28,6 +33,7 @@ final class StoredTopics {
     /** @param problems gets a sentence for each object that cannot be used */
     StoredTopics(ClusterClient cluster, Catalog catalog, Consumer<String> problems) throws IOException {
         this.cluster = cluster;
+        this.catalog = catalog;
         this.topics = catalog.topics(damage -> problems.accept("Left out: " + damage.getMessage()));
         this.heartbeats = catalog.heartbeats(damage -> problems.accept("Left out: " + damage.getMessage()))
                 .values();
@@ -35,6 +41,10 @@ final class StoredTopics {
 
     List<CatalogTopic> all() {
         return topics;
+    }
+
+    boolean has(String nameOrId) {
+        return topics.stream().anyMatch(each -> each.name().equals(nameOrId) || each.id().equals(nameOrId));
     }
 
     /** Returns the topic with a name or an id. */
@@ -69,15 +79,31 @@ final class StoredTopics {
         return isInCluster(topicId);
     }
 
+    /** Returns the lease of the broker that has claimed a partition's folder, if that broker still runs. */
+    Optional<WriterLease> runningOwnerOf(String folder) throws IOException {
+        Optional<Owner> owner = PartitionClaim.ownerOf(catalog.store(), folder);
+        return owner.isEmpty() ? Optional.empty() : catalog.lease(owner.get().token().writerId())
+                .filter(lease -> lease.remainingMs(SystemClock.INSTANCE.wallMs()) > 0);
+    }
+
+    /** Returns whether a running cluster has restored a topic, and has not described it yet. */
+    boolean isBeingRestored(CatalogTopic topic) throws IOException {
+        String first = topic.folder() + "0/";
+        return PartitionClaim.ownerOf(catalog.store(), first)
+                .filter(owner -> RestoredTopic.isBetween(topic.leaderEpoch(), owner.leaderEpoch()))
+                .isPresent()
+                && runningOwnerOf(first).isPresent();
+    }
+
     /** Says in a sentence which running cluster uses a topic, if one does. */
-    Optional<String> userOf(CatalogTopic topic) {
+    Optional<String> userOf(String topicId, String name) {
         long nowMs = SystemClock.INSTANCE.wallMs();
         return heartbeats.stream()
-                .filter(each -> each.remainingMs(nowMs) > 0 && each.topicIds().contains(topic.id()))
+                .filter(each -> each.remainingMs(nowMs) > 0 && each.topicIds().contains(topicId))
                 .findFirst()
                 .map(each -> "The cluster %s used '%s' %s ago, and counts as running for another %s"
                         .formatted(
-                                each.clusterId(), topic.name(),
+                                each.clusterId(), name,
                                 Wording.duration(Math.max(0, nowMs - each.writtenMs())),
                                 Wording.duration(each.remainingMs(nowMs))));
     }

@@ -19,25 +19,28 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Finds and deletes the objects in remote storage that nothing refers to. */
 @Command(name = "sweep", description = "Deletes the objects in remote storage that no cluster will read again: remains of "
-        + "interrupted uploads and of deleted topics. Without --yes it deletes nothing and shows what would go.", footer = {
+        + "interrupted uploads, and topics that you abandon. Without --yes it deletes nothing and shows what would go.", footer = {
             "", "Examples:", "  tidemark tier sweep --dry-run", "  tidemark tier sweep --yes",
             "  tidemark tier sweep --abandon old-orders --yes"})
 final class SweepCommand extends StoreCommand {
+    private static final Pattern TOPIC_ID = Pattern.compile("[A-Za-z0-9_-]{21}[AQgw]");
+
     @Option(names = "--min-age", paramLabel = "DURATION", defaultValue = "1h", converter = Durations.class, description = "Leave "
-            + "younger objects of unknown topics, which may be of another cluster that has just begun, and younger incomplete uploads. Default: ${DEFAULT-VALUE}.")
+            + "younger incomplete uploads, and younger offsets and heartbeats of deleted topics. Default: ${DEFAULT-VALUE}.")
     private Duration minAge;
 
     @Option(names = "--diverged", description = "Also delete the segments whose history an unclean election has ended.")
     private boolean withDiverged;
 
-    @Option(names = "--abandon", paramLabel = "TOPIC", description = "Also delete a topic that no cluster has, and that "
-            + "could be restored; its name or id. May be repeated.")
+    @Option(names = "--abandon", paramLabel = "TOPIC", description = "Also delete a topic that no cluster has; its name "
+            + "or id. May be repeated.")
     private List<String> abandoned = List.of();
 
     @Option(names = "--dry-run", description = "Show what would go, but delete nothing.")
@@ -56,11 +59,17 @@ final class SweepCommand extends StoreCommand {
         OrphanSearch.Criteria criteria = new OrphanSearch.Criteria(
                 SystemClock.INSTANCE.wallMs() - minAge.toMillis(),
                 withDiverged, abandonedIds(topics));
-        List<Orphans> orphans = new OrphanSearch(catalog, topics, criteria, problems::add).run();
+        OrphanSearch search = new OrphanSearch(catalog, topics::isInCluster, criteria, problems::add);
+        List<Orphans> orphans = search.run();
         for (Orphans each : deletes() ? orphans : List.<Orphans>of())
             each.removal().run();
         print(orphans);
         nameRestorable(topics, criteria.abandoned());
+        search.undescribed()
+                .forEach((id, folder) -> spec.commandLine().getErr()
+                        .println(ConsoleText.sanitize("Kept " + folder
+                                + ", which neither this cluster nor the catalog knows: --abandon " + id
+                                + " deletes it")));
         if (!dryRun && !isSure && !orphans.isEmpty())
             throw new CommandException("Nothing is deleted yet; --yes does it");
     }
@@ -69,25 +78,31 @@ final class SweepCommand extends StoreCommand {
         return isSure && !dryRun;
     }
 
-    private Set<Uuid> abandonedIds(StoredTopics topics) throws CommandException {
+    private Set<Uuid> abandonedIds(StoredTopics topics) throws CommandException, IOException {
         Set<Uuid> ids = new HashSet<>();
         for (String each : abandoned) {
-            CatalogTopic topic = topics.named(each);
-            if (topics.isInCluster(topic.topicId()))
+            CatalogTopic topic = !topics.has(each) && TOPIC_ID.matcher(each).matches() ? null
+                    : topics.named(each);
+            Uuid id = topic == null ? Uuid.fromString(each) : topic.topicId();
+            String name = topic == null ? each : topic.name();
+            if (topics.isInCluster(id))
                 throw new CommandException(
                         "This cluster has the topic '%s'; 'tidemark topics delete %s' deletes it"
-                                .formatted(topic.name(), topic.name()));
-            Optional<String> user = topics.userOf(topic);
+                                .formatted(name, name));
+            Optional<String> user = topics.userOf(id.toString(), name);
             if (user.isPresent())
                 throw new CommandException(user.get() + "; delete the topic there");
-            ids.add(topic.topicId());
+            if (topic != null && topics.isBeingRestored(topic))
+                throw new CommandException(
+                        "Another cluster has just restored '" + name + "'; delete the topic there");
+            ids.add(id);
         }
         return ids;
     }
 
     private void nameRestorable(StoredTopics topics, Set<Uuid> gone) throws CommandException {
         for (CatalogTopic each : topics.all()) {
-            if (!gone.contains(each.topicId()) && topics.userOf(each).isEmpty()
+            if (!gone.contains(each.topicId()) && topics.userOf(each.id(), each.name()).isEmpty()
                     && !topics.isInCluster(each.topicId()))
                 spec.commandLine().getErr()
                         .printf("Kept the topic '%s', which this cluster lacks: 'tidemark tier restore'"

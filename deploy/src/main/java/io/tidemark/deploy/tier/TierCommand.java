@@ -7,8 +7,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The parent of the commands about remote storage. */
-@Command(name = "tier", description = "Shows what is in remote storage, cleans it up, and restores topics from it.", subcommands = {
-    TierStatusCommand.class, SweepCommand.class, RestoreCommand.class}, footer = {"", "Examples:",
+@Command(name = "tier", description = "Shows what is in remote storage, cleans it up, repairs it, and restores topics from it.", subcommands = {
+    TierStatusCommand.class, SweepCommand.class, RepairCommand.class, RestoreCommand.class}, footer = {"",
+        "Examples:",
         "  tidemark tier status orders", "  tidemark tier sweep --dry-run",
         "  tidemark tier restore --dry-run"})
 public final class TierCommand implements Callable<Integer> {
@@ -21,6 +22,6 @@ public final class TierCommand implements Callable<Integer> {
     /** Called without a subcommand, which is an error. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Say what to do: status, sweep or restore");
+        throw new ParameterException(spec.commandLine(), "Say what to do: status, sweep, repair or restore");
     }
 }

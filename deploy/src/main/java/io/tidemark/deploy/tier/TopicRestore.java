@@ -32,11 +32,12 @@ record TopicRestore(CatalogTopic topic, List<Extent> partitions, int leaderEpoch
         List<Extent> partitions = new ArrayList<>();
         int leaderEpoch = topic.leaderEpoch();
         for (int i = 0; i < topic.partitions(); i++) {
-            PartitionFolder folder = PartitionFolder.manifests(store,
-                    ObjectNames.folderOf(new TopicIdPartition(topic.topicId(), i, topic.name())));
+            PartitionFolder folder = PartitionFolder.list(store,
+                    ObjectNames.folderOf(new TopicIdPartition(topic.topicId(), i, topic.name())), "")
+                    .withAllManifests();
             RemoteLog log = folder.log();
             partitions.add(new Extent(log.startOffset(), log.endOffset(), log.sizeInBytes()));
-            leaderEpoch = Math.max(leaderEpoch, folder.leaderEpoch());
+            leaderEpoch = Math.max(leaderEpoch, folder.greatestEpoch());
         }
         return new TopicRestore(topic, partitions, leaderEpoch, isInCluster);
     }
@@ -66,7 +67,7 @@ record TopicRestore(CatalogTopic topic, List<Extent> partitions, int leaderEpoch
                 configs.putIfAbsent(key, value);
         });
         configs.put(RestoredTopic.CONFIG,
-                new RestoredTopic(topic.topicId(), leaderEpoch + CatalogTopic.RESTORE_EPOCHS).toString());
+                new RestoredTopic(topic.topicId(), leaderEpoch + RestoredTopic.EPOCH_GAP).toString());
         return new NewTopic(topic.name(), topic.partitions(), (short) replicationFactor).configs(configs);
     }
 }

@@ -49,6 +49,8 @@ class TidyTest {
                             "it is taken only when a write has failed, to delete files of a full disk",
                             "replication/directory/LogDirectory",
                             "its checkpoints are written by I/O threads, never by a shard",
+                            "broker/catalog/StoreRegistration",
+                            "the lease is renewed by I/O threads, never by a shard",
                             "common/tls/ListenerTls",
                             "key stores are loaded by I/O threads, never by a shard",
                             "common/tls/StoreExchange",

@@ -105,6 +105,6 @@ class RemoteFaultsIT {
         assertThat(listed.find()).isTrue();
         assertThat(bucket.names())
                 .filteredOn(each -> each.startsWith("topics/") && !each.endsWith(".snapshot"))
-                .hasSize(2 + 2 * Integer.parseInt(listed.group(1)));
+                .hasSize(3 + 2 * Integer.parseInt(listed.group(1)));
     }
 }

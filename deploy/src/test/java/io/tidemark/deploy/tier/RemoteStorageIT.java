@@ -66,11 +66,16 @@ class RemoteStorageIT {
             sweep(second, bucket);
             get(second.admin().deleteTopics(List.of("events", ".uploads")).all());
             await("only the offsets of the first cluster are left", () -> bucket.names().stream()
-                    .allMatch(each -> each.startsWith("catalog/offsets/")
+                    .allMatch(each -> isRegistration(each) || each.startsWith("catalog/offsets/")
                             || each.startsWith("catalog/clusters/")));
             second.output("tier", "sweep", "--min-age", "0s", "--yes");
-            await("nothing is left in the bucket", () -> bucket.names().isEmpty());
+            await("nothing of the topics is left in the bucket",
+                    () -> bucket.names().stream().allMatch(RemoteStorageIT::isRegistration));
         }
+    }
+
+    private static boolean isRegistration(String object) {
+        return object.equals("catalog/identity") || object.startsWith("catalog/writers/");
     }
 
     private TieredCluster cluster(String name, String settings) throws Exception {
@@ -146,7 +151,10 @@ class RemoteStorageIT {
         assertThat(cluster.output("tier", "sweep", "--dry-run")).contains("This would delete 1 object",
                 "in no manifest");
         assertThat(bucket.names()).containsAll(orphans);
-        assertThat(cluster.output("tier", "sweep", "--min-age", "0s", "--yes")).contains("Deleted 2 objects");
+        assertThat(cluster.output("tier", "sweep", "--min-age", "0s", "--yes")).contains("Deleted 1 object");
+        assertThat(bucket.names()).as("a topic that is merely unknown").contains(orphans.getLast());
+        assertThat(cluster.output("tier", "sweep", "--abandon", "AQAAAAAAAAAAAAAAAAAAAQ", "--yes"))
+                .contains("Deleted 1 object");
         assertThat(bucket.names()).doesNotContainAnyElementsOf(orphans);
         EVENTS.readAll(cluster, RECORDS + 200);
     }

@@ -54,6 +54,14 @@ public interface ClusterMetadata {
     }
 
     /**
+     * Returns whether a broker is an eligible leader replica (KIP-966) in exactly this partition epoch; false if the
+     * metadata has moved on.
+     */
+    default boolean isEligibleIn(TopicIdPartition partition, int partitionEpoch, int brokerId) {
+        return false;
+    }
+
+    /**
      * Reports that a leader on this broker assumes that another broker has replaced it although no image says so, or
      * that it no longer assumes this.
      */

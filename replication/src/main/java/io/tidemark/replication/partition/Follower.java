@@ -167,7 +167,7 @@ final class Follower implements PartitionRole {
     /** Restarts the log only if it ends before the leader's log starts: only then do the two have nothing in common. */
     private FollowerStep outOfRange(LeaderResponse response) {
         if (response.logStartOffset() > local.log.logEndOffset())
-            return local.log.config().tiering().isOn() && local.context.tier() != null
+            return local.log.config().tiering().isOn()
                     ? new FollowerStep.RestartFromStore(response.logStartOffset())
                     : new FollowerStep.RestartAt(response.logStartOffset(), null, null);
         LOG.error("{} ends at offset {} of epoch {}, which leader {} of epoch {} does not know",

@@ -22,13 +22,20 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Connects a leader with the part of its log that is in remote storage, if the topic has any (KIP-405). Then the log
  * start offset that consumers see is that of the remote part. Followers see the one of the leader's own log, and so
- * delete the same segments as the leader. Owned by the shard.
+ * delete the same segments as the leader. A broker that lacks the settings of the store behaves as if the store were away.
+ * Owned by the shard.
  */
 public final class LeaderTiering {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderTiering.class);
+    static final String NO_STORE = "the topic has remote.storage.enable, but this broker has no remote storage:"
+            + " set remote.log.storage.system.enable and remote.log.storage.url, and restart it";
+
     private final LocalReplica local;
     private final Runnable retention;
     private final int leaderEpoch;
@@ -37,6 +44,7 @@ public final class LeaderTiering {
     private final Runnable wakeReaders;
     private @Nullable LeaderTier tier;
     private @Nullable DamagedSegments damage;
+    private boolean lacksStore;
 
     /** @param retention applies the retention of the replica's log */
     LeaderTiering(LocalReplica local, PendingFetches pendingFetches, int leaderEpoch, Runnable retention) {
@@ -54,6 +62,11 @@ public final class LeaderTiering {
     void configured(long epochStartOffset) {
         ShardTier shared = local.context.tier();
         Tiering config = local.log.config().tiering();
+        if (shared == null && config.isOn() && !lacksStore)
+            LOG.error("{}: consumers of old records wait, and all segments stay on the disks: {}",
+                    local.partition,
+                    NO_STORE);
+        lacksStore = shared == null && config.isOn();
         if (tier == null && shared != null && (config.isOn() || config.isDeletedWhenOff()))
             tier = new LeaderTier(shared, local.partition, leaderEpoch, epochStartOffset, new Callbacks());
         if (damage == null && shared != null && isOn())
@@ -80,11 +93,13 @@ public final class LeaderTiering {
     }
 
     private boolean isOn() {
-        return tier != null && local.log.config().tiering().isOn();
+        return lacksStore || (tier != null && local.log.config().tiering().isOn());
     }
 
     /** Returns what is in the remote storage; null if that is not known yet, or the topic does not use it. */
     private @Nullable RemoteLog remote() {
+        if (lacksStore)
+            return local.log.logStartOffset() == 0 ? RemoteLog.EMPTY : null;
         return tier != null && isOn() ? tier.remote() : null;
     }
 
@@ -94,6 +109,8 @@ public final class LeaderTiering {
 
     /** Returns the state of the remote part; null if the topic has none. */
     public @Nullable TierStatus status() {
+        if (lacksStore)
+            return new TierStatus(null, local.log.closedSizeFrom(0), NO_STORE);
         return tier != null && isOn() ? tier.status() : null;
     }
 
@@ -176,6 +193,8 @@ public final class LeaderTiering {
         boolean isByTime = timestampMs >= 0 || timestampMs == OffsetQuery.MAX_TIMESTAMP;
         if (remote == null) // clients repeat other queries, as after any change of the leader
             return isByTime ? FoundOffset.PENDING : FoundOffset.failed(Errors.OFFSET_NOT_AVAILABLE);
+        if (lacksStore && isByTime)
+            return inOwnLog.get();
         if (timestampMs >= 0)
             return find(remote, timestampMs, inOwnLog);
         if (timestampMs == OffsetQuery.MAX_TIMESTAMP)
@@ -218,11 +237,11 @@ public final class LeaderTiering {
         return remote.endOffsetForEpoch(leaderEpoch, start);
     }
 
-    /** Deletes the records below an offset from the remote storage first; {@code then} deletes them here. */
+    /** Deletes the records below an offset from the remote storage first; {@code then} deletes them here. Without a store the request times out. */
     void deleteBelow(long offset, Runnable then) {
-        if (tier == null || !isOn())
+        if (!isOn())
             then.run();
-        else
+        else if (tier != null)
             tier.deleteBelow(offset, then);
     }
 

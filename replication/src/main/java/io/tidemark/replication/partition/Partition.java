@@ -168,6 +168,7 @@ public final class Partition {
     public void assign(PartitionRegistration next) {
         context.shard().requireOwner(this);
         role.assign(next, jobs.isLogHeld());
+        tieredRestart.assigned(next);
     }
 
     /**

@@ -1,11 +1,13 @@
 package io.tidemark.replication.partition;
 
 import io.tidemark.common.port.Backoff;
+import io.tidemark.replication.checkpoint.EmptyLogMarker;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.tier.RestartPoint;
 import io.tidemark.replication.tier.ShardTier;
 import io.tidemark.replication.tier.Transfers;
-import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,13 +17,17 @@ import org.slf4j.LoggerFactory;
 /**
  * Lets a replica whose log lacks the records in remote storage begin after them. That is a follower whose log ends before
  * the leader's begins, or a leader that has nothing and no other replica in sync: its topic is being restored, or all disks
- * with the partition were lost. Owned by the shard.
+ * with the partition were lost. Such a leader waits for the store, unless its {@link EmptyLogMarker} and the epochs show
+ * that the partition has never had a record. Owned by the shard.
  */
 final class TieredRestart {
     private static final Logger LOG = LoggerFactory.getLogger(TieredRestart.class);
 
     /** The longest pause between two attempts; short, since the partition lacks a replica meanwhile. */
     private static final int MAX_PAUSE_MS = 5_000;
+
+    /** How long a leader that needs no answer of the store waits for one. */
+    private static final int PATIENCE_MS = 2_000;
 
     private final LocalReplica local;
     private final CurrentRole role;
@@ -33,6 +39,13 @@ final class TieredRestart {
     /** The leader epoch for which the store is being asked, and the one for which it has nothing. */
     private int askedEpoch = -1;
     private int emptyEpoch = -1;
+
+    /** The last partition epoch in which the replica did not lead, but was known to have all committed records. */
+    private int completeIn = Integer.MIN_VALUE;
+
+    /** What the marker shall say, and whether it is being written. */
+    private int marked = Integer.MIN_VALUE;
+    private boolean isMarking;
 
     /**
      * @param isLogHeld whether a job replaces or truncates the log now
@@ -53,7 +66,12 @@ final class TieredRestart {
 
     /** Suspends a follower's fetches until its log begins where the store tells; after a failure it fetches again. */
     void follow(Follower follower, long leaderStartOffset) {
-        ShardTier tier = Objects.requireNonNull(local.context.tier());
+        ShardTier tier = local.context.tier();
+        if (tier == null) {
+            LOG.error("{} cannot catch up: {}", local.partition, LeaderTiering.NO_STORE);
+            follower.setWaitingForStore(true);
+            return;
+        }
         int leaderEpoch = follower.leaderEpoch();
         Runnable fetchAgain = () -> later(tier, () -> {
             follower.setWaitingForStore(false);
@@ -75,26 +93,65 @@ final class TieredRestart {
 
     /** Returns whether the replica may lead now; otherwise it asks the store, and applies the registration again. */
     boolean mayLead(PartitionRegistration next) {
-        ShardTier tier = local.context.tier();
-        int leaderEpoch = next.leaderEpoch();
-        if (tier == null || !local.log.config().tiering().isOn() || local.log.logEndOffset() > 0
-                || leaderEpoch == 0
-                || next.isr().size() > 1 || leaderEpoch == emptyEpoch)
+        if (!isEmptyAndTiered())
             return true;
-        if (askedEpoch != leaderEpoch)
-            ask(tier, leaderEpoch);
+        int leaderEpoch = next.leaderEpoch();
+        if (leaderEpoch == 0 || next.isr().size() > 1 || leaderEpoch == emptyEpoch) {
+            mark(leaderEpoch);
+            return true;
+        }
+        if (askedEpoch != leaderEpoch) {
+            askedEpoch = leaderEpoch;
+            EmptyLogMarker marker = marker();
+            local.context.onIo(() -> {
+                OptionalInt ledEpoch = marker.read();
+                local.context.shard().execute(() -> examine(next,
+                        ledEpoch.isPresent() && hasMissedNothing(ledEpoch.getAsInt(), next)));
+            });
+        }
         return false;
     }
 
+    private void examine(PartitionRegistration next, boolean isKnownEmpty) {
+        ShardTier tier = local.context.tier();
+        int leaderEpoch = next.leaderEpoch();
+        if (askedEpoch != leaderEpoch || role.isOffline())
+            return;
+        if (tier != null && isKnownEmpty)
+            crossCheck(tier, leaderEpoch);
+        else if (tier != null)
+            ask(tier, leaderEpoch);
+        else if (isKnownEmpty)
+            leadEmpty(leaderEpoch);
+        else
+            LOG.error("{} has no records here, and cannot be led: {}", local.partition,
+                    LeaderTiering.NO_STORE);
+    }
+
+    /** Leads unless the store contradicts the marker in time, as it does for a disk that was restored from a backup. */
+    private void crossCheck(ShardTier tier, int leaderEpoch) {
+        AtomicBoolean isDecided = new AtomicBoolean();
+        Consumer<Boolean> decide = hasRecords -> {
+            if (isDecided.getAndSet(true) || askedEpoch != leaderEpoch || role.isOffline())
+                return;
+            if (hasRecords)
+                ask(tier, leaderEpoch);
+            else
+                leadEmpty(leaderEpoch);
+        };
+        tier.shard().schedule(PATIENCE_MS, () -> decide.accept(false));
+        tier.transfers().run(() -> RestartPoint.hasRecords(tier.store(), local.partition), decide,
+                _ -> decide.accept(false));
+    }
+
     private void ask(ShardTier tier, int leaderEpoch) {
-        askedEpoch = leaderEpoch;
         Runnable askAgain = () -> later(tier, () -> {
             if (askedEpoch == leaderEpoch)
                 askedEpoch = -1;
             if (isWaitingToLead(leaderEpoch))
                 proceed.run();
         });
-        tier.transfers().run(() -> RestartPoint.ofLeader(tier.store(), local.partition, leaderEpoch),
+        tier.transfers().run(() -> RestartPoint.ofLeader(tier, local.partition, leaderEpoch),
                 found -> {
                     if (isWaitingToLead(leaderEpoch))
                         lead(leaderEpoch, found);
@@ -115,9 +172,65 @@ final class TieredRestart {
                     local.partition, found.offset());
             restart(found);
         } else {
-            emptyEpoch = leaderEpoch;
-            proceed.run();
+            leadEmpty(leaderEpoch);
         }
+    }
+
+    private void leadEmpty(int leaderEpoch) {
+        emptyEpoch = leaderEpoch;
+        if (isWaitingToLead(leaderEpoch))
+            proceed.run();
+    }
+
+    // ---- evidence that the partition is empty
+
+    /** Takes note of a registration that was just assigned. */
+    void assigned(PartitionRegistration next) {
+        int self = local.context.brokerId();
+        if (!isEmptyAndTiered() || next.isLedBy(self))
+            return;
+        if (next.isr().contains(self)
+                || local.context.cluster().isEligibleIn(local.partition, next.partitionEpoch(), self))
+            completeIn = next.partitionEpoch();
+        if (next.hasLeader() && next.isr().contains(self))
+            mark(EmptyLogMarker.FOLLOWER);
+    }
+
+    private boolean isEmptyAndTiered() {
+        return local.log.config().tiering().isOn() && local.log.logEndOffset() == 0;
+    }
+
+    /**
+     * Returns whether no other replica can have committed a record since the marker was written. A broker that restarts
+     * skips the epoch in which the partition had no leader.
+     */
+    private boolean hasMissedNothing(int ledEpoch, PartitionRegistration next) {
+        int skipped = next.replicas().size() == 1 ? 1 : 0;
+        return next.partitionEpoch() == completeIn + 1
+                || (ledEpoch != EmptyLogMarker.FOLLOWER && next.leaderEpoch() <= ledEpoch + 1 + skipped);
+    }
+
+    private EmptyLogMarker marker() {
+        return new EmptyLogMarker(local.log.state().environment().disk(), local.log.directory(),
+                local.partition.topicId());
+    }
+
+    private void mark(int ledEpoch) {
+        if (marked == ledEpoch)
+            return;
+        marked = ledEpoch;
+        if (!isMarking)
+            writeMarker(ledEpoch);
+    }
+
+    private void writeMarker(int ledEpoch) {
+        EmptyLogMarker marker = marker();
+        isMarking = true;
+        local.context.onIo(() -> marker.write(ledEpoch), _ -> {
+            isMarking = false;
+            if (marked != ledEpoch)
+                writeMarker(marked);
+        });
     }
 
     // ---- both

@@ -10,6 +10,7 @@ import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.DamagedLogException;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
+import io.tidemark.replication.tier.RemotePartition.LocalLog;
 import io.tidemark.replication.tier.Transfers.Work;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,13 +23,17 @@ import org.slf4j.LoggerFactory;
 /**
  * The remote part of a partition's log while this broker leads it, in one leader epoch. It reads from the store what is
  * there, and then takes one step at a time, the most urgent first: it expires segments, deletes their objects, uploads
- * closed segments, and compacts. Owned by the shard.
+ * closed segments, and compacts. While another writer owns the partition in the store, it only reads there. Owned by the
+ * shard.
  */
 public final class LeaderTier {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderTier.class);
 
     /** How long a step waits for its turn, for the limit of uploads, or for the end of a move, in milliseconds. */
     private static final long TURN_MS = 500;
+
+    /** A leader that was just replaced is refused as well, so only a refusal that repeats is logged. */
+    private static final int REFUSALS_UNTIL_LOGGED = 2;
 
     /** The replica that leads. Called on the shard. */
     public interface Replica {
@@ -60,6 +65,9 @@ public final class LeaderTier {
     private boolean isOver;
     private boolean isTopicDeleted;
 
+    /** How often in a row the store has shown another owner. While it does, {@link #remote} is only for readers. */
+    private int refusals;
+
     /** Whether the store is known to have nothing of a topic that does not use it. */
     private boolean isCleared;
 
@@ -75,7 +83,7 @@ public final class LeaderTier {
             Replica replica) {
         this.shared = shared;
         this.partition = partition;
-        this.objects = new RemotePartition(shared.store(), partition, leaderEpoch);
+        this.objects = new RemotePartition(shared.store(), shared.writer(), partition, leaderEpoch);
         this.cleaner = new RemoteCleaner(shared, partition, objects);
         this.replica = replica;
         this.backoff = Transfers.backoff(shared.randomness());
@@ -118,7 +126,7 @@ public final class LeaderTier {
     private void finish() {
         cleaner.abort();
         if (isTopicDeleted)
-            shared.transfers().run(this::clear, _ -> {}, _ -> {});
+            shared.transfers().run(clear(), _ -> {}, _ -> {});
     }
 
     // ---- steps
@@ -133,11 +141,11 @@ public final class LeaderTier {
                 stepIn(TURN_MS);
             else if (!replica.log().config().tiering().isOn())
                 stepWhileOff();
-            else if (remote == null)
+            else if (remote == null || refusals > 0)
                 load();
             else
                 step(remote);
-        } catch (DamagedLogException e) {
+        } catch (DamagedLogException | ReplacedLeaderException e) {
             failed(e);
         } catch (LogOfflineException failed) {
             stepIn(shared.intervalMs()); // the replica finds it out by itself
@@ -145,7 +153,8 @@ public final class LeaderTier {
         setPending(isOver ? 0 : uncopiedBytes());
     }
 
-    private void step(RemoteLog known) throws DamagedLogException {
+    private void step(RemoteLog known) throws DamagedLogException, ReplacedLeaderException {
+        shared.writer().requireNotReplaced();
         replica.log().setCopiedUpTo(known.endOffset());
         RemoteLog kept = expire(known);
         if (!kept.equals(known)) {
@@ -182,7 +191,7 @@ public final class LeaderTier {
         cleaner.abort();
         completeDeletes();
         if (!isCleared && replica.log().config().tiering().isDeletedWhenOff())
-            transfer(this::clear, () -> {
+            transfer(clear(), () -> {
                 remote = null;
                 isCleared = true;
             });
@@ -235,7 +244,7 @@ public final class LeaderTier {
     }
 
     private void succeeded(RemoteLog now, Runnable onSuccess) {
-        if (!hasJustDeleted)
+        if (!hasJustDeleted || refusals > 0)
             recovered();
         remote = now;
         replica.log().setCopiedUpTo(now.endOffset());
@@ -245,10 +254,34 @@ public final class LeaderTier {
     }
 
     private void failed(IOException cause) {
-        problem = StoreHealth.describe(cause);
+        String described = StoreHealth.describe(cause);
+        if (cause instanceof DamagedObjectException && !described.equals(problem))
+            LOG.error("{}: failed to use the remote storage: {}", partition, described);
+        problem = described;
+        if (cause instanceof ReplacedLeaderException)
+            refused();
         if (cause instanceof DamagedLogException damaged)
             replica.damaged(damaged.damage());
         stepIn(backoff.nextMs());
+    }
+
+    /** Stops deleting local segments, and lets consumers read what the store has before them. */
+    private void refused() {
+        if (++refusals == REFUSALS_UNTIL_LOGGED)
+            LOG.error(
+                    "{}: uploads and deletions in the remote storage are suspended, and all segments stay on the"
+                            + " disks: {}",
+                    partition, problem);
+        replica.log().setCopiedUpTo(0);
+        cleaner.abort();
+        long localStartOffset = replica.log().logStartOffset();
+        shared.transfers().run(() -> objects.view(localStartOffset), view -> {
+            if (isOver || refusals == 0 || view.isEmpty()
+                    || localStartOffset != replica.log().logStartOffset())
+                return;
+            remote = view.get();
+            replica.changed();
+        }, _ -> {});
     }
 
     // ---- the kinds of steps
@@ -258,13 +291,17 @@ public final class LeaderTier {
         epochs.copyFrom(replica.log().state().epochs);
         long endOffset = replica.log().logEndOffset();
         isCleared = false;
-        transfer(() -> objects.load(found -> found.commonWith(epochs, epochStartOffset, endOffset)),
-                () -> {});
+        LocalLog local = new LocalLog(replica.log().logStartOffset(), endOffset, epochs);
+        transfer(() -> objects.load(local, found -> found.commonWith(epochs, epochStartOffset, endOffset)),
+                () -> refusals = 0);
     }
 
-    private RemoteLog clear() throws IOException {
-        objects.deleteAll();
-        return RemoteLog.EMPTY;
+    private Work<RemoteLog> clear() {
+        long localStartOffset = replica.log().logStartOffset();
+        return () -> {
+            objects.deleteAll(localStartOffset);
+            return RemoteLog.EMPTY;
+        };
     }
 
     private RemoteLog expire(RemoteLog known) {

@@ -1,5 +1,6 @@
 package io.tidemark.replication.tier;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,6 +13,7 @@ import org.apache.kafka.common.Uuid;
  * <pre>
  *   topics/TOPIC/TOPICID/PARTITION/
  *       leader-LEADEREPOCH                       who may write: the last one
+ *       owner                                    a copy of that one ({@link PartitionClaim})
  *       manifest-LEADEREPOCH-NUMBER              the segments; the last one counts
  *       diverged-LEADEREPOCH-NUMBER              segments whose history an unclean election has ended
  *       BASEOFFSET-LEADEREPOCH-UNIQUE.log        batches of a segment
@@ -24,6 +26,7 @@ public final class ObjectNames {
     public static final String TOPICS = "topics/";
 
     static final String LEADER = "leader-";
+    static final String OWNER = "owner";
     static final String MANIFEST = "manifest-";
     static final String DIVERGED = "diverged-";
     static final String LOG = ".log";
@@ -78,6 +81,17 @@ public final class ObjectNames {
         Matcher parts = NAME.matcher(name);
         return parts.matches() ? (int) Math.min(FOREIGN, Long.parseLong(parts.replaceFirst("$1$2$3")))
                 : FOREIGN;
+    }
+
+    /** Returns whether a name is that of one of a segment's objects. */
+    static boolean isOfSegment(String name) {
+        return name.startsWith("0") && epochOf(name) != FOREIGN;
+    }
+
+    /** Returns the base offset in the name of a segment's object. */
+    static long baseOffsetOf(String name) {
+        return new BigInteger(name.substring(0, name.indexOf('-'))).min(BigInteger.valueOf(Long.MAX_VALUE))
+                .longValue();
     }
 
     /** Unlike a format, this has the same digits in every locale. */

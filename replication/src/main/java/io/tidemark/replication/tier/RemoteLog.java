@@ -86,6 +86,18 @@ public record RemoteLog(long startOffset, List<RemoteSegment> segments, CleanedP
         return low;
     }
 
+    /**
+     * Returns whether an object of a segment that is not listed here is known to be redundant: its records have expired,
+     * or are in a listed segment. Those of a later epoch than that of its uploader are other records.
+     */
+    boolean supersedes(String object) {
+        long offset = ObjectNames.baseOffsetOf(object);
+        if (offset < startOffset)
+            return true;
+        List<RemoteSegment> listed = offset < endOffset() ? between(offset, offset + 1) : List.of();
+        return !listed.isEmpty() && leaderEpochsOf(listed).epochFor(offset) <= ObjectNames.epochOf(object);
+    }
+
     // ---- leader epochs
 
     /** Returns the leader epoch of the record at an offset. */
@@ -189,6 +201,12 @@ public record RemoteLog(long startOffset, List<RemoteSegment> segments, CleanedP
             start = oldest.endOffset();
         }
         return startingAt(start);
+    }
+
+    /** Returns the part that precedes a local log. */
+    RemoteLog before(long localStartOffset) {
+        return startOffset >= localStartOffset ? new RemoteLog(localStartOffset, List.of())
+                : endingAt(localStartOffset);
     }
 
     /** Removes the records from {@code offset} on. */

@@ -3,10 +3,11 @@ package io.tidemark.replication.tier;
 import static io.tidemark.replication.tier.ObjectNames.DIVERGED;
 import static io.tidemark.replication.tier.ObjectNames.LEADER;
 import static io.tidemark.replication.tier.ObjectNames.MANIFEST;
+import static io.tidemark.replication.tier.ObjectNames.OWNER;
 import static io.tidemark.replication.tier.ObjectNames.epochOf;
 
+import io.tidemark.replication.checkpoint.LeaderEpochs;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -21,16 +22,37 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes the objects of one partition as its leader, in one leader epoch. A change counts when its manifest is stored and
  * no later leader had begun by then; only after that is anything deleted. A successor begins first and reads then, so it
- * finds each change that has counted. Used by one thread at a time; blocks.
+ * finds each change that has counted. That no manifest lists a segment is never enough to delete it: its records must be
+ * known to be elsewhere, or to have expired. Used by one thread at a time; blocks.
  */
 public final class RemotePartition {
     private static final Logger LOG = LoggerFactory.getLogger(RemotePartition.class);
-    private static final byte[] EMPTY_OBJECT = {'{', '}'};
+    private static final int CLAIM_OBJECTS = 2;
+
+    /** The leader's own log when it begins. */
+    public record LocalLog(long startOffset, long endOffset, LeaderEpochs epochs) {
+        /** Returns the log of a leader that has no records, and continues after all that the store has. */
+        public static LocalLog none() {
+            return new LocalLog(Long.MAX_VALUE, Long.MAX_VALUE, new LeaderEpochs());
+        }
+
+        boolean isNone() {
+            return startOffset == Long.MAX_VALUE;
+        }
+
+        /** As {@link RemoteLog#supersedes}. */
+        boolean supersedes(String object) {
+            long offset = ObjectNames.baseOffsetOf(object);
+            return offset >= startOffset && offset < endOffset && epochs.epochFor(offset) <= epochOf(object);
+        }
+    }
 
     private final ObjectStore store;
     private final TopicIdPartition partition;
     private final int leaderEpoch;
     private final String folder;
+    private final PartitionClaim claim;
+    private LocalLog local = LocalLog.none();
 
     /** The number of the next manifest of this leader epoch. */
     private long nextNumber;
@@ -45,11 +67,13 @@ public final class RemotePartition {
     /** Whether a request has failed, so that only a listing shows which objects there are. */
     private boolean mayHaveOrphans;
 
-    public RemotePartition(ObjectStore store, TopicIdPartition partition, int leaderEpoch) {
+    public RemotePartition(ObjectStore store, StoreWriter writer, TopicIdPartition partition,
+            int leaderEpoch) {
         this.store = store;
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
         this.folder = ObjectNames.folderOf(partition);
+        this.claim = new PartitionClaim(store, writer, folder, leaderEpoch);
     }
 
     String folder() {
@@ -62,33 +86,43 @@ public final class RemotePartition {
      * manifest of this epoch, so that one which an earlier leader still writes never counts.
      *
      * @param usable returns the part of what is there that this leader continues
-     * @throws ReplacedLeaderException if a later leader has begun
+     * @throws ReplacedLeaderException if a later leader or another cluster owns the partition
+     * @throws DamagedObjectException if the manifest is lost or damaged
      */
-    public RemoteLog load(UnaryOperator<RemoteLog> usable) throws IOException {
-        PartitionFolder listing = begin();
-        RemoteLog found = listing.log();
-        RemoteLog log = usable.apply(found);
-        if (!found.isEmpty() && log.endOffset() < found.endOffset())
-            keepDiverged(new RemoteLog(log.endOffset(), found.segmentsFrom(log.endOffset())));
-        save(log);
-        obsolete.clear();
-        mayHaveOrphans = listing.names().size() > 1;
-        return log;
+    public RemoteLog load(LocalLog own, UnaryOperator<RemoteLog> usable) throws IOException {
+        try {
+            PartitionFolder listing = begin(own.isNone());
+            RemoteLog found = new FolderRepair(partition, listing).withLaterSegments(listing.log(),
+                    own.startOffset);
+            RemoteLog log = usable.apply(found);
+            if (!found.isEmpty() && log.endOffset() < found.endOffset())
+                keepDiverged(new RemoteLog(log.endOffset(), found.segmentsFrom(log.endOffset())));
+            save(log);
+            local = own;
+            obsolete.clear();
+            mayHaveOrphans = listing.names().size() > CLAIM_OBJECTS;
+            return log;
+        } catch (DamagedObjectException e) {
+            throw new DamagedObjectException(
+                    e.getMessage() + "; put the object back, or run 'tidemark tier repair "
+                            + partition.topic() + "'");
+        }
     }
 
-    private PartitionFolder begin() throws IOException {
-        store.put(folder + ObjectNames.leader(leaderEpoch), Contents.of(ByteBuffer.wrap(EMPTY_OBJECT)));
-        PartitionFolder listing = PartitionFolder.list(store, folder, "");
-        requireLeader(listing);
+    private PartitionFolder begin(boolean mayRestore) throws IOException {
+        PartitionFolder listing = claim.acquire(mayRestore).withAllManifests();
         listing.last(MANIFEST).filter(last -> epochOf(last) == leaderEpoch)
                 .ifPresent(last -> nextNumber = Math.max(nextNumber, ObjectNames.numberOf(last) + 1));
         return listing;
     }
 
-    private void requireLeader(PartitionFolder listing) throws ReplacedLeaderException {
-        Optional<String> last = listing.last(LEADER);
-        if (last.isPresent() && epochOf(last.get()) > leaderEpoch)
-            throw new ReplacedLeaderException(folder + last.get());
+    /**
+     * Reads what precedes the leader's own log, without a claim and without writing anything. Whoever owns the partition
+     * now, these records were uploaded before the two parted. Returns nothing if the store does not reach that far.
+     */
+    Optional<RemoteLog> view(long localStartOffset) throws IOException {
+        RemoteLog log = PartitionFolder.manifests(store, folder).log().before(localStartOffset);
+        return log.endOffset() == localStartOffset ? Optional.of(log) : Optional.empty();
     }
 
     /** Lists segments that this leader does not use in a manifest of their own, so that an operator can find them. */
@@ -108,6 +142,7 @@ public final class RemotePartition {
      * @param unique distinguishes it from other attempts
      */
     RemoteSegment upload(SegmentCopy segment, int unique) throws IOException {
+        claim.requireOwner();
         try {
             return segment.upload(store, folder,
                     ObjectNames.segment(segment.baseOffset(), leaderEpoch, unique));
@@ -126,7 +161,7 @@ public final class RemotePartition {
         String name = ObjectNames.numbered(MANIFEST, leaderEpoch, nextNumber++);
         try {
             Manifest.write(store, folder + name, partition, log);
-            requireLeader(PartitionFolder.list(store, folder, LEADER));
+            claim.requireLast();
         } catch (IOException e) {
             mayHaveOrphans = true;
             throw e;
@@ -162,15 +197,23 @@ public final class RemotePartition {
     }
 
     private List<String> findOrphans() throws IOException {
-        PartitionFolder listing = PartitionFolder.list(store, folder, "");
-        requireLeader(listing);
+        claim.requireOwner();
+        PartitionFolder listing = claim.list();
         // A manifest whose upload seemed to fail may be there, and must not be the last one when its segments go.
-        if (!manifest.equals(ObjectNames.numbered(MANIFEST, leaderEpoch, nextNumber - 1)))
+        if (!manifest.equals(ObjectNames.numbered(MANIFEST, leaderEpoch, nextNumber - 1))
+                || !listing.names().contains(manifest))
             save(saved);
         Set<String> kept = listing.listedBy(listing.named(DIVERGED));
         kept.addAll(objectsOf(saved));
         kept.addAll(List.of(manifest, ObjectNames.leader(leaderEpoch)));
-        return ownAndEarlier(listing).stream().filter(each -> !kept.contains(each)).toList();
+        return ownAndEarlier(listing).stream().filter(each -> !kept.contains(each) && isRedundant(each))
+                .toList();
+    }
+
+    private boolean isRedundant(String unlisted) {
+        return !ObjectNames.isOfSegment(unlisted) || epochOf(unlisted) == leaderEpoch
+                || saved.supersedes(unlisted)
+                || local.supersedes(unlisted);
     }
 
     private List<String> ownAndEarlier(PartitionFolder listing) {
@@ -181,21 +224,26 @@ public final class RemotePartition {
      * Deletes all objects, because the topic was deleted or does not use the store any more. A successor that uses it again
      * finds either all of the segments or none.
      */
-    void deleteAll() throws IOException {
-        if (PartitionFolder.list(store, folder, LEADER).names().isEmpty())
+    void deleteAll(long localStartOffset) throws IOException {
+        if (!store.exists(folder + OWNER) && PartitionFolder.list(store, folder, LEADER).names().isEmpty())
             return;
-        List<String> before = new ArrayList<>(ownAndEarlier(begin()));
-        save(RemoteLog.EMPTY);
+        List<String> before = new ArrayList<>(ownAndEarlier(begin(false)));
+        save(new RemoteLog(localStartOffset, List.of()));
         obsolete.clear();
         String leader = ObjectNames.leader(leaderEpoch);
         before.remove(leader);
         delete(before);
         delete(List.of(manifest));
-        delete(List.of(leader));
+        delete(List.of(leader, OWNER));
     }
 
+    /** Deletes manifests first, so that each one that exists has all of its segments. */
     private void delete(Collection<String> names) throws IOException {
-        if (!names.isEmpty())
-            store.delete(names.stream().map(each -> folder + each).toList());
+        for (boolean manifests : List.of(true, false)) {
+            List<String> some = names.stream().filter(each -> each.startsWith(MANIFEST) == manifests)
+                    .map(each -> folder + each).toList();
+            if (!some.isEmpty())
+                store.delete(some);
+        }
     }
 }

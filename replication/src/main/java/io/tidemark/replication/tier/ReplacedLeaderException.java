@@ -2,11 +2,11 @@ package io.tidemark.replication.tier;
 
 import java.io.IOException;
 
-/** A later leader of the partition has written into the store, so this one must not. */
+/** A later leader, another cluster or a copy of this broker owns the objects, so this broker must not change them. */
 public final class ReplacedLeaderException extends IOException {
     private static final long serialVersionUID = 1;
 
-    ReplacedLeaderException(String manifest) {
-        super("a later leader has written " + manifest);
+    public ReplacedLeaderException(String message) {
+        super(message);
     }
 }

@@ -29,8 +29,9 @@ public record RestartPoint(long offset, @Nullable ByteBuffer producers) {
     public static Optional<RestartPoint> ofFollower(ObjectStore store, TopicIdPartition partition,
             int leaderEpoch,
             long localStartOffset) throws IOException {
-        PartitionFolder folder = PartitionFolder.manifests(store, ObjectNames.folderOf(partition));
-        if (!folder.names().isEmpty() && folder.leaderEpoch() != leaderEpoch)
+        PartitionFolder folder = PartitionFolder.manifests(store, ObjectNames.folderOf(partition))
+                .withAllManifests();
+        if (folder.leaderEpoch() != leaderEpoch)
             return Optional.empty();
         RemoteLog log = folder.log();
         List<RemoteSegment> before = log.between(localStartOffset - 1, localStartOffset);
@@ -62,10 +63,20 @@ public record RestartPoint(long offset, @Nullable ByteBuffer producers) {
      * the store. The snapshots of producers are dropped: the ends of their transactions are lost, and another cluster gives
      * the same ids to other producers.
      */
-    public static RestartPoint ofLeader(ObjectStore store, TopicIdPartition partition, int leaderEpoch)
+    public static RestartPoint ofLeader(ShardTier tier, TopicIdPartition partition, int leaderEpoch)
             throws IOException {
-        RemoteLog log = new RemotePartition(store, partition, leaderEpoch).load(RemoteLog::withoutProducers);
+        RemoteLog log = new RemotePartition(tier.store(), tier.writer(), partition, leaderEpoch)
+                .load(RemotePartition.LocalLog.none(), RemoteLog::withoutProducers);
         return new RestartPoint(log.endOffset(), null);
+    }
+
+    /** Returns whether the store shows that a partition has had records. Writes nothing. */
+    public static boolean hasRecords(ObjectStore store, TopicIdPartition partition) throws IOException {
+        try {
+            return PartitionFolder.list(store, ObjectNames.folderOf(partition), "").log().endOffset() > 0;
+        } catch (DamagedObjectException unreadable) {
+            return true;
+        }
     }
 
     /** Downloads the snapshot at the end of a segment; returns null if it has none. */

@@ -9,13 +9,15 @@ import java.util.function.LongSupplier;
 /**
  * What the replicas of a shard need for remote storage.
  *
+ * @param writer identifies this broker in the store
  * @param transfers runs uploads, compactions and deletions
  * @param copies limits the uploads of the node
  * @param compactions limits how many compactions in the store the node runs at once; they share the rate of uploads
  * @param keyTableBytes how much memory the table of keys of one compaction may take
  * @param intervalMs how often each leader looks for segments to upload or to delete
  */
-public record ShardTier(Clock clock, Randomness randomness, ObjectStore store, Transfers transfers,
+public record ShardTier(Clock clock, Randomness randomness, ObjectStore store, StoreWriter writer,
+        Transfers transfers,
         BackgroundCopyThrottle copies, BackgroundCopyThrottle compactions, LongSupplier keyTableBytes,
         RemoteReads reads, long intervalMs) {
     public Shard shard() {

@@ -5,6 +5,11 @@
  * of their offsets. Only the partition's leader writes them. Each name has the leader epoch in it, so a leader that was
  * replaced cannot change what its successor has written ({@link io.tidemark.replication.tier.ObjectNames}).
  *
+ * <p>Nothing is deleted or hidden because something is missing. A leader writes only under its
+ * {@link io.tidemark.replication.tier.PartitionClaim}, which carries the token of a
+ * {@link io.tidemark.replication.tier.StoreWriter} and exposes incomplete listings. Segments without a manifest stop it
+ * until {@link io.tidemark.replication.tier.FolderRepair} has listed them again.
+ *
  * <p><b>Structure.</b> {@link io.tidemark.replication.tier.LeaderTier} is the job of a leader: it uploads segments
  * ({@code LocalSegment}), expires them and compacts them ({@code RemoteCompaction}), and stores each result through
  * {@link io.tidemark.replication.tier.RemotePartition}. {@link io.tidemark.replication.tier.RemoteReads} serves

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Fails operations of another store, as set by a test or drawn from a seed: before they take effect, after it, or after
@@ -29,6 +30,8 @@ public final class FaultyStore implements ObjectStore {
     private int remainingOutage;
     private boolean isDown;
     private long failures;
+    private int shortListings;
+    private UnaryOperator<List<StoredObject>> shortening = UnaryOperator.identity();
 
     public FaultyStore(ObjectStore store, long seed) {
         this.store = store;
@@ -56,8 +59,30 @@ public final class FaultyStore implements ObjectStore {
         isDown = true;
     }
 
+    /** Lets the next {@code count} listings succeed with only those objects that a function leaves. */
+    public synchronized void shortenListings(int count, UnaryOperator<List<StoredObject>> leaves) {
+        shortListings = count;
+        shortening = leaves;
+    }
+
+    /** Returns a listing without the last of its manifests. */
+    public static List<StoredObject> withoutNewestManifest(List<StoredObject> listing) {
+        List<StoredObject> left = new ArrayList<>(listing);
+        listing.stream().filter(each -> each.name().contains("/" + ObjectNames.MANIFEST))
+                .reduce((_, later) -> later).ifPresent(left::remove);
+        return left;
+    }
+
+    private synchronized List<StoredObject> shortened(List<StoredObject> listing) {
+        if (shortListings == 0)
+            return listing;
+        shortListings--;
+        return shortening.apply(listing);
+    }
+
     /** Ends all faults, present and future. */
     public synchronized void heal() {
+        shortListings = 0;
         failOneIn = 0;
         outageOneIn = 0;
         remainingOutage = 0;
@@ -89,7 +114,7 @@ public final class FaultyStore implements ObjectStore {
         List<StoredObject> found = new ArrayList<>();
         if (fault.effect() != Effect.NONE)
             store.list(prefix, found::add);
-        found.subList(0, fault.share(found.size())).forEach(sink);
+        shortened(found.subList(0, fault.share(found.size()))).forEach(sink);
         fault.raise("listing of " + prefix);
     }
 

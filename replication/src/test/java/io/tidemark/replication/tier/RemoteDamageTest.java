@@ -213,7 +213,7 @@ class RemoteDamageTest {
 
     @Test
     void anObjectThatALaterLeaderMayHaveDeletedIsNotReported() throws IOException {
-        new RemotePartition(replica.store, it.partition.id(), 2).load(found -> found);
+        replica.claim(2);
         replica.store.delete(List.of(name(ObjectNames.LOG)));
         assertThat(errorAt(segment().baseOffset())).isEqualTo(Errors.NONE);
         assertNothingIsReported();

@@ -204,9 +204,7 @@ class RemoteStorageTest {
 
     /** Stores that all records below an offset were deleted, as a leader does before it deletes its own. */
     private void storeEmptyLog(int leaderEpoch, long startOffset) throws IOException {
-        RemotePartition objects = new RemotePartition(replica.store, it.partition.id(), leaderEpoch);
-        objects.load(found -> found);
-        objects.save(new RemoteLog(startOffset, List.of()));
+        replica.claim(leaderEpoch).save(new RemoteLog(startOffset, List.of()));
     }
 
     @Test
@@ -250,7 +248,7 @@ class RemoteStorageTest {
     void aReplacedLeaderKeepsWhatItsSuccessorHasNotSeenInTheStore() throws IOException {
         replica.lead(1);
         it.passMs(10);
-        new RemotePartition(replica.store, it.partition.id(), 2).load(found -> found);
+        replica.claim(2);
         replica.write(100);
         replica.settle();
         assertThat(it.log.logStartOffset()).isZero();
@@ -264,8 +262,7 @@ class RemoteStorageTest {
     void aManifestThatAReplacedLeaderStillWritesDoesNotCount() throws IOException {
         replica.lead(1);
         it.passMs(10);
-        RemotePartition replaced = new RemotePartition(replica.store, it.partition.id(), 1);
-        replaced.load(found -> found);
+        RemotePartition replaced = replica.claim(1);
         it.lead(2, 1);
         it.passMs(10);
         assertThatThrownBy(() -> replaced.save(new RemoteLog(70, List.of())))

@@ -2,6 +2,7 @@ package io.tidemark.replication.tier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Retention;
@@ -54,9 +55,13 @@ final class TieredReplica {
     /** The store without faults, and as the replica has it. */
     final ObjectStore store;
     final FaultyStore faulty;
+    final FakeWriter writer;
     final OneReplica it;
     long keyTableBytes = 1 << 20;
     long cacheBytes = 1 << 20;
+
+    /** Whether the next process has the settings of the store. */
+    boolean hasStore = true;
     private int lives;
 
     TieredReplica(LogConfig config) {
@@ -65,7 +70,12 @@ final class TieredReplica {
 
     /** Creates a replica with an empty disk, and a store that another one may have used. */
     TieredReplica(LogConfig config, ObjectStore store, long seed) {
+        this(config, store, seed, new FakeWriter("cluster", "broker"));
+    }
+
+    TieredReplica(LogConfig config, ObjectStore store, long seed, FakeWriter writer) {
         this.store = store;
+        this.writer = writer;
         faulty = new FaultyStore(store, seed);
         it = new OneReplica(config, 1, DIRECTORIES, this::withStore);
     }
@@ -82,6 +92,8 @@ final class TieredReplica {
     }
 
     private ReplicaContext withStore(OneReplica replica, ReplicaContext context) {
+        if (!hasStore)
+            return context;
         try {
             replica.disk.createDirectories(CACHE);
         } catch (IOException e) {
@@ -92,7 +104,7 @@ final class TieredReplica {
         RemoteReads.Settings reads = new RemoteReads.Settings(faulty, health, io,
                 new CacheFiles(replica.disk, CACHE),
                 () -> cacheBytes, unlimited());
-        return context.with(new ShardTier(context.clock(), new SeededRandomness(++lives), faulty,
+        return context.with(new ShardTier(context.clock(), new SeededRandomness(++lives), faulty, writer,
                 new Transfers(context.shard(), io, health), unlimited(), unlimited(), () -> keyTableBytes,
                 new RemoteReads(context.shard(), context.clock(), reads), INTERVAL_MS));
     }
@@ -212,11 +224,33 @@ final class TieredReplica {
     /** Checks that the store has one manifest, its segments, and nothing else. */
     void assertNothingIsLeftOver() throws IOException {
         PartitionFolder folder = folder();
-        List<String> expected = new ArrayList<>(List.of(ObjectNames.leader(folder.leaderEpoch()),
-                folder.last(ObjectNames.MANIFEST).orElseThrow()));
+        List<String> expected = new ArrayList<>(
+                List.of(ObjectNames.OWNER, ObjectNames.leader(folder.leaderEpoch()),
+                        folder.last(ObjectNames.MANIFEST).orElseThrow()));
         for (RemoteSegment each : folder.log().segments())
             expected.addAll(ObjectNames.objectsOf(each));
         assertThat(folder.names()).containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    /** Begins a leader epoch in the store as another leader of this cluster does. */
+    RemotePartition claim(int leaderEpoch) throws IOException {
+        RemotePartition objects = new RemotePartition(store, writer, OneReplica.id(), leaderEpoch);
+        objects.load(new RemotePartition.LocalLog(0, 0, new LeaderEpochs()), found -> found);
+        return objects;
+    }
+
+    /** The names of all objects of segments. */
+    List<String> segmentObjects() throws IOException {
+        return folder().names().stream().filter(ObjectNames::isOfSegment).toList();
+    }
+
+    void delete(List<String> names) throws IOException {
+        store.delete(names.stream().map(each -> FOLDER + each).toList());
+    }
+
+    /** Lets it try again after the longest pause. */
+    void retry() {
+        it.passMs(70_000);
     }
 
     void put(String name) throws IOException {

@@ -186,6 +186,55 @@ class TieredRestartTest {
         assertThat(second.offsetsFrom(0)).isEqualTo(range(0, restored.endOffset()));
     }
 
+    private Errors writeWhileTheStoreIsAway(int leaderEpoch) {
+        second.faulty.takeDown();
+        second.it.lead(leaderEpoch, 1);
+        second.settle();
+        return second.it.produce(1).error();
+    }
+
+    @Test
+    void anEmptyPartitionThatNobodyElseHasLedTakesWritesWhileTheStoreIsAway() {
+        second.lead(0);
+        second.it.restart();
+        assertThat(writeWhileTheStoreIsAway(1)).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void anEmptyFollowerThatWasInSyncTakesWritesWhileTheStoreIsAway() {
+        second.it.follow(2, 0);
+        second.settle();
+        assertThat(writeWhileTheStoreIsAway(1)).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void anEmptyReplicaThatMayHaveMissedALeaderWaitsForTheStore() {
+        second.lead(0);
+        second.it.restart();
+        assertThat(writeWhileTheStoreIsAway(2)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void anEmptyFollowerThatWasAwayWaitsForTheStore() {
+        second.it.follow(2, 0);
+        second.settle();
+        second.it.restart();
+        assertThat(writeWhileTheStoreIsAway(1)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void theStoreOverrulesTheMarkerOfAnEmptyLog() throws IOException {
+        second.it.lead(1, 1, 2);
+        second.faulty.takeDown();
+        second.settle();
+        fillStore();
+        second.it.restart();
+        second.faulty.heal();
+        second.lead(2);
+        second.settle();
+        assertThat(second.it.log.logEndOffset()).isEqualTo(first.remote().endOffset());
+    }
+
     @Test
     void aNewPartitionDoesNotWaitForTheStore() {
         first.faulty.takeDown();

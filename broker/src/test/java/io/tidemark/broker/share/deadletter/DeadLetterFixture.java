@@ -32,6 +32,7 @@ import io.tidemark.replication.request.ProduceResult;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import io.tidemark.replication.tier.CacheFiles;
 import io.tidemark.replication.tier.DirectoryStore;
+import io.tidemark.replication.tier.FakeWriter;
 import io.tidemark.replication.tier.FaultyStore;
 import io.tidemark.replication.tier.ObjectStore;
 import io.tidemark.replication.tier.RemoteReads;
@@ -149,6 +150,7 @@ final class DeadLetterFixture {
         RemoteReads reads = new RemoteReads(context.shard(), context.clock(), new RemoteReads.Settings(remote,
                 health, io, new CacheFiles(remoteDisk, CACHE), () -> 1 << 20, unlimited));
         return context.with(new ShardTier(context.clock(), new SeededRandomness(2), remote,
+                new FakeWriter("cluster", "broker"),
                 new Transfers(context.shard(), io, health), unlimited, unlimited, () -> 1 << 20, reads,
                 1_000));
     }

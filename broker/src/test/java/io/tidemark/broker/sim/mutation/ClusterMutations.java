@@ -121,7 +121,7 @@ public final class ClusterMutations {
     static final List<Mutation> OF_REMOTE_STORAGE = List.of(
             new Mutation("a replaced leader goes on to write into the remote storage",
                     SeedRunner.OfRemoteStorage.class, 188, TIER + "RemotePartition",
-                    "if (last.isPresent() && epochOf", "if (leaderEpoch < 0 && epochOf"),
+                    "claim.requireLast();", ""),
             new Mutation("a new follower does not know the producers before its log",
                     SeedRunner.OfLateRetries.class, 2,
                     TIER + "RestartPoint", "producersOrNone(folder, last)", "null"),

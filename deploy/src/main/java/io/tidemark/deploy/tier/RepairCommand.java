@@ -1,0 +1,220 @@
+package io.tidemark.deploy.tier;
+
+import io.tidemark.broker.catalog.Catalog;
+import io.tidemark.broker.catalog.CatalogTopic;
+import io.tidemark.broker.catalog.WriterLease;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.NodeStatusResult;
+import io.tidemark.cli.health.Wording;
+import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.Table;
+import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.TieredPartition;
+import io.tidemark.replication.tier.DamagedObjectException;
+import io.tidemark.replication.tier.FolderRepair;
+import io.tidemark.replication.tier.FolderRepair.Plan;
+import io.tidemark.replication.tier.ObjectNames;
+import io.tidemark.replication.tier.ObjectStore;
+import io.tidemark.replication.tier.RemoteLog;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Ends the states in which brokers refuse to use the remote storage because they lack evidence. */
+@Command(name = "repair", description = "Rebuilds lost or damaged manifests from the segments in remote storage. Deletes "
+        + "no records.", footer = {"", "Examples:", "  tidemark tier repair --dry-run",
+            "  tidemark tier repair orders",
+            "  tidemark tier repair --take-over"})
+final class RepairCommand extends StoreCommand {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** One thing that was done, or in a dry run would be; the offsets are those of the new manifest, if there is one. */
+    private record Repair(String object, String action, Optional<RemoteLog> log) {}
+
+    @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "These topics; one that the cluster lacks by name or "
+            + "id. Default: all that fail in the cluster.")
+    List<String> named = List.of();
+
+    @Option(names = "--init", description = "Instead, declare that an empty store is the right one, and not a file system "
+            + "that is not mounted.")
+    private boolean initializes;
+
+    @Option(names = "--take-over", description = "Instead, take the failing partitions back from a copy of this cluster "
+            + "that is gone for good. What that one has added is listed as diverged.")
+    private boolean takesOver;
+
+    @Option(names = "--dry-run", description = "Show what would be repaired, but change nothing.")
+    private boolean dryRun;
+
+    @Option(names = "--json", description = "One JSON object a line, for each repair.")
+    private boolean json;
+
+    private final List<Repair> repairs = new ArrayList<>();
+
+    @Override
+    void run(ClusterClient cluster, ObjectStore store) throws CommandException, IOException {
+        if ((initializes && takesOver) || ((initializes || takesOver) && !named.isEmpty()))
+            throw new CommandException("Give only one of --init, --take-over and names of topics");
+        Catalog catalog = new Catalog(store);
+        StoredTopics stored = new StoredTopics(cluster, catalog, problems::add);
+        if (initializes)
+            initialize(catalog);
+        else if (takesOver)
+            takeOver(cluster, catalog, stored);
+        else
+            for (TopicIdPartition each : chosen(cluster, stored))
+                rebuild(store, each);
+        print(spec.commandLine().getOut());
+    }
+
+    private void initialize(Catalog catalog) throws IOException {
+        if (catalog.identity().isPresent())
+            return;
+        if (!dryRun)
+            catalog.initialize(Catalog.randomId(SystemRandomness.INSTANCE));
+        repairs.add(new Repair(Catalog.FOLDER, "initialize", Optional.empty()));
+    }
+
+    // ---- manifests
+
+    private List<TopicIdPartition> chosen(ClusterClient cluster, StoredTopics stored)
+            throws CommandException {
+        Set<String> names = new LinkedHashSet<>(named);
+        if (named.isEmpty())
+            failing(cluster).forEach(each -> names.add(each.getTopic()));
+        Set<String> inCluster = cluster.await(cluster.admin().listTopics().names());
+        List<TopicIdPartition> partitions = new ArrayList<>();
+        for (String name : names) {
+            if (inCluster.contains(name)) {
+                TopicDescription topic = cluster.topic(name);
+                partitions.addAll(partitionsOf(topic.name(), topic.topicId(), topic.partitions().size()));
+            } else {
+                CatalogTopic topic = stored.named(name);
+                partitions.addAll(partitionsOf(topic.name(), topic.topicId(), topic.partitions()));
+            }
+        }
+        return partitions;
+    }
+
+    private static List<TopicIdPartition> partitionsOf(String topic, Uuid id, int count) {
+        return IntStream.range(0, count).mapToObj(each -> new TopicIdPartition(id, each, topic)).toList();
+    }
+
+    private void rebuild(ObjectStore store, TopicIdPartition partition) throws IOException {
+        try {
+            Optional<Plan> plan = FolderRepair.of(store, partition).rebuild();
+            if (plan.isPresent())
+                carryOut(partition, "rebuild", plan.get());
+        } catch (DamagedObjectException e) {
+            problems.add("Left out " + partition.topicPartition() + ": " + e.getMessage()
+                    + "; put that object back, or move it out of the store to go on without it");
+        }
+    }
+
+    private void carryOut(TopicIdPartition partition, String action, Plan plan) throws IOException {
+        if (!dryRun)
+            plan.change().run();
+        repairs.add(new Repair(ObjectNames.folderOf(partition), action, Optional.of(plan.log())));
+    }
+
+    /** Returns the partitions whose leaders report a problem with the store. */
+    private List<TieredPartition> failing(ClusterClient cluster) throws CommandException {
+        List<TieredPartition> failing = new ArrayList<>();
+        cluster.nodeStatusClient().ask(cluster.await(cluster.admin().describeCluster().nodes()),
+                NodeStatusRequest.newBuilder().setIncludeTiers(true).build(), TIMEOUT)
+                .forEach((node, result) -> {
+                    if (!(result instanceof NodeStatusResult.Answered answer)) {
+                        problems.add("Broker " + node.id() + " does not report its partitions");
+                        return;
+                    }
+                    answer.status().getRemoteStorage().getPartitionsList().stream()
+                            .filter(each -> !each.getProblem().isEmpty()).forEach(failing::add);
+                });
+        return failing;
+    }
+
+    // ---- taking over
+
+    /** The leases go last, and only if nothing was left out: without them the brokers write again. */
+    private void takeOver(ClusterClient cluster, Catalog catalog, StoredTopics stored)
+            throws CommandException, IOException {
+        List<TieredPartition> failing = failing(cluster);
+        for (TieredPartition each : failing) {
+            TopicIdPartition partition = new TopicIdPartition(cluster.topic(each.getTopic()).topicId(),
+                    each.getPartition(), each.getTopic());
+            Optional<WriterLease> owner = stored.runningOwnerOf(ObjectNames.folderOf(partition));
+            if (owner.isEmpty())
+                carryOut(partition, "take over",
+                        FolderRepair.of(catalog.store(), partition).takeOver(each.getLocalStartOffset()));
+            else
+                problems.add(
+                        "Left out %s: its owner, broker %d of the cluster %s, counts as running for another %s"
+                                .formatted(partition.topicPartition(), owner.get().brokerId(),
+                                        owner.get().clusterId(),
+                                        Wording.duration(
+                                                owner.get().remainingMs(SystemClock.INSTANCE.wallMs()))));
+        }
+        if (problems.isEmpty())
+            releaseLeases(catalog, cluster.await(cluster.admin().describeCluster().clusterId()));
+    }
+
+    private void releaseLeases(Catalog catalog, String clusterId) throws IOException {
+        for (Map.Entry<String, WriterLease> each : catalog.leases(damage -> problems.add(damage.getMessage()))
+                .entrySet()) {
+            WriterLease lease = each.getValue();
+            if (!lease.clusterId().equals(clusterId) || lease.remainingMs(SystemClock.INSTANCE.wallMs()) > 0)
+                continue;
+            if (!dryRun)
+                catalog.store().delete(List.of(each.getKey()));
+            repairs.add(new Repair(each.getKey(), "release", Optional.empty()));
+        }
+    }
+
+    // ---- the result
+
+    private void print(PrintWriter out) {
+        if (json) {
+            printJson(new JsonLines(out));
+        } else if (repairs.isEmpty()) {
+            out.println(dryRun ? "Nothing would be repaired" : "Nothing was repaired");
+        } else {
+            out.println(dryRun ? "This would repair:" : "Repaired; the brokers try again within a minute:");
+            Table table = new Table("WHERE", "ACTION", "REMOTE OFFSETS", "SEGMENTS");
+            repairs.forEach(each -> table.row(each.object, each.action,
+                    each.log.filter(log -> !log.isEmpty())
+                            .map(log -> log.startOffset() + "-" + (log.endOffset() - 1))
+                            .orElse(null),
+                    each.log.map(RemoteLog::segmentCount).orElse(null)));
+            table.print(out, "  ");
+        }
+    }
+
+    private void printJson(JsonLines lines) {
+        repairs.forEach(each -> lines.line(line -> {
+            line.writeStringField("object", each.object);
+            line.writeStringField("action", each.action);
+            if (each.log.isPresent()) {
+                line.writeNumberField("remoteStartOffset", each.log.get().startOffset());
+                line.writeNumberField("remoteEndOffset", each.log.get().endOffset());
+                line.writeNumberField("remoteSegments", each.log.get().segmentCount());
+            }
+            line.writeBooleanField("dryRun", dryRun);
+        }));
+    }
+}

@@ -1,0 +1,40 @@
+package io.tidemark.replication.tier;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** A writer whose registration in the store is valid until a test replaces it. */
+public final class FakeWriter implements StoreWriter {
+    private final Token token;
+    private final AtomicBoolean isReplaced = new AtomicBoolean();
+
+    public FakeWriter(String clusterId, String writerId) {
+        token = new Token(clusterId, writerId, writerId);
+    }
+
+    /** Sets whether a copy of the broker has taken its place. */
+    void setReplaced(boolean replaced) {
+        isReplaced.set(replaced);
+    }
+
+    @Override
+    public Token verify() throws ReplacedLeaderException {
+        requireNotReplaced();
+        return token;
+    }
+
+    @Override
+    public void requireNotReplaced() throws ReplacedLeaderException {
+        if (isReplaced.get())
+            throw new ReplacedLeaderException("a copy has taken its place");
+    }
+
+    @Override
+    public boolean isOwn(Token other) {
+        return other.equals(token);
+    }
+
+    @Override
+    public boolean isOfAnotherCluster(Token other) {
+        return !other.clusterId().equals(token.clusterId());
+    }
+}

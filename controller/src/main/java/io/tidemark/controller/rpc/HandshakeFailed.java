@@ -17,11 +17,17 @@ final class HandshakeFailed extends RemotingException {
     static HandshakeFailed of(@Nullable Throwable cause) {
         Throwable failure = cause instanceof DecoderException ? cause.getCause() : cause;
         if (failure instanceof SSLException)
-            return new HandshakeFailed("the TLS handshake failed (" + failure.getMessage()
+            return new HandshakeFailed("the TLS handshake failed (" + rootCause(failure).getMessage()
                     + "); check ssl.keystore.* and ssl.truststore.* of the controller listener on both nodes");
         return new HandshakeFailed(
                 "it closed the connection during the handshake, and its log has the reason; check"
                         + " that both nodes use the same protocol for the controller listener in"
                         + " listener.security.protocol.map, and with TLS that it trusts this node's certificate");
+    }
+
+    /** The TLS engine wraps the reason why a certificate is not trusted. */
+    private static Throwable rootCause(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return cause == null ? failure : rootCause(cause);
     }
 }

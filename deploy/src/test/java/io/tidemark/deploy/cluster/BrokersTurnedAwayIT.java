@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,8 +53,12 @@ class BrokersTurnedAwayIT {
     }
 
     private static boolean serves(ServerProcess process) {
+        return says(process, "Node 7 serves");
+    }
+
+    private static boolean says(ServerProcess process, String text) {
         try {
-            return process.output().contains("Node 7 serves");
+            return process.output().contains(text);
         } catch (IOException e) {
             throw new AssertionError(e);
         }
@@ -71,6 +77,29 @@ class BrokersTurnedAwayIT {
             assertThat(foreign.awaitEnd()).isEqualTo(1);
             assertThat(foreign.output()).contains("tidemark node: ", "AAAAAAAAAAAAAAAAAAAAAQ",
                     "use the directories of that cluster");
+        }
+    }
+
+    /** With a file of hosts the JVM asks no name server. */
+    @Test
+    void oneWhoseNamesResolveLateWaitsForThemInstead() throws Exception {
+        Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n");
+        Path file = Files.writeString(directory.resolve("late.properties"), """
+                process.roles=broker
+                node.id=7
+                listeners=PLAINTEXT://broker.test:%d
+                controller.quorum.bootstrap.servers=controller.test:%d
+                log.dirs=%s
+                """.formatted(FreePorts.take(1).getFirst(), cluster.controllerPort(1),
+                directory.resolve("late")));
+        try (ServerProcess late = ServerProcess.start(List.of(LAUNCHER.toString(), "node", file.toString()),
+                Map.of("TIDEMARK_OPTS", "-Djdk.net.hosts.file=" + hosts), directory.resolve("late.out"))) {
+            late.await("it waits for its own name", () -> says(late, "Failed to resolve broker.test"));
+            Files.writeString(hosts, "127.0.0.1 broker.test\n", StandardOpenOption.APPEND);
+            late.await("it waits for the controller's", () -> says(late, "controller.test does not resolve"));
+            Files.writeString(hosts, "127.0.0.1 controller.test\n", StandardOpenOption.APPEND);
+            late.await("it serves", () -> serves(late));
+            assertThat(late.isAlive()).isTrue();
         }
     }
 

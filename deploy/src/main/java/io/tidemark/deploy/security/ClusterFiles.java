@@ -64,6 +64,7 @@ public final class ClusterFiles {
     /** The file with the administrator's login. */
     public static final String ADMIN_FILE = "admin.properties";
     private static final String ADMIN_KEY = "admin.pem";
+    private static final String ADMIN_TLS_FILE = "admin-tls.properties";
     private static final String NODE_FILE = "server.properties";
     private static final Duration LOCAL_VALIDITY = Duration.ofDays(30);
     private static final Pattern PASSWORD = Pattern.compile("password=\"([^\"\\\\]+)\"");
@@ -189,13 +190,18 @@ public final class ClusterFiles {
         return quorum;
     }
 
-    /** Without the administrator's file, only the ids tell: a cluster begins with node 1, or with a whole quorum. */
+    /**
+     * The administrator's other files show that a first command has run. Without any, only the ids tell: a cluster
+     * begins with node 1, or with a whole quorum; with both if the authority exists, since it may be that of a running
+     * cluster, and a node without an id is node 1.
+     */
     private boolean looksLikeNewCluster() throws CommandException {
-        if (Files.exists(directory.resolve(ADMIN_FILE)))
+        if (Stream.of(ADMIN_FILE, ADMIN_KEY, ADMIN_TLS_FILE).map(directory::resolve).anyMatch(Files::exists))
             return repeatsFirstCommand();
-        return nodes.stream().anyMatch(node -> node.id() <= 1)
-                || (nodes.size() >= QuorumLine.CONTROLLERS
-                        && !Files.exists(directory.resolve(AUTHORITY_KEY)));
+        boolean hasFirstNode = nodes.stream().anyMatch(node -> node.id() <= 1);
+        boolean hasQuorum = nodes.size() >= QuorumLine.CONTROLLERS;
+        return Files.exists(directory.resolve(AUTHORITY_KEY)) ? hasFirstNode && hasQuorum
+                : hasFirstNode || hasQuorum;
     }
 
     /** Whether these are the nodes that the cluster began with, which the administrator's file lists. */
@@ -232,7 +238,7 @@ public final class ClusterFiles {
                         .withLogin(ADMIN, ScramMechanism.SCRAM_SHA_512.mechanismName(), password).toText());
         write(ADMIN_KEY, "the administrator's key and certificate",
                 () -> authority.issue(name(ADMIN), List.of(), options.validity()).toPem());
-        write("admin-tls.properties",
+        write(ADMIN_TLS_FILE,
                 "logs in with that at the brokers' listener, in case the password is lost",
                 () -> ClientConfig.trusting(servers(PlannedNode::brokerPort), SecurityProtocol.SSL, pem)
                         .with(SslConfigs.SSL_KEYSTORE_TYPE_CONFIG, "PEM")

@@ -180,6 +180,17 @@ class SecurityCommandTest {
     }
 
     @Test
+    void theAuthorityAloneDoesNotBeginASecondCluster() throws Exception {
+        run("init", THREE);
+        for (String moved : List.of("node-1", "node-2", "node-3", "admin.properties", "admin.pem"))
+            Files.move(directory.resolve(moved), above.resolve(moved));
+        assertThat(run("init", "kafka-4", "kafka-5", "kafka-6")).isEqualTo(1);
+        Files.delete(directory.resolve("admin-tls.properties"));
+        assertThat(run("init", "kafka-4")).isEqualTo(1);
+        assertThat(files()).doesNotContainKeys("admin.pem", "node-1/server.properties");
+    }
+
+    @Test
     void aFurtherNodeFindsTheControllersAsTheOthersDo() throws Exception {
         run("init", "kafka-1");
         Path first = directory.resolve("node-1/server.properties");

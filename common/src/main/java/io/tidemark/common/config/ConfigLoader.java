@@ -7,6 +7,7 @@ import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.ListenerOverrides;
 import io.tidemark.common.config.key.NodeKeys;
 import io.tidemark.common.config.key.Parsed;
+import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.config.key.Status;
 import io.tidemark.common.config.key.TieringKeys;
 import io.tidemark.common.port.Disk;
@@ -127,7 +128,7 @@ public final class ConfigLoader {
         List<Voter> voters = new VoterParser(values, crossProblems).read(listeners);
         new CrossChecks(values, crossProblems).run();
         state.addIndependentProblems(crossProblems);
-        if (state.problems.isEmpty())
+        if (crossProblems.isEmpty() && state.hasValidListenerKeys())
             state.refuseIgnoredRestrictions(values, listeners);
         new DirectoryNameCheck(disk).check(values, state.problems, state.warnings);
         if (!state.problems.isEmpty())
@@ -259,6 +260,12 @@ public final class ConfigLoader {
                     .forEach(problems::add);
         }
 
+        boolean hasValidListenerKeys() {
+            return Stream.of(ListenerKeys.PROCESS_ROLES, ListenerKeys.LISTENERS,
+                    ListenerKeys.LISTENER_SECURITY_PROTOCOL_MAP, ListenerKeys.CONTROLLER_LISTENER_NAMES)
+                    .noneMatch(key -> badNames.contains(key.name()));
+        }
+
         /** Needs valid listeners, and all lines that are not keys of the node. */
         void refuseIgnoredRestrictions(ConfigValues values, Listeners listeners) {
             IgnoredRestrictions ignored = new IgnoredRestrictions(listeners,
@@ -273,6 +280,7 @@ public final class ConfigLoader {
             plugins.keySet().removeIf(name -> prefixes.stream().noneMatch(name::startsWith));
             unread.removeIf(plugins::containsKey);
             warnings.addAll(suspicious);
+            warnOfUnmatchableSuperUsers(values.get(SecurityKeys.SUPER_USERS));
             unread.forEach(name -> warnings.add(UnknownKey.message(name)));
             for (String name : overriddenListeners) {
                 if (!listeners.isKnown(ListenerOverrides.listenerOf(name)))
@@ -282,6 +290,15 @@ public final class ConfigLoader {
             withoutEffect(Status.ACCEPTED, "These are read and checked, and have no effect yet: ");
             withoutEffect(Status.NO_EFFECT,
                     "These are Kafka's, and there is nothing here for them to change: ");
+        }
+
+        /** Such an entry grants less than it was meant to, so it need not stop the start. */
+        private void warnOfUnmatchableSuperUsers(String superUsers) {
+            Stream.of(superUsers.split(";")).map(String::strip).filter(each -> !each.isEmpty())
+                    .filter(each -> !each.matches("User:\\S.*") || each.contains(",User:")
+                            || each.contains(" User:"))
+                    .forEach(each -> warnings.add(SecurityKeys.SUPER_USERS + " has " + ConfigKey.quote(each)
+                            + ", which matches no client: write User:NAME, with semicolons between."));
         }
 
         private void withoutEffect(Status status, String prefix) {

@@ -1,15 +1,19 @@
 package io.tidemark.common.config;
 
 import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.DefaultValue;
 import io.tidemark.common.config.key.ListenerOverrides;
 import io.tidemark.common.config.key.NearestName;
 import io.tidemark.common.config.key.NodeKeys;
+import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.config.key.UnsupportedKeyReasons;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
@@ -23,7 +27,8 @@ final class IgnoredRestrictions {
     static final List<String> RESTRICTING = List.of("alter.config.policy.class.name", "authorizer.class.name",
             "client.quota.callback.class", "connections.max.reauth.ms", "create.topic.policy.class.name",
             "delegation.token.expiry.time.ms", "delegation.token.max.lifetime.ms",
-            "listener.security.protocol.map", "max.connections.per.ip", "principal.builder.class",
+            "listener.security.protocol.map", "listeners", "max.connections.per.ip",
+            "principal.builder.class",
             "sasl.enabled.mechanisms", "sasl.oauthbearer.expected.audience",
             "sasl.oauthbearer.expected.issuer",
             "sasl.oauthbearer.jwks.endpoint.url", "sasl.server.callback.handler.class", "ssl.cipher.suites",
@@ -54,8 +59,18 @@ final class IgnoredRestrictions {
     private static final List<String> OF_MECHANISMS = List.of("sasl.oauthbearer.", "sasl.server.", JAAS,
             "connections.max.reauth.ms");
 
+    /** The keys whose values are fixed on a controller listener, or that it has no use for, begin with one of these. */
+    private static final List<String> NOT_OF_CONTROLLERS = List.of(CLIENT_AUTH, "ssl.enabled.protocols",
+            "sasl.");
+
     /** The first words that the variables of other images leave before a key, as in {@code KAFKA_CFG_SSL_CLIENT_AUTH}. */
-    private static final Set<String> IMAGE_PREFIXES = Set.of("cfg", "kafka");
+    private static final Pattern IMAGE_PREFIX = Pattern.compile("^(kafka\\.)?(cfg\\.)?");
+
+    /** An item of {@code listeners} that is named after a protocol with TLS or logins. */
+    private static final Pattern SECURED_ADDRESS = Pattern.compile("(?i)(SSL|SASL_PLAINTEXT)://");
+
+    /** The first words of a name that has the prefix of a mechanism without that of a listener. */
+    private static final Set<String> MECHANISM_WORDS = Set.of("plain", "scram", "oauthbearer");
 
     /** How many characters of a key may be wrong for a name to count as its misspelling. */
     private static final int MAX_TYPOS = 2;
@@ -64,13 +79,23 @@ final class IgnoredRestrictions {
     private static final int MAX_PREFIX_WORDS = 12;
 
     private final Listeners listeners;
-    private final Set<String> mapped;
+
+    /** The names of the protocols by those of the listeners, both in capitals. */
+    private final Map<String, String> mapped;
 
     /** @param protocolMap the value of {@code listener.security.protocol.map} */
     IgnoredRestrictions(Listeners listeners, String protocolMap) {
         this.listeners = listeners;
-        mapped = Set.copyOf(Stream.of(protocolMap.split(","))
-                .map(pair -> pair.split(":", 2)[0].strip().toUpperCase(Locale.ROOT)).toList());
+        mapped = protocols(protocolMap);
+    }
+
+    private static Map<String, String> protocols(String protocolMap) {
+        Map<String, String> protocols = new HashMap<>();
+        for (String pair : protocolMap.toUpperCase(Locale.ROOT).split(",")) {
+            String[] parts = pair.split(":", 2);
+            protocols.put(parts[0].strip(), parts[parts.length - 1].strip());
+        }
+        return protocols;
     }
 
     /** The problem of a line of the file whose name is not a key of the node; empty if it has none. */
@@ -104,13 +129,25 @@ final class IgnoredRestrictions {
     }
 
     private static boolean restricts(String key, String value) {
-        return RESTRICTING.contains(key) && !(key.equals(CLIENT_AUTH) && value.equals("none"));
+        return switch (key) {
+            case "listeners" -> SECURED_ADDRESS.matcher(value).find();
+            case "listener.security.protocol.map" ->
+                !protocols(value).values().stream().allMatch(SecurityProtocol.PLAINTEXT.name::equals);
+            case "sasl.enabled.mechanisms" -> true;
+            default -> RESTRICTING.contains(key)
+                    && NodeKeys.find(key).filter(each -> isDefault(each, value)).isEmpty();
+        };
+    }
+
+    private static boolean isDefault(ConfigKey<?> key, String text) {
+        return key.defaultValue() instanceof DefaultValue.Fixed<?> fixed
+                && key.parse(text) instanceof Parsed.Good<?>(Object value) && value.equals(fixed.value());
     }
 
     private Optional<String> wrongPrefix(String name, String key, String value, boolean isFile) {
         String listener = ListenerOverrides.listenerOf(name);
         if (!listeners.isKnown(listener))
-            return isFile && isOfOtherNodes(listener) ? Optional.empty()
+            return isFile && (isOfOtherNodes(listener) || !couldApplyHere(key)) ? Optional.empty()
                     : refusal(name, "this node has no listener " + ConfigKey.quote(listener) + ", only "
                             + String.join(", ", listeners.names().stream().sorted().toList()));
         String mechanism = mechanismOf(name, key);
@@ -137,13 +174,29 @@ final class IgnoredRestrictions {
      * listener here is not such a name, though it is in most maps: it was written instead of the listener's name.
      */
     private boolean isOfOtherNodes(String listener) {
-        return mapped.contains(listener.toUpperCase(Locale.ROOT))
+        return mapped.containsKey(listener.toUpperCase(Locale.ROOT))
                 && listeners.bound().stream()
                         .noneMatch(each -> each.protocol().name.equalsIgnoreCase(listener));
     }
 
+    /** Whether the key would matter with the name of one of this node's listeners; otherwise the line is a leftover. */
+    private boolean couldApplyHere(String key) {
+        Stream<String> ofClients = listeners.ofClients().stream().map(each -> each.protocol().name);
+        Stream<String> ofControllers = NOT_OF_CONTROLLERS.stream().anyMatch(key::startsWith) ? Stream.empty()
+                : listeners.controllerNames().stream().map(name -> mapped.getOrDefault(name, ""));
+        return Stream.concat(ofClients, ofControllers).anyMatch(protocol -> matters(key, protocol));
+    }
+
+    /** Certificates that are required matter on each listener: without TLS they stop the start. */
+    private static boolean matters(String key, String protocol) {
+        if (key.startsWith("ssl."))
+            return key.equals(CLIENT_AUTH) || protocol.endsWith("SSL");
+        return !key.startsWith("sasl.") || protocol.startsWith("SASL");
+    }
+
     private Optional<String> unknownName(String name, String value) {
-        String normal = name.toLowerCase(Locale.ROOT).replaceAll("[_-]", ".");
+        String normal = IMAGE_PREFIX.matcher(name.toLowerCase(Locale.ROOT).replaceAll("[_-]", "."))
+                .replaceFirst("");
         for (String rest : candidates(normal)) {
             List<String> builtIn = BUILT_IN_CLASSES.get(rest);
             if (builtIn != null)
@@ -157,12 +210,12 @@ final class IgnoredRestrictions {
         return Optional.empty();
     }
 
-    /** The name itself and, if it begins like the prefix of a listener, what follows each of its dots. */
+    /** The name itself and, if it begins like the prefix of a listener or mechanism, what follows each of its dots. */
     private List<String> candidates(String name) {
         String first = name.split("\\.", 2)[0];
         boolean hasPrefix = isNear(first, "listener") || listeners.isKnown(first)
-                || IMAGE_PREFIXES.contains(first);
-        return !hasPrefix ? List.of(name)
+                || MECHANISM_WORDS.contains(first);
+        return !hasPrefix || first.equals(name) ? List.of(name)
                 : Stream.iterate(name, rest -> rest.contains("."),
                         rest -> rest.substring(rest.indexOf('.') + 1))
                         .limit(MAX_PREFIX_WORDS).toList();

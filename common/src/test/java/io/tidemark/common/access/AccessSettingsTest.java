@@ -23,6 +23,10 @@ class AccessSettingsTest {
     Path root;
 
     private NodeConfig config(String... lines) throws ConfigException, IOException {
+        return load(lines).config();
+    }
+
+    private ConfigLoader.Loaded load(String... lines) throws ConfigException, IOException {
         String text = """
                 process.roles=broker
                 node.id=1
@@ -32,8 +36,7 @@ class AccessSettingsTest {
                 log.dirs=/data
                 """ + String.join("\n", lines);
         return new ConfigLoader(OsDisk.INSTANCE, root)
-                .load(Files.writeString(root.resolve("server.properties"), text))
-                .config();
+                .load(Files.writeString(root.resolve("server.properties"), text));
     }
 
     @Test
@@ -64,10 +67,11 @@ class AccessSettingsTest {
     }
 
     @Test
-    void aSuperUserThatNoClientCanBeIsRefused() {
+    void aSuperUserThatNoClientCanBeCausesAWarning() throws ConfigException, IOException {
         for (String each : List.of("User:ann,User:bob", "User:ann User:bob", "user:ann", "User:",
                 "User: ann"))
-            assertThatThrownBy(() -> config(STANDARD, "super.users=" + each)).as(each)
-                    .isInstanceOf(ConfigException.class).hasMessageContaining("with semicolons between");
+            assertThat(load(STANDARD, "super.users=User:root;" + each).warnings()).as(each)
+                    .singleElement().asString().contains(each, "matches no client");
+        assertThat(load(STANDARD, "super.users=User:root; User:CN=a,O=Sea;").warnings()).isEmpty();
     }
 }

@@ -50,6 +50,11 @@ class IgnoredRestrictionsTest {
         "listeners.name.outer_tls.ssl.client.auth=required",
         "listener.outer_tls.ssl.client.auth=required", "listener.name.outer_tls.ssl.client.auht=required",
         "ssl.client.authentication=required", "SSL_CLIENT_AUTH=required", "cfg.ssl.client.auth=required",
+        "cfg.listener.name.outer_tls.ssl.client.auth=required", "kafka.cfg.authorizer.class.name=x",
+        "cfg.listener.security.protocol.map=INNER:PLAINTEXT,OUTER:SSL",
+        "plain.sasl.server.callback.handler.class=x",
+        "scram-sha-512.connections.max.reauth.ms=60000", "listener=SSL://:9092",
+        "cfg.listeners=SASL_PLAINTEXT://:9092", "listener.name.iner.sasl.enabled.mechanisms=GSSAPI",
         "authoriser.class.name=x", "authorizer.class=x", "sasl.oauthbearer.expected.audiences=us"})
     void aRestrictionUnderAWrongNameStopsTheStart(String line) {
         assertRefused(line);
@@ -65,9 +70,42 @@ class IgnoredRestrictionsTest {
         "listener.name.inner.scram-sha-512.connections.max.reauth.ms=9",
         "zookeeper.ssl.truststore.location=/ca",
         "rlmm.config.remote.log.metadata.common.client.ssl.truststore.location=/ca",
-        "confluent.metrics.reporter.ssl.truststore.location=/ca", "super.user=User:ann"})
+        "confluent.metrics.reporter.ssl.truststore.location=/ca", "super.user=User:ann",
+        "kafka.rest.client.ssl.truststore.location=/ca", "cfg.zookeeper.ssl.truststore.location=/ca",
+        "cfg.listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT",
+        "cfg.listeners=PLAINTEXT://:9092",
+        "listener.name.gone.connections.max.reauth.ms=0",
+        "listener.name.gone.ssl.principal.mapping.rules=DEFAULT"})
     void whatOpensNothingDoesNot(String line) {
         assertThatCode(() -> NodeConfigs.of(LISTENERS, line)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void leftoversThatNoListenerOfTheNodeCouldUseOnlyWarn() {
+        assertThatCode(() -> NodeConfigs.of("listener.name.gone.ssl.truststore.location=/ca",
+                "listener.name.gone.sasl.enabled.mechanisms=PLAIN")).doesNotThrowAnyException();
+        assertThatThrownBy(() -> NodeConfigs.of("listener.name.plaintxt.ssl.client.auth=required"))
+                .hasMessageContaining("no listener \"plaintxt\"");
+    }
+
+    @Test
+    void aControllerMayHaveTheLinesOfTheBrokersListeners() {
+        String controller = """
+                process.roles=controller
+                listeners=CONTROLLER://:9093
+                listener.security.protocol.map=CONTROLLER:SSL,SSL:SSL
+                """;
+        assertThatCode(() -> NodeConfigs.of(controller, "listener.name.ssl.ssl.client.auth=required",
+                "listener.name.outer.sasl.enabled.mechanisms=PLAIN")).doesNotThrowAnyException();
+        assertThatThrownBy(
+                () -> NodeConfigs.of(controller, "listener.name.controler.ssl.truststore.location=/ca"))
+                .hasMessageContaining("no listener \"controler\"");
+    }
+
+    @Test
+    void anIgnoredRestrictionIsReportedWithOtherProblems() {
+        assertThatThrownBy(() -> NodeConfigs.of(LISTENERS, "num.partitions=many", "authoriser.class.name=x"))
+                .hasMessageContainingAll("num.partitions", "authoriser.class.name");
     }
 
     @Test

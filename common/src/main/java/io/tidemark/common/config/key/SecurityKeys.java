@@ -225,9 +225,8 @@ public final class SecurityKeys {
 
     private SecurityKeys() {}
 
-    /** Refuses what no client is called: another type than User, or several users with commas or spaces between. */
     private static boolean arePrincipals(String text) {
-        return Arrays.stream(text.split(";")).map(String::strip).allMatch(each -> each.isEmpty()
-                || (each.matches("User:\\S.*") && !each.contains(",User:") && !each.contains(" User:")));
+        return Arrays.stream(text.split(";")).map(String::strip)
+                .allMatch(each -> each.isEmpty() || each.indexOf(':') > 0);
     }
 }

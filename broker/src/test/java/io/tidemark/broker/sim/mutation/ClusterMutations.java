@@ -120,7 +120,7 @@ public final class ClusterMutations {
 
     static final List<Mutation> OF_REMOTE_STORAGE = List.of(
             new Mutation("a replaced leader goes on to write into the remote storage",
-                    SeedRunner.OfRemoteStorage.class, 188, TIER + "RemotePartition",
+                    SeedRunner.OfRemoteStorage.class, 255, TIER + "RemotePartition",
                     "claim.requireLast();", ""),
             new Mutation("a new follower does not know the producers before its log",
                     SeedRunner.OfLateRetries.class, 2,

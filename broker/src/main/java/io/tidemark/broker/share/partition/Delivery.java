@@ -40,6 +40,11 @@ final class Delivery {
         return failures >= isolationThreshold(deliveryLimit);
     }
 
+    /** Whether records with so many failed deliveries come one at a time, since they have only one more. */
+    static boolean isLastChance(int failures, int deliveryLimit) {
+        return isSuspect(failures, deliveryLimit) && failures >= deliveryLimit - 1;
+    }
+
     private static int isolationThreshold(int deliveryLimit) {
         return Math.max(MIN_FAILURES, Math.ceilDiv(deliveryLimit, 2));
     }
@@ -64,7 +69,7 @@ final class Delivery {
     /** Halves the first delivery for each failure from the threshold on. The last delivery has a single record. */
     private long isolatedSize(RecordRun run) {
         int failures = run.condition().deliveryCount();
-        if (failures >= deliveryLimit - 1)
+        if (isLastChance(failures, deliveryLimit))
             return 1;
         int halvings = failures - isolationThreshold(deliveryLimit) + 1;
         return Math.max(1, run.condition().firstDeliverySize() >> halvings);

@@ -80,6 +80,25 @@ final class InFlightRecords {
         return undecided < rules.maxInFlight() ? OptionalLong.of(endOffset) : OptionalLong.empty();
     }
 
+    /**
+     * Whether a session has to acknowledge its records before it gets those from an offset on. Clients may fetch ahead,
+     * and a record on its last delivery would be given up if another one crashes its consumer.
+     */
+    boolean isWithheld(long session, long offset, DeliveryRules rules) {
+        boolean hasRecords = false;
+        boolean isNextLast = false;
+        for (RecordRun run : runs.all()) {
+            int deliveries = run.condition().deliveryCount();
+            if (run.condition().owner() == session) {
+                if (Delivery.isLastChance(deliveries - 1, rules.deliveryLimit()))
+                    return true;
+                hasRecords = true;
+            } else if (run.first() == offset)
+                isNextLast = Delivery.isLastChance(deliveries, rules.deliveryLimit());
+        }
+        return hasRecords && isNextLast;
+    }
+
     private long undecided() {
         return runs.all().stream().filter(each -> !each.condition().isFinal()).mapToLong(RecordRun::count)
                 .sum();

@@ -216,6 +216,8 @@ final class SharePartition {
 
     private @Nullable TakenRecords take(Acquisition wish, int maxBytes, InFlightRecords records, long from,
             DeliveryRules rules) {
+        if (records.isWithheld(wish.session(), from, rules))
+            return null;
         return switch (log.read(from, maxBytes, ports.rules().isReadCommitted(id.groupId()))) {
             case Found found when !wish.isFirst() && found.bytes().remaining() > maxBytes -> null;
             case Found found ->

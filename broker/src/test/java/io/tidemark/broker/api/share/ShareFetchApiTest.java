@@ -294,8 +294,9 @@ class ShareFetchApiTest {
     void aLastDeliveryComesWithoutRecordsOfOtherPartitions() throws Exception {
         beginWithTwoPartitions(4, 0);
         List<List<String>> responses = new ArrayList<>();
-        for (int epoch = 1; epoch <= 3; epoch++)
-            responses.add(acquired(fetch(request("one", epoch))));
+        responses.add(acquired(fetch(request("one", 1))));
+        responses.add(acquired(fetch(request("one", 2))));
+        responses.add(acquired(fetch(request("one", 3, said(0, 0, ACCEPT)))));
         assertThat(responses).containsExactlyInAnyOrder(List.of("0-0 x 5"), List.of("1-1 x 5"),
                 List.of("0-1 x 1"));
     }

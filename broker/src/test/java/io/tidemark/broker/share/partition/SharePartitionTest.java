@@ -19,6 +19,7 @@ import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
@@ -137,9 +138,30 @@ class SharePartitionTest implements ShareGroupRules {
                 _ -> {});
         open(1, 10);
         assertThat(take(ALL)).containsExactly(new AcquiredRange(0, 2, 1));
+        acknowledge(0, 2, ACCEPT);
         assertThat(take(ALL)).containsExactly(new AcquiredRange(3, 3, 5));
+        acknowledge(3, 3, ACCEPT);
         assertThat(take(ALL)).containsExactly(new AcquiredRange(4, 4, 5));
+        assertThat(take(ALL)).as("beside a last delivery").isEmpty();
+        acknowledge(4, 4, ACCEPT);
         assertThat(take(ALL)).containsExactly(new AcquiredRange(5, 9, 1));
+    }
+
+    @Test
+    void aConsumerThatFetchesAheadGetsALastDeliveryAfterItsAcknowledgement() {
+        store.write(ID,
+                new StateUpdate(1, 0, 0, 0, List.of(new StateBatch(0, 1, DeliveryState.AVAILABLE, 4))),
+                _ -> {});
+        open(1, 2);
+        assertThat(take(ALL)).containsExactly(new AcquiredRange(0, 0, 5));
+        assertThat(take(ALL)).isEmpty();
+
+        AtomicBoolean isWoken = new AtomicBoolean();
+        run(() -> partition.awaitMore(() -> isWoken.set(true)));
+        assertThat(isWoken).isFalse();
+        acknowledge(0, 0, RELEASE);
+        assertThat(isWoken).isTrue();
+        assertThat(take(ALL)).containsExactly(new AcquiredRange(1, 1, 5));
     }
 
     @ParameterizedTest

@@ -11,9 +11,13 @@ import org.apache.kafka.clients.producer.ProducerConfig;
  */
 final class ClientTimeouts {
     private static final String REQUEST = CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG;
+    private static final String DELIVERY = ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG;
 
     /** An operation has time for a request and one retry. */
     private static final int REQUESTS_PER_OPERATION = 2;
+
+    /** The default of Kafka's producer. Its delivery timeout, unless one is set, follows this one by itself. */
+    private static final int PRODUCER_REQUEST_MS = 30_000;
 
     private ClientTimeouts() {}
 
@@ -24,24 +28,27 @@ final class ClientTimeouts {
 
     /** Returns the settings of a producer. */
     static Map<String, Object> forProducer(Map<String, Object> defaults, Map<String, Object> given) {
-        return combine(defaults, given, ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG);
+        Map<String, Object> withRequest = new HashMap<>(defaults);
+        withRequest.putIfAbsent(REQUEST, PRODUCER_REQUEST_MS);
+        return combine(withRequest, given, DELIVERY);
     }
 
     private static Map<String, Object> combine(Map<String, Object> defaults, Map<String, Object> given,
             String operation) {
         Map<String, Object> all = new HashMap<>(defaults);
         all.putAll(given);
-        if (!defaults.containsKey(operation) || !defaults.containsKey(REQUEST))
+        if (!all.containsKey(operation))
             return all;
         try {
             long requestMs = number(all, REQUEST);
             long operationMs = number(all, operation);
+            long lingerMs = operation.equals(DELIVERY) ? number(all, ProducerConfig.LINGER_MS_CONFIG) : 0;
             if (!given.containsKey(operation))
-                all.put(operation, Math.clamp(
-                        requestMs * REQUESTS_PER_OPERATION + number(all, ProducerConfig.LINGER_MS_CONFIG),
+                all.put(operation, Math.clamp(requestMs * REQUESTS_PER_OPERATION + lingerMs,
                         (int) operationMs, Integer.MAX_VALUE));
             else if (!given.containsKey(REQUEST))
-                all.put(REQUEST, (int) Math.min(requestMs, operationMs / REQUESTS_PER_OPERATION));
+                all.put(REQUEST,
+                        Math.clamp((operationMs - lingerMs) / REQUESTS_PER_OPERATION, 0, (int) requestMs));
         } catch (NumberFormatException placeholder) {
             // The client resolves the value or reports it, and its own defaults suit any other.
             all.keySet().removeIf(

@@ -19,6 +19,7 @@ public sealed interface Position {
     /** Describes the accepted forms, for the help of options. */
     String FORMS = "earliest, latest, an offset (42), a number of offsets before the end (-5), "
             + "a time (2026-01-31, 2026-01-31T12:00; in UTC unless it ends with a zone such as +01:00), "
+            + "a time since 1970 in milliseconds or seconds (@1698253000000), "
             + "or how long ago (90s, 15m, 2h, 7d)";
 
     /** One of the log's two ends. */

@@ -36,6 +36,14 @@ class ClientTimeoutsTest {
     }
 
     @Test
+    void aShortDeliveryShortensTheProducersOwnRequestTimeout() {
+        assertThat(ClientTimeouts.forProducer(Map.of(), Map.of(DELIVERY, "5000"))).containsEntry(REQUEST,
+                2_500);
+        assertThat(ClientTimeouts.forProducer(Map.of(), Map.of(DELIVERY, "5000", "linger.ms", "4000")))
+                .containsEntry(REQUEST, 500);
+    }
+
+    @Test
     void besideAPlaceholderTheClientsOwnDefaultsApply() {
         Map<String, Object> given = Map.of(REQUEST, "${env:TIMEOUT}");
         assertThat(ClientTimeouts.forAdmin(ADMIN, given)).isEqualTo(given);

@@ -69,6 +69,6 @@ class PositionTest {
         "5x", "2026-13-01", "99999999999999999999"})
     void anythingElseIsRefusedWithWhatThereIs(String text) {
         assertThatThrownBy(() -> new Converter().convert(text)).isInstanceOf(TypeConversionException.class)
-                .hasMessageContainingAll("'" + text + "'", "earliest, latest");
+                .hasMessageContainingAll("'" + text + "'", "earliest, latest", "@1698253000000");
     }
 }

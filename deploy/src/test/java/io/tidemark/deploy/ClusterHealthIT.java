@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class ClusterHealthIT {
                     "The cluster is well.");
 
             createGroupWithAPartitionOnNode3(cluster);
+            createShareGroupWithItsStateOnNode3(cluster);
 
             cluster.process(3).kill();
             Result degraded = await(cluster, result -> result.out().contains("below min.insync.replicas"),
@@ -64,6 +66,8 @@ class ClusterHealthIT {
                             + "Replica 3 fell out of sync .* ago: broker 3 does not answer");
             aWaitingProducerSaysWhatFor(cluster);
             aPartitionWithoutALeaderHidesNoOther(cluster);
+            assertThat(run(cluster, "groups", "export", "queue").err())
+                    .contains("__share_group_state has partitions without a leader");
 
             cluster.process(2).kill();
             Result old = await(cluster, result -> result.exitCode() == 1 && result.out().contains("orders"),
@@ -87,6 +91,15 @@ class ClusterHealthIT {
         await(cluster, result -> result.exitCode() == 0, "groups", "reset", "billing", "--topic", "bills",
                 "--to",
                 "earliest");
+    }
+
+    private void createShareGroupWithItsStateOnNode3(TidemarkCluster cluster) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+            admin.createTopics(List.of(new NewTopic("__share_group_state", Map.of(0, List.of(3))))).all()
+                    .get(PATIENCE_S, TimeUnit.SECONDS);
+            admin.alterShareGroupOffsets("queue", Map.of(new TopicPartition("bills", 0), 0L)).all()
+                    .get(PATIENCE_S, TimeUnit.SECONDS);
+        }
     }
 
     private void aPartitionWithoutALeaderHidesNoOther(TidemarkCluster cluster) throws Exception {

@@ -220,6 +220,12 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
+    /** Reads which logs a clean shutdown has checkpointed a log start offset for; none after a crash. Blocks. */
+    Set<TopicPartition> readExactStarts() throws IOException {
+        Path file = path.resolve(OffsetCheckpoint.LOG_START_OFFSETS);
+        return cleanlyStopped ? readCheckpoint(disk, file).keySet() : Set.of();
+    }
+
     public Path path() {
         return path;
     }

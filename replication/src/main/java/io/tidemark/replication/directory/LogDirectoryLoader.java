@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
@@ -72,6 +73,9 @@ final class LogDirectoryLoader {
      */
     private final StopRequest stop;
 
+    /** The logs whose checkpointed log start offset cannot lag behind their files. Set before they are opened. */
+    private Set<TopicPartition> exactStarts = Set.of();
+
     LogDirectoryLoader(LogStore.Setup setup, LogDirectory directory) {
         this.setup = setup;
         this.directory = directory;
@@ -90,6 +94,7 @@ final class LogDirectoryLoader {
                     classify(entry.name(), partitions);
             }
             directory.retainOnly(partitions);
+            exactStarts = directory.readExactStarts();
             openAll(partitions);
             stop.check(); // Before writing anything that depends on all logs.
         } catch (IOException e) {
@@ -182,6 +187,8 @@ final class LogDirectoryLoader {
                 stop);
         if (directory.previousBrokerEpoch() != CleanShutdownMarker.NO_EPOCH)
             recovery.afterProcessCrash();
+        if (exactStarts.contains(partition))
+            recovery.withExactStart();
         PartitionLog log = recovery.open();
         if (recovery.truncatedBytes() > 0) {
             LOG.warn("{} was recovered: {} bytes of an unfinished tail were cut off, it ends at offset {}",

@@ -66,6 +66,7 @@ public final class LogRecovery {
     private boolean wasBeingTruncated;
     private boolean isMarkedGapless;
     private boolean isEverythingWritten;
+    private boolean isStartExact;
     private boolean hasCutWrittenBatches;
     private long newestSnapshot = ProducerSnapshots.NONE;
 
@@ -89,6 +90,15 @@ public final class LogRecovery {
      */
     public LogRecovery afterProcessCrash() {
         isEverythingWritten = true;
+        return this;
+    }
+
+    /**
+     * Sets that a clean shutdown has checkpointed the log start offset, so that retention has deleted no segment above
+     * it. After a crash the checkpoint may lag behind the files.
+     */
+    public LogRecovery withExactStart() {
+        isStartExact = true;
         return this;
     }
 
@@ -149,7 +159,29 @@ public final class LogRecovery {
         new TruncationMarker(disk, files.directory()).clear();
     }
 
+    /**
+     * Puts an empty segment in the place of missing first ones, so that they are repaired like any others. Otherwise the
+     * log would begin later, and its followers would delete their copies.
+     */
+    private void keepStart(LogState state) throws IOException {
+        long start = checkpointedOffsets.logStartOffset();
+        long found = state.segments.first().baseOffset();
+        if (start >= found)
+            return;
+        LOG.error(
+                "The segments of {} with offsets {} to {} are missing. They are restored if another replica has"
+                        + " them; to delete them, use 'tidemark records delete'",
+                files.directory(), start, found - 1);
+        Segment empty = new Segment(files, start, 0);
+        empty.openLog(true).file().force();
+        disk.syncDirectory(files.directory());
+        state.segments.insert(empty);
+    }
+
     private void finish(LogState state, long end) throws IOException {
+        // With another end, these may be the files of another log, which somebody has put here.
+        if (isStartExact && end == checkpointedOffsets.recoveryPoint())
+            keepStart(state);
         if (newestSnapshot > end)
             new ProducerSnapshots(disk, files.directory()).deleteAbove(end);
         long start = Math.max(checkpointedOffsets.logStartOffset(), state.segments.first().baseOffset());

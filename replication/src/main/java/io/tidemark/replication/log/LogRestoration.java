@@ -76,16 +76,16 @@ public final class LogRestoration {
 
     // ---- segments
 
-    /** Whether the log has a segment that a scrub reads: one that is closed and not empty. */
+    /** Whether the log has a segment that a scrub reads: one that is closed. */
     public boolean hasClosedSegment() {
-        return state.segments.count() > 1 && nextClosed(0) != null;
+        return state.segments.count() > 1;
     }
 
     /** Returns the first closed segment that begins at {@code offset} or later, or null. */
     public @Nullable Expected nextClosed(long offset) {
         SegmentList segments = state.segments;
         for (int i = Math.max(0, segments.floor(offset)); i < segments.count() - 1; i++) {
-            if (segments.get(i).baseOffset() >= offset && segments.get(i).size() > 0)
+            if (segments.get(i).baseOffset() >= offset)
                 return expected(i);
         }
         return null;
@@ -188,6 +188,14 @@ public final class LogRestoration {
     /** Accepts that offsets are missing: no replica has records there. */
     public void acceptGaps() {
         state.hasGaps = true;
+    }
+
+    /** Writes the transaction index of the segment with an offset again. Blocks while it reads the batches' headers. */
+    public void restoreAbortedTransactions(long offset) {
+        state.doOnDisk(() -> {
+            AbortedTransactions.rebuild(state, find(offset));
+            AbortedTransactions.force(find(offset));
+        });
     }
 
     /**

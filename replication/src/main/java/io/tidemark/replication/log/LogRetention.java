@@ -87,6 +87,13 @@ final class LogRetention {
         return Math.min(n, beyondLocalRetention(nowMs));
     }
 
+    /** Lets the log begin after first segments that have lost all their batches. */
+    void skipLostStart() {
+        long start = Math.min(state.segments.get(firstWithBatches(0)).baseOffset(), state.highWatermark);
+        if (start > state.logStartOffset)
+            state.logStartOffset = start;
+    }
+
     /** Removes the segments that are wholly below the log start offset. */
     List<Segment> removeBelowLogStart() {
         int n = Math.min(belowLogStart(), removable());
@@ -152,8 +159,15 @@ final class LogRetention {
     /** Returns how many of the first segments are too old. */
     private int olderThan(Retention retention, long nowMs) throws IOException {
         int n = 0;
-        while (n < closed() && isOld(state.segments.get(n), retention, nowMs)) n++;
+        while (n < closed() && isOld(state.segments.get(firstWithBatches(n)), retention, nowMs)) n++;
         return n;
+    }
+
+    /** Skips closed segments that have lost all their batches: they are at least as old as the next one. */
+    private int firstWithBatches(int from) {
+        int index = from;
+        while (index < closed() && state.segments.get(index).size() == 0) index++;
+        return index;
     }
 
     private static boolean isOld(Segment segment, Retention retention, long nowMs) throws IOException {

@@ -94,11 +94,12 @@ public final class SegmentList {
         return replaced;
     }
 
-    /** Inserts a segment between two others. */
+    /** Inserts a closed segment. */
     void insert(Segment segment) {
         int index = floor(segment.baseOffset()) + 1;
-        if (index == 0 || index == count || baseOffsets[index - 1] == segment.baseOffset())
-            throw new IllegalArgumentException(segment.baseOffset() + " is not between two segments");
+        if (index == count || (index > 0 && baseOffsets[index - 1] == segment.baseOffset()))
+            throw new IllegalArgumentException(
+                    segment.baseOffset() + " is not a free offset before the active segment");
         List<Segment> all = new ArrayList<>(List.of(Arrays.copyOf(segments, count)));
         all.add(index, segment);
         segments = all.toArray(Segment[]::new);

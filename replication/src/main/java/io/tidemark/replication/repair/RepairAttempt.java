@@ -285,7 +285,7 @@ final class RepairAttempt {
         onIo(() -> {
             // As before a compaction: after a crash, gaps in what was flushed are no losses.
             replica.checkpoint();
-            requireRoom(segment);
+            requireRoom(segment, rolling.segmentBytes());
             begun[0] = new SegmentRebuild(segment, missingEnd, files, window, rolling.indexIntervalBytes(),
                     rolling.segmentBytes());
         }, () -> {
@@ -294,9 +294,10 @@ final class RepairAttempt {
         });
     }
 
-    private void requireRoom(Expected segment) throws IOException {
+    private void requireRoom(Expected segment, int segmentBytes) throws IOException {
         long free = segment.disk().usableBytes(log.directory());
-        if (free - segment.segment().size() < SPARE_BYTES)
+        int size = segment.segment().size();
+        if (free - (size > 0 ? size : segmentBytes) < SPARE_BYTES)
             throw new DamagedLogException(new Damage(segment.file(), 0, segment.segment().baseOffset(),
                     "it cannot be written anew, since only " + free + " bytes are free"));
     }

@@ -1,6 +1,7 @@
 package io.tidemark.replication.repair;
 
 import io.tidemark.common.port.DiskFile;
+import io.tidemark.replication.log.LogRestoration;
 import io.tidemark.replication.log.LogRestoration.BatchStart;
 import io.tidemark.replication.log.LogRestoration.Expected;
 import io.tidemark.replication.log.PartitionLog;
@@ -70,7 +71,8 @@ public final class SegmentRebuild implements AutoCloseable {
      * @param missingEnd what is missing at the end of the segment, to insert a new one; null to replace the segment
      * @param files the log's files, with an environment of their own
      * @param window memory for {@link BatchScanner#WHOLE_WINDOW_BYTES}
-     * @param maxBytes the size at which an inserted segment is complete; the rest is repaired later
+     * @param maxBytes the size at which an inserted segment, or one that replaces an empty one, is complete; the rest
+     *     is repaired later
      */
     public SegmentRebuild(Expected expected, @Nullable DamagedRange missingEnd, SegmentFiles files,
             ByteBuffer window, int indexIntervalBytes, int maxBytes) throws IOException {
@@ -192,7 +194,12 @@ public final class SegmentRebuild implements AutoCloseable {
     }
 
     private boolean isFull() {
-        return isInserted && replacement.size() >= maxBytes;
+        return isNewSegment() && replacement.size() >= maxBytes;
+    }
+
+    /** Whether all batches come from other replicas, so that no transaction index of the log covers them. */
+    private boolean isNewSegment() {
+        return isInserted || expected.segment().size() == 0;
     }
 
     private void complete(DamagedRange restored) {
@@ -220,6 +227,8 @@ public final class SegmentRebuild implements AutoCloseable {
     public void onShard(PartitionLog log) {
         if (stage == Stage.REPLACING) {
             replacement.replaceIn(log.state());
+            if (hasTransactions && isNewSegment())
+                new LogRestoration(log).restoreAbortedTransactions(replacement.baseOffset());
             stage = Stage.DELETING;
         } else {
             replacement.renameIn(log.state());

@@ -3,6 +3,7 @@ package io.tidemark.replication.partition;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.SegmentDeletion;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,10 +89,19 @@ final class LogTrimming {
         if (log.durableLogStartOffset() != log.logStartOffset()) {
             isCommitting = true;
             local.directory.checkpointer().checkpoint(local.context.io(),
-                    () -> local.context.shard().execute(() -> onCommitted(log)));
+                    () -> onCheckpointTried(log));
         } else if (reportedStart != log.logStartOffset()) {
             // The checkpoint was written for another log of the directory in the meantime, and included this one.
             local.context.shard().execute(this::reportDurable);
+        }
+    }
+
+    /** Runs on any thread. A stopping node does not wait for the checkpoint, so the shard may be closed by now. */
+    private void onCheckpointTried(PartitionLog log) {
+        try {
+            local.context.shard().execute(() -> onCommitted(log));
+        } catch (RejectedExecutionException closed) {
+            LOG.debug("{}: the node stopped during the checkpoint of its log start offset", local.partition);
         }
     }
 

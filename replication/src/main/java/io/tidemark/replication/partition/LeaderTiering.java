@@ -70,9 +70,16 @@ public final class LeaderTiering {
         if (tier == null && shared != null && (config.isOn() || config.isDeletedWhenOff()))
             tier = new LeaderTier(shared, local.partition, leaderEpoch, epochStartOffset, new Callbacks());
         if (damage == null && shared != null && isOn())
-            damage = new DamagedSegments(shared, local.partition, leaderEpoch, this::remote, wakeReaders);
+            damage = new DamagedSegments(shared, local.partition, leaderEpoch, this::remote,
+                    this::damageChanged);
         if (tier != null)
             tier.step();
+    }
+
+    private void damageChanged() {
+        if (tier != null)
+            tier.damageChanged();
+        wakeReaders.run();
     }
 
     void end() {
@@ -266,6 +273,11 @@ public final class LeaderTiering {
         @Override
         public void damaged(Damage found) {
             local.repair.isAwaited(found);
+        }
+
+        @Override
+        public @Nullable DamagedSegments remoteDamage() {
+            return damage;
         }
     }
 }

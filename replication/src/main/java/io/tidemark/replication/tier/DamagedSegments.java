@@ -64,7 +64,7 @@ public final class DamagedSegments {
 
     /**
      * @param remote returns what is in the store; null if that is not known
-     * @param onChange called when readers may get another result
+     * @param onChange called when a part was verified, so that readers may get another result
      */
     public DamagedSegments(ShardTier shared, TopicIdPartition partition, int leaderEpoch,
             Supplier<@Nullable RemoteLog> remote, Runnable onChange) {
@@ -103,6 +103,13 @@ public final class DamagedSegments {
         summary = null;
     }
 
+    /** Returns the first damaged segment of a log that ends after an offset. */
+    Optional<RemoteSegment> firstIn(RemoteLog log, long offset) {
+        return damaged.keySet().stream().map(SegmentPart::segment)
+                .filter(each -> each.endOffset() > offset && log.lists(each))
+                .min(Comparator.comparingLong(RemoteSegment::baseOffset));
+    }
+
     boolean contains(SegmentPart part) {
         return damaged.containsKey(part);
     }
@@ -118,7 +125,7 @@ public final class DamagedSegments {
     /** Retention or compaction may have deleted the objects of a segment since it was read. */
     private boolean isInLog(RemoteSegment segment) {
         RemoteLog log = remote.get();
-        return log != null && log.between(segment.baseOffset(), segment.endOffset()).contains(segment);
+        return log != null && log.lists(segment);
     }
 
     // ---- verifying

@@ -15,6 +15,7 @@ import io.tidemark.replication.tier.Transfers.Work;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The remote part of a partition's log while this broker leads it, in one leader epoch. It reads from the store what is
- * there, and then takes one step at a time, the most urgent first: it expires segments, deletes their objects, uploads
- * closed segments, and compacts. While another writer owns the partition in the store, it only reads there. Owned by the
+ * there, and then takes one step at a time, the most urgent first: it expires segments, deletes their objects, replaces
+ * damaged ones, uploads closed segments, and compacts. While another writer owns the partition in the store, it only reads there. Owned by the
  * shard.
  */
 public final class LeaderTier {
@@ -48,6 +49,10 @@ public final class LeaderTier {
 
         /** Called when a closed segment is damaged, and must be repaired before it can be uploaded. */
         void damaged(Damage damage);
+
+        /** The damage in the store; null while the topic has not used it. */
+        @Nullable
+        DamagedSegments remoteDamage();
     }
 
     private final ShardTier shared;
@@ -106,6 +111,24 @@ public final class LeaderTier {
         step();
     }
 
+    /** Called when a segment in the store is found to be damaged, or to be intact again. */
+    public void damageChanged() {
+        if (remote != null && refusals == 0 && !isOver)
+            allowLocalDeletion(remote);
+    }
+
+    /** Local retention stops at a segment that is damaged in the store: this may be its last good copy. */
+    private void allowLocalDeletion(RemoteLog known) {
+        replica.log().setCopiedUpTo(
+                damagedWithLocalCopy(known).map(RemoteSegment::baseOffset).orElse(known.endOffset()));
+    }
+
+    private Optional<RemoteSegment> damagedWithLocalCopy(RemoteLog known) {
+        DamagedSegments damage = replica.remoteDamage();
+        return damage == null || damage.summary() == null ? Optional.empty()
+                : damage.firstIn(known, replica.log().logStartOffset());
+    }
+
     /** Ends the work: this broker does not lead any more. What still runs has no effect here. */
     public void end() {
         isOver = true;
@@ -155,7 +178,7 @@ public final class LeaderTier {
 
     private void step(RemoteLog known) throws DamagedLogException, ReplacedLeaderException {
         shared.writer().requireNotReplaced();
-        replica.log().setCopiedUpTo(known.endOffset());
+        allowLocalDeletion(known);
         RemoteLog kept = expire(known);
         if (!kept.equals(known)) {
             transfer(() -> objects.save(kept), () -> logExpiry(known, kept));
@@ -166,7 +189,7 @@ public final class LeaderTier {
         hasJustDeleted = false;
         if (mayDelete)
             deleteUnlisted(known);
-        else if (!upload(known) && !compact(known))
+        else if (!replaceDamaged(known) && !upload(known) && !compact(known))
             rest(known);
     }
 
@@ -247,7 +270,7 @@ public final class LeaderTier {
         if (!hasJustDeleted || refusals > 0)
             recovered();
         remote = now;
-        replica.log().setCopiedUpTo(now.endOffset());
+        allowLocalDeletion(now);
         onSuccess.run();
         replica.changed();
         step();
@@ -326,6 +349,35 @@ public final class LeaderTier {
             objects.deleteUnlisted();
             return known;
         }, () -> {});
+    }
+
+    /** Uploads the local copy of a damaged segment or waits for the limit of its rate; returns false if none is due. */
+    private boolean replaceDamaged(RemoteLog known) throws DamagedLogException {
+        Optional<RemoteSegment> damaged = damagedWithLocalCopy(known);
+        SegmentReupload copy = damaged.isEmpty() ? null
+                : SegmentReupload.open(replica.log(), damaged.get());
+        if (copy == null)
+            return false;
+        BackgroundCopyThrottle copies = shared.copies();
+        if (copies.waitMs(shared.clock().monotonicNanos()) > 0 || !copies.tryAcquire()) {
+            copy.release();
+            stepIn(TURN_MS);
+            return true;
+        }
+        cleaner.abort();
+        copy.parts().forEach(each -> copies.copied(each.size()));
+        long nowMs = shared.clock().agreedMs();
+        int unique = shared.randomness().nextInt(Integer.MAX_VALUE);
+        transfer(() -> copy.upload(objects, known, nowMs, unique),
+                () -> LOG.info(
+                        "{}: replaced the damaged offsets {} to {} in remote storage with their local copy",
+                        partition,
+                        copy.parts().getFirst().baseOffset(), copy.damaged().endOffset() - 1),
+                () -> {
+                    copies.release();
+                    copy.release();
+                });
+        return true;
     }
 
     /** Uploads the next segment or waits for its turn; returns false if none is due. */

@@ -38,7 +38,7 @@ record LocalSegment(long baseOffset, Expected segment, LogRegion region, List<Ab
         };
     }
 
-    private long endOffset() {
+    long endOffset() {
         return segment.segment().endOffset();
     }
 

@@ -44,6 +44,10 @@ public record RemoteLog(long startOffset, List<RemoteSegment> segments, CleanedP
         return offset >= startOffset && offset < endOffset();
     }
 
+    boolean lists(RemoteSegment segment) {
+        return between(segment.baseOffset(), segment.endOffset()).contains(segment);
+    }
+
     public int segmentCount() {
         return segments.size();
     }
@@ -170,6 +174,18 @@ public record RemoteLog(long startOffset, List<RemoteSegment> segments, CleanedP
         all.add(compacted);
         all.addAll(segmentsFrom(compacted.endOffset()));
         return new RemoteLog(startOffset, all, cleaned);
+    }
+
+    /**
+     * Replaces a segment, or its end, by adjacent uploads of the same records. They may have records that a compaction had
+     * removed, so the log counts as dirty from there on.
+     */
+    RemoteLog restoredBy(List<RemoteSegment> uploaded) {
+        RemoteLog before = endingAt(uploaded.getFirst().baseOffset());
+        List<RemoteSegment> all = new ArrayList<>(before.segments);
+        all.addAll(uploaded);
+        all.addAll(segmentsFrom(uploaded.getLast().endOffset()));
+        return new RemoteLog(startOffset, all, before.cleaned);
     }
 
     RemoteLog with(CleanedPart other) {

@@ -111,6 +111,9 @@ record SegmentIndex(int format, List<Chunk> chunks, List<AbortedTransaction> abo
         if (index.chunks.stream().mapToLong(Chunk::size).sum() != segment.size())
             throw new DamagedObjectException(
                     "the object " + name + " does not describe " + segment.size() + " bytes");
+        long recordsEnd = index.chunks.isEmpty() ? 0 : index.chunks.getLast().endOffset;
+        if (recordsEnd > 0 && recordsEnd <= segment.baseOffset())
+            throw new DamagedObjectException("the object " + name + " describes an earlier segment");
         return index;
     }
 

@@ -7,6 +7,8 @@ import static io.tidemark.replication.tier.TieredReplica.range;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.replication.log.LogConfig.Retention;
+import io.tidemark.replication.log.LogConfig.Tiering;
 import io.tidemark.replication.partition.OneReplica;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.request.FetchedPartition;
@@ -182,6 +184,14 @@ class RemoteDamageTest {
     }
 
     @Test
+    void theIndexOfAnEarlierSegmentDoesNotHideRecords() throws IOException {
+        String earlier = FOLDER + replica.remote().segments().get(2).name() + ObjectNames.INDEX;
+        replace(ObjectNames.INDEX, replica.store.read(earlier, 0, 1 << 20));
+        assertThat(errorAt(segment().baseOffset())).isEqualTo(Errors.CORRUPT_MESSAGE);
+        assertReported("an earlier segment");
+    }
+
+    @Test
     void anAuditFindsAShortenedObjectWithoutAReader() throws IOException {
         replace(ObjectNames.LOG, content(ObjectNames.LOG).limit(100));
         it.passMs((long) DamagedSegments.AUDIT_INTERVALS * INTERVAL_MS);
@@ -206,6 +216,60 @@ class RemoteDamageTest {
         assertThat(errorAt(end - 1)).isEqualTo(Errors.CORRUPT_MESSAGE);
         it.run(() -> it.partition.deleteRecords(end, 10_000, (_, _) -> {}));
         it.passMs(INTERVAL_MS);
+        assertNothingIsReported();
+    }
+
+    // ---- the last good copy
+
+    /** Uploads further segments that also stay on the disk, and deletes one of them from the store. */
+    private RemoteSegment loseASegmentWithALocalCopy() throws IOException {
+        replica.reconfigure(CONFIG.with(new Tiering(true, Retention.FOR_EVER, true, false)));
+        replica.write(50);
+        replica.settle();
+        RemoteSegment lost = replica.remote().segmentsFrom(110).getFirst();
+        replica.delete(List.of(lost.name() + ObjectNames.LOG));
+        return lost;
+    }
+
+    @Test
+    void aDamagedSegmentIsUploadedAgainFromTheDisk() throws IOException {
+        RemoteSegment lost = loseASegmentWithALocalCopy();
+        it.passMs((long) DamagedSegments.AUDIT_INTERVALS * INTERVAL_MS);
+        replica.reconfigure(CONFIG);
+        replica.settle();
+        assertThat(it.partition.log().logStartOffset()).isGreaterThan(lost.endOffset());
+        assertThat(replica.offsetsFrom(0)).isEqualTo(range(0, 150));
+        assertNothingIsReported();
+        replica.assertNothingIsLeftOver();
+    }
+
+    @Test
+    void theLocalCopyOfADamagedSegmentStaysUntilItIsUploadedAgain() throws IOException {
+        RemoteSegment lost = loseASegmentWithALocalCopy();
+        replica.reconfigure(CONFIG.with(new Tiering(true, Retention.FOR_EVER, false, false)));
+        it.passMs((long) DamagedSegments.AUDIT_INTERVALS * INTERVAL_MS);
+        replica.reconfigure(CONFIG.with(new Tiering(true, TieredReplica.LOCAL, false, false)));
+        replica.settle();
+        assertThat(it.partition.log().logStartOffset()).isEqualTo(lost.baseOffset());
+        assertThat(replica.offsetsFrom(0)).isEqualTo(range(0, 150));
+    }
+
+    @Test
+    void aDamagedSegmentWithOtherBoundariesIsReplacedByLocalOnes() throws IOException {
+        RemoteSegment lost = loseASegmentWithALocalCopy();
+        it.follow(2, 2);
+        RemoteLog stored = replica.remote();
+        RemoteSegment next = stored.segmentsFrom(lost.endOffset()).getFirst();
+        RemoteSegment wider = new RemoteSegment(lost.baseOffset(), next.baseOffset() + 2, lost.name(),
+                lost.size(),
+                lost.maxTimestampMs(), lost.leaderEpochs(), false);
+        replica.claim(2).save(stored.before(lost.baseOffset()).with(wider, 0));
+        replica.lead(3);
+        replica.settle();
+        replica.reconfigure(CONFIG);
+        replica.settle();
+        assertThat(it.partition.log().logStartOffset()).isGreaterThan(next.endOffset());
+        assertThat(replica.offsetsFrom(0)).isEqualTo(range(0, 150));
         assertNothingIsReported();
     }
 

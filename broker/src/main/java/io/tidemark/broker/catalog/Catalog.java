@@ -4,6 +4,7 @@ import io.tidemark.common.port.Randomness;
 import io.tidemark.replication.tier.Contents;
 import io.tidemark.replication.tier.DamagedObjectException;
 import io.tidemark.replication.tier.JsonObject;
+import io.tidemark.replication.tier.ObjectNames;
 import io.tidemark.replication.tier.ObjectStore;
 import io.tidemark.replication.tier.ObjectStore.StoredObject;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import org.apache.kafka.common.Uuid;
  *                                                    last one counts
  *   catalog/clusters/CLUSTERID.WRITERID              {@link CatalogHeartbeat}
  *   catalog/writers/WRITERID                         {@link WriterLease}
+ *   catalog/probes/CLUSTERID.BROKERID                a broker has seen the store before it had an id
  *   catalog/identity                                 the id of the store
  * </pre>
  */
@@ -37,12 +39,15 @@ public record Catalog(ObjectStore store) {
     private static final String OFFSETS = FOLDER + "offsets/";
     private static final String CLUSTERS = FOLDER + "clusters/";
     private static final String WRITERS = FOLDER + "writers/";
+    private static final String PROBES = FOLDER + "probes/";
     private static final String IDENTITY = FOLDER + "identity";
 
     /** The greatest size of an object: two million offsets of one coordinator. */
     private static final int MAX_BYTES = 256 << 20;
 
     private record Identity(int format, String storeId) {}
+
+    private record Probe(int format) {}
 
     /** Returns the objects whose names begin with a prefix. */
     public List<StoredObject> list(String prefix) throws IOException {
@@ -134,6 +139,27 @@ public record Catalog(ObjectStore store) {
     public String initialize(String storeId) throws IOException {
         store.putIfAbsent(IDENTITY, Contents.of(JsonObject.encode(new Identity(JsonObject.FORMAT, storeId))));
         return identity().orElseThrow(() -> new IOException("The store has not kept the object " + IDENTITY));
+    }
+
+    /** Returns whether the store has nothing but probes. */
+    boolean isUnused() throws IOException {
+        return list(FOLDER).stream().allMatch(each -> each.name().startsWith(PROBES))
+                && list(ObjectNames.TOPICS).isEmpty();
+    }
+
+    /** Leaves an object by which the other brokers of a cluster can tell that they see the same store. */
+    void putProbe(String clusterId, int brokerId) throws IOException {
+        put(probesOf(clusterId) + brokerId, new Probe(JsonObject.FORMAT));
+    }
+
+    /** Returns whether another broker of a cluster has left a probe. */
+    boolean hasOtherProbe(String clusterId, int brokerId) throws IOException {
+        return list(probesOf(clusterId)).stream()
+                .anyMatch(each -> !each.name().equals(probesOf(clusterId) + brokerId));
+    }
+
+    private static String probesOf(String clusterId) {
+        return PROBES + encode(clusterId) + ".";
     }
 
     static String leaseOf(String writerId) {

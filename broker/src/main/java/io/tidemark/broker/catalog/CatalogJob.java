@@ -73,6 +73,10 @@ public final class CatalogJob {
             return;
         hasStarted = true;
         ports.writer.started();
+        renewNow();
+    }
+
+    private void renewNow() {
         ports.transfers.run(ports.writer::renewIfInUse, _ -> {}, _ -> {});
     }
 
@@ -84,6 +88,9 @@ public final class CatalogJob {
                 deleted.add(gone);
         }
         settings = ports.images.settings();
+        if (hasStarted && delta.before().brokers().all().size() == 1
+                && delta.after().brokers().all().size() > 1)
+            renewNow(); // the second broker needs this one's probe
         startIfRegistered();
     }
 

@@ -9,7 +9,6 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.replication.tier.JsonObject;
-import io.tidemark.replication.tier.ObjectNames;
 import io.tidemark.replication.tier.ReplacedLeaderException;
 import io.tidemark.replication.tier.StoreWriter;
 import java.io.IOException;
@@ -42,6 +41,7 @@ public final class StoreRegistration implements StoreWriter {
     private volatile boolean isRegistered;
     private volatile @Nullable String refusal;
     private boolean isLoaded;
+    private boolean hasProbed;
 
     public StoreRegistration(Catalog catalog, WriterFiles files, MetadataCache images, Clock clock,
             Randomness randomness, long intervalMs) {
@@ -63,6 +63,11 @@ public final class StoreRegistration implements StoreWriter {
         return state.writerId();
     }
 
+    /** The id of this process in its lease and its claims. */
+    public String runId() {
+        return runId;
+    }
+
     private static boolean hasTopicWith(ConfigKey<Boolean> key, ClusterImage image, TopicSettings settings) {
         return image.topics().all().stream().anyMatch(each -> settings.of(each.name()).get(key));
     }
@@ -76,7 +81,20 @@ public final class StoreRegistration implements StoreWriter {
                 || hasTopicWith(TopicKeys.REMOTE_STORAGE_ENABLE, images.get(), images.settings());
         if (isInUse)
             renew();
+        else if (!hasProbed && hasOtherBrokers())
+            probe();
         return isInUse;
+    }
+
+    /** Runs before any topic uses the store, so that the first one need not wait for the other brokers. */
+    private void probe() throws IOException {
+        if (catalog.identity().isEmpty())
+            catalog.putProbe(images.get().clusterId(), images.brokerId());
+        hasProbed = true;
+    }
+
+    private boolean hasOtherBrokers() {
+        return images.get().brokers().all().stream().anyMatch(each -> each.id() != images.brokerId());
     }
 
     private synchronized void register() throws IOException {
@@ -129,13 +147,21 @@ public final class StoreRegistration implements StoreWriter {
             return storeId.get();
         if (state.isBound())
             return catalog.initialize(state.storeId());
-        if (state.mayInitialize() || !catalog.list(Catalog.FOLDER).isEmpty()
-                || !catalog.list(ObjectNames.TOPICS).isEmpty())
+        if (!catalog.isUnused() || (isShared() && state.mayInitialize()))
             return catalog.initialize(runId);
-        throw new IOException(
-                "The store at remote.log.storage.url is empty, although topics of this cluster use"
-                        + " remote storage: mount its file system, or correct the URL. If it is meant to be empty, run"
-                        + " 'tidemark tier repair --init'.");
+        throw new IOException("The store at remote.log.storage.url is empty, "
+                + (state.mayInitialize() ? "and no other broker of this cluster has reached it"
+                        : "although topics of this cluster use remote storage")
+                + ": mount its file system, or correct the URL. If it is the right one, run"
+                + " 'tidemark tier repair --init'.");
+    }
+
+    /** An empty mount point looks like a new store, but no other broker has been there. Leaves a probe for the others. */
+    private boolean isShared() throws IOException {
+        if (!hasOtherBrokers())
+            return true;
+        catalog.putProbe(images.get().clusterId(), images.brokerId());
+        return catalog.hasOtherProbe(images.get().clusterId(), images.brokerId());
     }
 
     /** Returns the lease of these disks. Fails if the store is another one, or if a copy of the disks has used it. */

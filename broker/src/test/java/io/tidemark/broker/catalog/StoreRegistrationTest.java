@@ -62,6 +62,22 @@ class StoreRegistrationTest {
         return writer;
     }
 
+    /** Starts one of the three brokers of a cluster. */
+    private StoreRegistration startOneOfThree(int brokerId, Catalog catalog, MetadataRecord... topics)
+            throws IOException {
+        MetadataCache images = new MetadataCache(NodeConfigs.of("node.id=" + brokerId));
+        images.set(images.get().replay(List.of(Events.clusterFormed("same"), Events.registered(1, 0),
+                Events.registered(2, 1), Events.registered(3, 2)), 4).after());
+        images.set(images.get().replay(List.of(topics), 8).after());
+        StoreRegistration writer = new StoreRegistration(catalog, files("/data" + brokerId), images,
+                scheduler.clock(),
+                new SeededRandomness(++processes), INTERVAL_MS);
+        writer.started();
+        if (topics.length == 0)
+            writer.renewIfInUse();
+        return writer;
+    }
+
     /** Starts a new cluster, which then begins to use the store. */
     private StoreRegistration original() throws IOException {
         StoreRegistration writer = start(store, files("/data"), false);
@@ -98,6 +114,37 @@ class StoreRegistrationTest {
         assertThat(mountPoint.list("")).isEmpty();
         start(store, files("/data"), true).verify();
         start(store, files("/new machine"), true).verify();
+    }
+
+    @Test
+    void aBrokerOfANewClusterDoesNotInitializeAStoreThatOnlyItSees() throws IOException {
+        Catalog mountPoint = store("/unmounted");
+        StoreRegistration unmounted = startOneOfThree(1, mountPoint);
+        StoreRegistration second = startOneOfThree(2, store);
+        startOneOfThree(3, store);
+        second.verify();
+        for (int i = 0; i < 2; i++)
+            assertThatThrownBy(unmounted::verify).hasMessageContaining("no other broker");
+        assertThat(mountPoint.identity()).isEmpty();
+        startOneOfThree(1, store).verify();
+    }
+
+    @Test
+    void aBrokerThatStartsAfterTheFirstTopicConfirmsTheStoreForAnEarlierOne() throws IOException {
+        StoreRegistration first = startOneOfThree(1, store);
+        StoreRegistration late = startOneOfThree(2, store, Events.topic(new Uuid(7, 7), "orders"),
+                Events.config(ConfigResourceType.TOPIC, "orders", Map.of("remote.storage.enable", "true")));
+        assertThatThrownBy(late::verify).hasMessageContaining("--init");
+        first.verify();
+        late.verify();
+    }
+
+    @Test
+    void aStoreThatOnlyOneBrokerSeesIsUsedOnceAnOperatorHasInitializedIt() throws IOException {
+        StoreRegistration alone = startOneOfThree(1, store);
+        assertThatThrownBy(alone::verify).hasMessageContaining("--init");
+        store.initialize("declared");
+        alone.verify();
     }
 
     @Test

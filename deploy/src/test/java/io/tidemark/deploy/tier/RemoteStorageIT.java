@@ -75,7 +75,8 @@ class RemoteStorageIT {
     }
 
     private static boolean isRegistration(String object) {
-        return object.equals("catalog/identity") || object.startsWith("catalog/writers/");
+        return object.equals("catalog/identity") || object.startsWith("catalog/writers/")
+                || object.startsWith("catalog/probes/");
     }
 
     private TieredCluster cluster(String name, String settings) throws Exception {

@@ -27,12 +27,14 @@ import org.jspecify.annotations.Nullable;
 public final class TierStatuses {
     private final List<ShardReplicas> shards;
     private final @Nullable StoreHealth health;
+    private final String runId;
     private final Clock clock;
 
     /** @param health null on a node without remote storage, which reports only partitions that need one */
-    public TierStatuses(List<ShardReplicas> shards, @Nullable StoreHealth health, Clock clock) {
+    public TierStatuses(List<ShardReplicas> shards, @Nullable StoreHealth health, String runId, Clock clock) {
         this.shards = shards;
         this.health = health;
+        this.runId = runId;
         this.clock = clock;
     }
 
@@ -43,7 +45,7 @@ public final class TierStatuses {
      */
     public void addTo(NodeStatusResponse.Builder response, NodeStatusRequest request, Runnable done) {
         Outage outage = health == null ? null : health.outage();
-        RemoteStorageStatus.Builder status = RemoteStorageStatus.newBuilder();
+        RemoteStorageStatus.Builder status = RemoteStorageStatus.newBuilder().setRunId(runId);
         if (outage != null)
             status.setProblem(outage.cause())
                     .setProblemSinceMs(

@@ -12,6 +12,7 @@ import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.RemoteStorageStatus;
 import io.tidemark.common.status.TieredPartition;
 import io.tidemark.replication.tier.DamagedObjectException;
 import io.tidemark.replication.tier.FolderRepair;
@@ -97,7 +98,7 @@ final class RepairCommand extends StoreCommand {
             throws CommandException {
         Set<String> names = new LinkedHashSet<>(named);
         if (named.isEmpty())
-            failing(cluster).forEach(each -> names.add(each.getTopic()));
+            failing(statuses(cluster)).forEach(each -> names.add(each.getTopic()));
         Set<String> inCluster = cluster.await(cluster.admin().listTopics().names());
         List<TopicIdPartition> partitions = new ArrayList<>();
         for (String name : names) {
@@ -133,36 +134,42 @@ final class RepairCommand extends StoreCommand {
         repairs.add(new Repair(ObjectNames.folderOf(partition), action, Optional.of(plan.log())));
     }
 
-    /** Returns the partitions whose leaders report a problem with the store. */
-    private List<TieredPartition> failing(ClusterClient cluster) throws CommandException {
-        List<TieredPartition> failing = new ArrayList<>();
+    private List<RemoteStorageStatus> statuses(ClusterClient cluster) throws CommandException {
+        List<RemoteStorageStatus> statuses = new ArrayList<>();
         cluster.nodeStatusClient().ask(cluster.await(cluster.admin().describeCluster().nodes()),
                 NodeStatusRequest.newBuilder().setIncludeTiers(true).build(), TIMEOUT)
                 .forEach((node, result) -> {
-                    if (!(result instanceof NodeStatusResult.Answered answer)) {
+                    if (result instanceof NodeStatusResult.Answered answer)
+                        statuses.add(answer.status().getRemoteStorage());
+                    else
                         problems.add("Broker " + node.id() + " does not report its partitions");
-                        return;
-                    }
-                    answer.status().getRemoteStorage().getPartitionsList().stream()
-                            .filter(each -> !each.getProblem().isEmpty()).forEach(failing::add);
                 });
-        return failing;
+        return statuses;
+    }
+
+    /** Returns the partitions whose leaders report a problem with the store. */
+    private static List<TieredPartition> failing(List<RemoteStorageStatus> statuses) {
+        return statuses.stream().flatMap(each -> each.getPartitionsList().stream())
+                .filter(each -> !each.getProblem().isEmpty()).toList();
     }
 
     // ---- taking over
 
-    /** The leases go last, and only if nothing was left out: without them the brokers write again. */
+    /**
+     * A folder whose owner is a running broker of this cluster stays as it is: that was an earlier leader. The leases go
+     * last, and only if nothing was left out: without them the brokers write again.
+     */
     private void takeOver(ClusterClient cluster, Catalog catalog, StoredTopics stored)
             throws CommandException, IOException {
-        List<TieredPartition> failing = failing(cluster);
-        for (TieredPartition each : failing) {
+        List<RemoteStorageStatus> statuses = statuses(cluster);
+        for (TieredPartition each : failing(statuses)) {
             TopicIdPartition partition = new TopicIdPartition(cluster.topic(each.getTopic()).topicId(),
                     each.getPartition(), each.getTopic());
             Optional<WriterLease> owner = stored.runningOwnerOf(ObjectNames.folderOf(partition));
             if (owner.isEmpty())
                 carryOut(partition, "take over",
                         FolderRepair.of(catalog.store(), partition).takeOver(each.getLocalStartOffset()));
-            else
+            else if (statuses.stream().noneMatch(broker -> broker.getRunId().equals(owner.get().runId())))
                 problems.add(
                         "Left out %s: its owner, broker %d of the cluster %s, counts as running for another %s"
                                 .formatted(partition.topicPartition(), owner.get().brokerId(),

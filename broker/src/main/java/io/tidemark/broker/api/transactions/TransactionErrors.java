@@ -11,8 +11,7 @@ final class TransactionErrors {
     /** Replaces an error that a version of a request does not support by its predecessor. */
     static Errors forVersion(Errors error, ApiKeys key, short version) {
         int firstWithFenced = key == ApiKeys.INIT_PRODUCER_ID ? 4 : 2;
-        int firstWithAbortable = key == ApiKeys.INIT_PRODUCER_ID || key == ApiKeys.ADD_PARTITIONS_TO_TXN ? 5
-                : 4;
+        int firstWithAbortable = key == ApiKeys.INIT_PRODUCER_ID ? 5 : 4;
         return switch (error) {
             case PRODUCER_FENCED -> version < firstWithFenced ? Errors.INVALID_PRODUCER_EPOCH : error;
             case TRANSACTION_ABORTABLE -> version < firstWithAbortable ? Errors.INVALID_TXN_STATE : error;

@@ -8,9 +8,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TransactionErrorsTest {
-    /** The versions are those in Kafka's message definitions. */
+    /** The versions are those in Kafka's message definitions; for AddPartitionsToTxn, in Kafka's responses. */
     @ParameterizedTest
-    @CsvSource({"INIT_PRODUCER_ID, 4, 5", "ADD_PARTITIONS_TO_TXN, 2, 5", "ADD_OFFSETS_TO_TXN, 2, 4",
+    @CsvSource({"INIT_PRODUCER_ID, 4, 5", "ADD_PARTITIONS_TO_TXN, 2, 4", "ADD_OFFSETS_TO_TXN, 2, 4",
         "END_TXN, 2, 4"})
     void noVersionGetsAnErrorThatItPredates(ApiKeys key, short firstWithFenced, short firstWithAbortable) {
         for (short version : key.allVersions()) {

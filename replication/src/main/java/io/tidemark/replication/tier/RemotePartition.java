@@ -198,11 +198,14 @@ public final class RemotePartition {
 
     private List<String> findOrphans() throws IOException {
         claim.requireOwner();
-        PartitionFolder listing = claim.list();
         // A manifest whose upload seemed to fail may be there, and must not be the last one when its segments go.
-        if (!manifest.equals(ObjectNames.numbered(MANIFEST, leaderEpoch, nextNumber - 1))
-                || !listing.names().contains(manifest))
+        if (!manifest.equals(ObjectNames.numbered(MANIFEST, leaderEpoch, nextNumber - 1)))
             save(saved);
+        PartitionFolder listing = claim.list();
+        if (!listing.names().contains(manifest)) {
+            save(saved); // it is lost, or the listing is incomplete
+            listing = claim.list();
+        }
         Set<String> kept = listing.listedBy(listing.named(DIVERGED));
         kept.addAll(objectsOf(saved));
         kept.addAll(List.of(manifest, ObjectNames.leader(leaderEpoch)));

@@ -159,6 +159,16 @@ class MissingEvidenceTest {
     }
 
     @Test
+    void aManifestThatAListingHasHiddenIsNotLeftBehind() throws IOException {
+        replica.claim(50);
+        RemotePartition objects = new RemotePartition(replica.faulty, replica.writer, OneReplica.id(), 51);
+        objects.load(RemotePartition.LocalLog.none(), found -> found);
+        replica.faulty.shortenListings(1, FaultyStore::withoutNewestManifest);
+        objects.deleteUnlisted();
+        replica.assertNothingIsLeftOver();
+    }
+
+    @Test
     void aManifestThatNoListingShowsIsFoundByItsName() throws IOException {
         fill();
         RemotePartition previous = replica.claim(1);

@@ -5,6 +5,7 @@ import io.tidemark.broker.sim.SeedRunner;
 import io.tidemark.broker.sim.ShareStateWriters;
 import io.tidemark.sim.mutation.Mutation;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Bugs that the simulations of clusters and coordinators must detect. */
@@ -120,8 +121,10 @@ public final class ClusterMutations {
 
     static final List<Mutation> OF_REMOTE_STORAGE = List.of(
             new Mutation("a replaced leader goes on to write into the remote storage",
-                    SeedRunner.OfRemoteStorage.class, 255, TIER + "RemotePartition",
-                    "claim.requireLast();", ""),
+                    SeedRunner.OfRemoteStorage.class, 1542, TIER + "PartitionClaim",
+                    Map.of("writer.requireNotReplaced();", "if (leaderEpoch >= 0) return;",
+                            "if (last.isPresent() && epochOf", "if (leaderEpoch < 0 && epochOf",
+                            "requireListed(listing, ObjectNames.leader(leaderEpoch));", "")),
             new Mutation("a new follower does not know the producers before its log",
                     SeedRunner.OfLateRetries.class, 2,
                     TIER + "RestartPoint", "producersOrNone(folder, last)", "null"),

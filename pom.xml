@@ -16,23 +16,32 @@
     </license>
   </licenses>
 
+  <!-- The product. The profile "tests" adds the simulator and testing/. -->
   <modules>
-    <module>common</module>
-    <module>kafka-peer</module>
-    <module>replication</module>
-    <module>jraft</module>
-    <module>controller</module>
-    <module>broker</module>
-    <module>picocli</module>
-    <module>bouncycastle</module>
-    <module>cli</module>
-    <module>deploy</module>
+    <module>common/port</module>
+    <module>common/core</module>
+    <module>replication/log</module>
+    <module>replication/tier</module>
+    <module>replication/partition</module>
+    <module>controller/jraft</module>
+    <module>controller/core</module>
+    <module>broker/core</module>
+    <module>broker/coordinator</module>
+    <module>broker/share</module>
+    <module>broker/groups</module>
+    <module>broker/transactions</module>
+    <module>broker/server</module>
+    <module>cli/commands</module>
+    <module>cli/verify</module>
+    <module>deploy/app</module>
   </modules>
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <java.version>25</java.version>
+    <!-- Where the distribution is packed. -->
+    <tidemark.target>${maven.multiModuleProjectDirectory}/deploy/target</tidemark.target>
     <error-prone.flags>-XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ArgGroup -XepExcludedPaths:.*/target/generated-sources/.* -Xep:RemoveUnusedImports:ERROR -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:MissingOverride:ERROR -Xep:FallThrough:ERROR -Xep:NarrowingCompoundAssignment:ERROR -Xep:IntLongMath:ERROR -Xep:ClassCanBeStatic:ERROR -Xep:WildcardImport:ERROR -Xep:FieldCanBeFinal:ERROR -Xep:CatchFail:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:ConstantPatternCompile:ERROR -Xep:InterfaceWithOnlyStatics:ERROR -Xep:MixedArrayDimensions:ERROR -Xep:MultiVariableDeclaration:ERROR -Xep:ClassName:ERROR -Xep:LongLiteralLowerCaseSuffix:ERROR -Xep:PackageLocation:ERROR -Xep:ThrowsUncheckedException:ERROR -Xep:StaticQualifiedUsingExpression:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:RedundantThrows:ERROR -Xep:UnnecessaryBoxedVariable:ERROR -Xep:ReturnsNullCollection:ERROR -Xep:ForEachIterable:ERROR -Xep:PrivateConstructorForUtilityClass:ERROR -Xep:UnnecessaryAnonymousClass:ERROR -Xep:UnnecessaryBoxedAssignment:ERROR -Xep:SwitchDefault:ERROR -Xep:ConstantField:ERROR -Xep:CheckedExceptionNotThrown:ERROR -Xep:NullableOptional:ERROR -Xep:NullablePrimitive:ERROR -Xep:AddressSelection:OFF -Xep:EffectivelyPrivate:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryParentheses:OFF -Xep:InlineMeSuggester:OFF</error-prone.flags>
     <format.goal>format</format.goal>
     <impsort.goal>sort</impsort.goal>
@@ -296,14 +305,24 @@
         <version>${jspecify.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.tidemark</groupId>
-        <artifactId>tidemark-picocli</artifactId>
-        <version>${project.version}</version>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli</artifactId>
+        <version>${picocli.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.tidemark</groupId>
-        <artifactId>tidemark-bouncycastle</artifactId>
-        <version>${project.version}</version>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcutil-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>net.jqwik</groupId>
@@ -325,48 +344,6 @@
         <artifactId>testcontainers</artifactId>
         <version>${testcontainers.version}</version>
       </dependency>
-      <dependency>
-        <groupId>io.tidemark</groupId>
-        <artifactId>tidemark-common</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.tidemark</groupId>
-        <artifactId>tidemark-common</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>io.tidemark</groupId>
-        <artifactId>tidemark-replication</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.tidemark</groupId>
-        <artifactId>tidemark-replication</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>io.tidemark</groupId>
-        <artifactId>tidemark-jraft</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.tidemark</groupId>
-        <artifactId>tidemark-controller</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.tidemark</groupId>
-        <artifactId>tidemark-broker</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.tidemark</groupId>
-        <artifactId>tidemark-cli</artifactId>
-        <version>${project.version}</version>
-      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -374,16 +351,6 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -440,90 +407,13 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>net.revelc.code</groupId>
-        <artifactId>impsort-maven-plugin</artifactId>
-        <version>1.13.0</version>
-        <configuration>
-          <compliance>25</compliance>
-          <groups>*</groups>
-          <staticGroups>*</staticGroups>
-          <staticAfter>false</staticAfter>
-          <removeUnused>true</removeUnused>
-        </configuration>
-        <executions>
-          <execution>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>${impsort.goal}</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>net.revelc.code.formatter</groupId>
-        <artifactId>formatter-maven-plugin</artifactId>
-        <version>2.29.0</version>
-        <configuration>
-          <configFile>${maven.multiModuleProjectDirectory}/.mvn/java-format.xml</configFile>
-          <compilerSource>${java.version}</compilerSource>
-          <compilerCompliance>${java.version}</compilerCompliance>
-          <compilerTargetPlatform>${java.version}</compilerTargetPlatform>
-          <lineEnding>LF</lineEnding>
-          <skipHtmlFormatting>true</skipHtmlFormatting>
-          <skipXmlFormatting>true</skipXmlFormatting>
-          <skipJsonFormatting>true</skipJsonFormatting>
-          <skipJsFormatting>true</skipJsFormatting>
-          <skipCssFormatting>true</skipCssFormatting>
-        </configuration>
-        <executions>
-          <execution>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>${format.goal}</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
         <configuration>
           <release>${java.version}</release>
-          <fork>true</fork>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
-          <compilerArgs>
-            <arg>-Xlint:all,-processing,-classfile</arg>
-            <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne ${error-prone.flags}</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-          </compilerArgs>
         </configuration>
       </plugin>
       <plugin>
@@ -544,6 +434,10 @@
           <!-- The classes that take longest come early, so that no JVM is left alone with one at the end. -->
           <runOrder>reversealphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
+          <environmentVariables>
+            <!-- Amazon's client must not look for credentials at an address outside this machine. -->
+            <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+          </environmentVariables>
           <systemPropertyVariables>
             <!-- Surefire puts the number of the JVM in, from 1. -->
             <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
@@ -553,14 +447,144 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- With -Dmaven.test.skip only the product is built, and nothing else is downloaded. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <modules>
+        <module>common/sim</module>
+        <module>testing</module>
+      </modules>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>ch.qos.logback</groupId>
+          <artifactId>logback-classic</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- A module's fixtures serve the tests of the modules above it. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>test-jar</goal>
+                </goals>
+                <configuration>
+                  <skipIfEmpty>true</skipIfEmpty>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The formatter, the warnings of the compiler, Error Prone and NullAway; -Dlint.skip leaves them out. -->
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>!lint.skip</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>net.revelc.code</groupId>
+            <artifactId>impsort-maven-plugin</artifactId>
+            <version>1.13.0</version>
+            <configuration>
+              <compliance>25</compliance>
+              <groups>*</groups>
+              <staticGroups>*</staticGroups>
+              <staticAfter>false</staticAfter>
+              <removeUnused>true</removeUnused>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>${impsort.goal}</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>net.revelc.code.formatter</groupId>
+            <artifactId>formatter-maven-plugin</artifactId>
+            <version>2.29.0</version>
+            <configuration>
+              <configFile>${maven.multiModuleProjectDirectory}/.mvn/java-format.xml</configFile>
+              <compilerSource>${java.version}</compilerSource>
+              <compilerCompliance>${java.version}</compilerCompliance>
+              <compilerTargetPlatform>${java.version}</compilerTargetPlatform>
+              <lineEnding>LF</lineEnding>
+              <skipHtmlFormatting>true</skipHtmlFormatting>
+              <skipXmlFormatting>true</skipXmlFormatting>
+              <skipJsonFormatting>true</skipJsonFormatting>
+              <skipJsFormatting>true</skipJsFormatting>
+              <skipCssFormatting>true</skipCssFormatting>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>${format.goal}</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Error Prone runs in the JVM of Maven, which .mvn/jvm.config opens for it. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+              <compilerArgs>
+                <arg>-Xlint:all,-processing,-classfile</arg>
+                <arg>-Werror</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne ${error-prone.flags}</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>distribution-tests-alone</id>
       <activation>

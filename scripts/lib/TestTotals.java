@@ -14,6 +14,8 @@ import javax.xml.stream.XMLStreamReader;
  * test failed or none ran.
  */
 final class TestTotals {
+    private static final int MODULE_DEPTH = 2;
+
     private int tests;
     private int failed;
     private int skipped;
@@ -29,7 +31,7 @@ final class TestTotals {
     }
 
     private static List<Path> reports(Path root) throws IOException {
-        try (Stream<Path> modules = Files.list(root)) {
+        try (Stream<Path> modules = Files.walk(root, MODULE_DEPTH)) {
             return modules.map(module -> module.resolve("target/surefire-reports"))
                     .filter(Files::isDirectory)
                     .flatMap(TestTotals::reportsIn)

@@ -4,8 +4,8 @@
 root=$(cd -- "${BASH_SOURCE[0]%/*}/../.." && pwd)
 distribution=$root/deploy/target/tidemark
 
-# shellcheck source=../../deploy/src/main/dist/bin/java-home.sh
-source "$root/deploy/src/main/dist/bin/java-home.sh"
+# shellcheck source=../../deploy/app/src/main/dist/bin/java-home.sh
+source "$root/deploy/app/src/main/dist/bin/java-home.sh"
 
 # die SENTENCE: says why and ends the script.
 die() {
@@ -31,10 +31,51 @@ run_maven() {
     mvn --batch-mode --no-transfer-progress -Dstyle.color=never --file "$root/pom.xml" "$@"
 }
 
-# newer_sources STAMP: succeeds where STAMP is missing or something that is built is newer than it.
+# build_product [ARGUMENT...]: packs the distribution, and names each module when it begins. It builds no tests and runs
+# no linter.
+build_product() {
+  # What an earlier build left would stay: a jar of an older version, a cache of another Java.
+  rm -rf -- "$distribution" "$root"/deploy/target/tidemark-*.tar.gz
+  run_maven -Dmaven.test.skip -Dlint.skip --threads 1C package "$@" | show_progress >&2
+  touch -- "$distribution/bin"
+}
+
+# build_harness NAME: builds testing/NAME and the distribution unless they are up to date, and sets class_path.
+build_harness() {
+  local target=$root/testing/$1/target
+  if newer_sources "$target/classpath" "$root"/{common/sim,testing} || newer_sources "$distribution/bin"; then
+    echo "${0##*/}: building first." >&2
+    rm -rf -- "$distribution"
+    run_maven -DskipTests -Dlint.skip --threads 1C --projects "testing/$1" --also-make package | show_progress >&2
+    touch -- "$target/classpath" "$distribution/bin"
+  fi
+  need_jdk
+  [[ -e $distribution/lib/node.aot ]] || make_class_cache
+  class_path=$target/classes:$(< "$target/classpath")
+}
+
+make_class_cache() {
+  echo "  class caches" >&2
+  "$distribution/bin/make-class-cache" || echo "${0##*/}: without the caches, starting takes twice as long." >&2
+}
+
+# show_progress: reduces the output of Maven to a line for each module, and its errors.
+show_progress() {
+  local line module='^\[INFO\] Building ([a-z]+/[a-z-]+) [^ ]+ +\[([0-9]+/[0-9]+)\]'
+  while IFS= read -r line; do
+    if [[ $line =~ $module ]]; then
+      printf '  %-22s %s\n' "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}"
+    elif [[ $line == '[ERROR]'* || $line == '[FATAL]'* ]]; then
+      printf '%s\n' "$line"
+    fi
+  done
+}
+
+# newer_sources STAMP [FOLDER...]: succeeds if STAMP is missing, or older than a source of the product or in a FOLDER.
 newer_sources() {
   local stamp=$1 newer
   [[ -e $stamp ]] || return 0
-  newer=$(find "$root"/pom.xml "$root"/*/pom.xml "$root"/*/src -type f -newer "$stamp" -print -quit)
+  newer=$(find "$root"/{pom.xml,common,replication,controller,broker,cli,deploy/app} "${@:2}" \
+    \( -name target -o -path '*/src/test' \) -prune -o -type f -newer "$stamp" -print -quit)
   [[ -n $newer ]]
 }

@@ -1,0 +1,291 @@
+package io.tidemark.broker.coordinator;
+
+import io.tidemark.broker.transactional.TransactionEnd;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Shard;
+import io.tidemark.replication.partition.Partition;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The coordinator of one partition in one leader epoch.
+ *
+ * <pre>
+ *   Loading --read, committed--> Serving --another epoch, or not the leader any more--> Refusing
+ *      |                            |
+ *      +--unreadable--> Refusing    +--the state machine threw: reloads as after a crash--> Loading
+ * </pre>
+ *
+ * <p>An exception of a state machine costs the clients of this partition a retry and affects no other partition. Owned by
+ * the shard.
+ *
+ * @param <M> the state machine
+ * @param <S> the state in the log
+ * @param <R> a record of the log
+ */
+final class Coordinator<M extends StateMachine<S, R>, S, R> {
+    private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
+
+    /** The pause before a reload, so that a request that fails each time does not keep the shard busy. */
+    private static final int RELOAD_DELAY_MS = 1_000;
+
+    /** The states of the coordinator. */
+    private sealed interface State {
+        /** The log is being read. */
+        record Loading(CoordinatorLoader<?, ?> loader) implements State {}
+
+        /** Serves requests. */
+        record Serving<M, S, R>(M machine, CoordinatorLog<S, R> log) implements State {}
+
+        /** Refuses all requests with an error. */
+        record Refusing(Errors why) implements State {}
+    }
+
+    private final CoordinatorKind<M, S, R> kind;
+    private final Partition partition;
+    private final int leaderEpoch;
+    private final Shard shard;
+    private final Clock clock;
+    private final Executor io;
+    private final Map<Object, Shard.Timer> timers = new HashMap<>();
+    private State state = new State.Refusing(Errors.COORDINATOR_LOAD_IN_PROGRESS);
+    private boolean isEnded;
+
+    /** Whether a step is running whose effects have not been applied yet. */
+    private boolean isStepping;
+
+    Coordinator(CoordinatorKind<M, S, R> kind, Partition partition, int leaderEpoch, Shard shard, Clock clock,
+            Executor io) {
+        this.kind = kind;
+        this.partition = partition;
+        this.leaderEpoch = leaderEpoch;
+        this.shard = shard;
+        this.clock = clock;
+        this.io = io;
+    }
+
+    /** Adds its partition and leader epoch to its state. */
+    CoordinatorRuntime.CommittedState<S> with(S committed) {
+        return new CoordinatorRuntime.CommittedState<>(partition.id(), leaderEpoch, committed);
+    }
+
+    boolean isOf(Partition other) {
+        return partition.id().equals(other.id());
+    }
+
+    boolean isOf(Partition other, int epoch) {
+        return isOf(other) && leaderEpoch == epoch;
+    }
+
+    // ---- lifecycle
+
+    void load() {
+        if (isEnded)
+            return;
+        long sinceMs = nowMs();
+        CoordinatorLoader<S, R> loader = new CoordinatorLoader<>(kind, partition, shard, io,
+                new CoordinatorLoader.Listener<>() {
+                    @Override
+                    public void loaded(S loaded) {
+                        LOG.debug("The coordinator of {} serves, after {} ms", partition.id(),
+                                nowMs() - sinceMs);
+                        serve(loaded);
+                    }
+
+                    @Override
+                    public void failed(String why) {
+                        LOG.error("The coordinator of {} cannot serve: {}", partition.id(), why);
+                        state = new State.Refusing(Errors.COORDINATOR_NOT_AVAILABLE);
+                    }
+                });
+        state = new State.Loading(loader);
+        loader.begin();
+    }
+
+    private void serve(S loaded) {
+        CoordinatorLog<S, R> log = new CoordinatorLog<>(kind, partition, leaderEpoch, shard, clock, loaded);
+        State.Serving<M, S, R> serving = new State.Serving<>(kind.machines().apply(leaderEpoch), log);
+        state = serving;
+        step(serving, serving.machine()::begin);
+    }
+
+    /** Called when this broker does not lead in that epoch any more. */
+    void end() {
+        isEnded = true;
+        stopServing(Errors.NOT_COORDINATOR);
+    }
+
+    private void stopServing(Errors why) {
+        timers.values().forEach(Shard.Timer::cancel);
+        timers.clear();
+        State before = state;
+        state = new State.Refusing(why);
+        if (before instanceof State.Loading(CoordinatorLoader<?, ?> loader))
+            loader.cancel();
+        if (before instanceof State.Serving<?, ?, ?>(Object machine, CoordinatorLog<?, ?> log)) {
+            log.end(why);
+            end((StateMachine<?, ?>) machine, why);
+        }
+    }
+
+    /** Ends a state machine, which may throw here, too; then the clients' requests time out. */
+    private void end(StateMachine<?, ?> machine, Errors why) {
+        try {
+            machine.end(why);
+        } catch (RuntimeException e) {
+            LOG.error("The coordinator of {} could not tell all who wait that it ends", partition.id(), e);
+        }
+    }
+
+    // ---- requests
+
+    /**
+     * Runs an operation on the state machine. A call during a step runs after it, so that the operation finds the
+     * effects of that step.
+     *
+     * @param refused called with the error; also when the state machine throws, possibly after it has responded
+     */
+    void submit(CoordinatorRuntime.Operation<M, S, R> work, Consumer<Errors> refused) {
+        if (isStepping)
+            shard.execute(() -> submit(work, refused));
+        else
+            serve(serving -> step(serving, step -> work.run(serving.machine(), step)), refused);
+    }
+
+    /**
+     * Appends a transaction marker. The state machine is not called.
+     *
+     * @param outcome called with the result; a second time if an exception follows
+     */
+    void endTransaction(TransactionEnd end, Consumer<Errors> outcome) {
+        serve(serving -> runGuarded(serving, () -> serving.log().endTransaction(end, outcome)), outcome);
+    }
+
+    /** @param work returns whether it succeeded */
+    private void serve(Predicate<State.Serving<M, S, R>> work, Consumer<Errors> refused) {
+        switch (state) {
+            case State.Loading _ -> refused.accept(Errors.COORDINATOR_LOAD_IN_PROGRESS);
+            case State.Refusing(Errors why) -> refused.accept(why);
+            case State.Serving<?, ?, ?> _ -> {
+                if (!work.test(serving()))
+                    refused.accept(Errors.UNKNOWN_SERVER_ERROR);
+            }
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private State.Serving<M, S, R> serving() {
+        return (State.Serving<M, S, R>) state;
+    }
+
+    /**
+     * Runs a step and returns whether it succeeded. Its effects are dropped if the state machine has ended meanwhile.
+     */
+    private boolean step(State.Serving<M, S, R> serving, Consumer<CoordinatorStep<S, R>> work) {
+        BufferedStep<S, R> step = new BufferedStep<>(clock, serving.log().newest(), serving.log().committed(),
+                new Effects(serving));
+        return runGuarded(serving, () -> {
+            run(step, work);
+            if (isCurrent(serving))
+                step.carryOut();
+        });
+    }
+
+    private void run(CoordinatorStep<S, R> step, Consumer<CoordinatorStep<S, R>> work) {
+        isStepping = true;
+        try {
+            work.accept(step);
+        } finally {
+            isStepping = false;
+        }
+    }
+
+    private boolean runGuarded(State.Serving<M, S, R> serving, Runnable work) {
+        try {
+            work.run();
+            return true;
+        } catch (RuntimeException e) {
+            LOG.error("The coordinator of {} has made a mistake, and begins anew from its log",
+                    partition.id(), e);
+            if (isCurrent(serving)) {
+                stopServing(Errors.COORDINATOR_LOAD_IN_PROGRESS);
+                shard.schedule(RELOAD_DELAY_MS, this::load);
+            }
+            return false;
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private boolean isCurrent(State.Serving<M, S, R> serving) {
+        return state == serving;
+    }
+
+    /** Applies the effects of a step to the log and the timers. */
+    private final class Effects implements BufferedStep.EffectHandler<S, R> {
+        private final State.Serving<M, S, R> serving;
+
+        Effects(State.Serving<M, S, R> serving) {
+            this.serving = serving;
+        }
+
+        @Override
+        public void append(List<R> records, boolean inParts, AppendCallback<S, R> callback) {
+            if (inParts)
+                serving.log().appendInParts(records, inNewStep(serving, callback));
+            else
+                serving.log().append(records, inNewStep(serving, callback));
+        }
+
+        @Override
+        public void appendInTransaction(long producerId, short producerEpoch, List<R> records,
+                AppendCallback<S, R> callback) {
+            serving.log().appendInTransaction(producerId, producerEpoch, records,
+                    inNewStep(serving, callback));
+        }
+
+        @Override
+        public void deleteRecords(long beforeOffset) {
+            serving.log().deleteRecords(beforeOffset);
+        }
+
+        @Override
+        public void setTimer(Object name, long delayMs) {
+            Coordinator.this.setTimer(serving, name, delayMs);
+        }
+
+        @Override
+        public void cancelTimer(Object name) {
+            Coordinator.this.cancelTimer(name);
+        }
+    }
+
+    private Consumer<Errors> inNewStep(State.Serving<M, S, R> serving, AppendCallback<S, R> callback) {
+        return error -> step(serving, step -> callback.onCompletion(error, step));
+    }
+
+    private void setTimer(State.Serving<M, S, R> serving, Object name, long delayMs) {
+        cancelTimer(name);
+        timers.put(name, shard.schedule(delayMs, () -> {
+            timers.remove(name);
+            step(serving, step -> serving.machine().onTimer(name, step));
+        }));
+    }
+
+    private void cancelTimer(Object name) {
+        Shard.Timer running = timers.remove(name);
+        if (running != null)
+            running.cancel();
+    }
+
+    private long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
+    }
+}

@@ -1,0 +1,126 @@
+package io.tidemark.broker.coordinator;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.ClusterView;
+import io.tidemark.broker.api.cluster.MetadataApi;
+import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.record.Listener;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * FindCoordinator (key 10), versions 0 to 6: the broker that coordinates a group, or the transactions of a
+ * transactional id; one per request before version 4. From version 6 on also the broker that stores the state of a share
+ * partition, whose key is {@code group:topic id:partition}. The first request creates the topic in which the coordinators
+ * keep their state, and the client has to retry.
+ */
+public final class FindCoordinatorApi
+        implements
+            ApiHandler<FindCoordinatorRequestData, FindCoordinatorResponseData> {
+    private static final short FIRST_WITH_KEYS = 4;
+    private static final short FIRST_WITH_SHARE_PARTITIONS = 6;
+    private static final int NO_NODE = -1;
+
+    private final MetadataCache images;
+    private final MetadataApi.TopicCreation creation;
+
+    /**
+     * @param creation creates the coordinators' topics when they are missing, also where clients may not create topics
+     */
+    public FindCoordinatorApi(MetadataCache images, MetadataApi.TopicCreation creation) {
+        this.images = images;
+        this.creation = creation;
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.FIND_COORDINATOR;
+    }
+
+    @Override
+    public void handle(ApiRequest<FindCoordinatorRequestData> request,
+            Responder<FindCoordinatorResponseData> responder) {
+        ClusterView view = new ClusterView(images.get(), request.connection().listenerName());
+        boolean hasKeys = request.version() >= FIRST_WITH_KEYS;
+        List<String> keys = hasKeys ? request.body().coordinatorKeys() : List.of(request.body().key());
+        List<Coordinator> found = keys.stream().map(key -> find(key, view, request)).toList();
+        FindCoordinatorResponseData response = new FindCoordinatorResponseData();
+        if (hasKeys)
+            response.setCoordinators(found);
+        else
+            fillOne(response, found.getFirst());
+        responder.respond(response);
+    }
+
+    /** Copies the only coordinator into the response. Before version 4 even a success has a message. */
+    private static void fillOne(FindCoordinatorResponseData response, Coordinator found) {
+        response.setNodeId(found.nodeId())
+                .setHost(found.host())
+                .setPort(found.port())
+                .setErrorCode(found.errorCode())
+                .setErrorMessage(
+                        found.errorMessage().isEmpty() ? Errors.forCode(found.errorCode()).message()
+                                : found.errorMessage());
+    }
+
+    private Coordinator find(String key, ClusterView view, ApiRequest<FindCoordinatorRequestData> request) {
+        String name = topicOf(request.body().keyType());
+        if (name == null)
+            return notFound(key, Errors.INVALID_REQUEST, Errors.INVALID_REQUEST.message());
+        if (name.equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME)
+                && (request.version() < FIRST_WITH_SHARE_PARTITIONS || !isSharePartition(key)))
+            return notFound(key, Errors.INVALID_REQUEST, "");
+        TopicImage topic = view.image().topics().topic(name);
+        if (topic == null) {
+            creation.create(Set.of(name), request);
+            return notFound(key, Errors.COORDINATOR_NOT_AVAILABLE, "");
+        }
+        int partition = CoordinatorRuntime.partitionOf(key, topic.partitions().size());
+        int leader = topic.partitions().get(partition).leader();
+        Optional<Listener> address = images.isLeaderStale(topic, partition) ? Optional.empty()
+                : view.endpoint(leader);
+        return address.map(at -> new Coordinator().setKey(key).setNodeId(leader).setHost(at.getHost())
+                .setPort(at.getPort())).orElseGet(() -> notFound(key, Errors.COORDINATOR_NOT_AVAILABLE, ""));
+    }
+
+    private static @Nullable String topicOf(byte keyType) {
+        if (keyType == CoordinatorType.GROUP.id())
+            return Topic.GROUP_METADATA_TOPIC_NAME;
+        if (keyType == CoordinatorType.SHARE.id())
+            return Topic.SHARE_GROUP_STATE_TOPIC_NAME;
+        return keyType == CoordinatorType.TRANSACTION.id() ? Topic.TRANSACTION_STATE_TOPIC_NAME : null;
+    }
+
+    /** Whether a key has the form of a share partition's. The group's id may contain colons. */
+    private static boolean isSharePartition(String key) {
+        int partition = key.lastIndexOf(':') + 1;
+        int topicId = key.lastIndexOf(':', partition - 2) + 1;
+        if (topicId < 2)
+            return false;
+        try {
+            Integer.parseInt(key.substring(partition));
+            Uuid.fromString(key.substring(topicId, partition - 1));
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private static Coordinator notFound(String key, Errors error, String why) {
+        return new Coordinator().setKey(key).setNodeId(NO_NODE).setPort(NO_NODE).setErrorCode(error.code())
+                .setErrorMessage(why);
+    }
+}

@@ -1,0 +1,43 @@
+package io.tidemark.broker.coordinator.config;
+
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.DefaultValue;
+import io.tidemark.common.config.key.Parsed;
+import io.tidemark.common.metadata.image.ConfigResource;
+import io.tidemark.common.metadata.record.ConfigResourceType;
+
+/** The configs of groups: those that are set for the group, or else the broker's. Thread-safe. */
+public final class GroupConfigValues {
+    private final MetadataCache metadata;
+
+    public GroupConfigValues(MetadataCache metadata) {
+        this.metadata = metadata;
+    }
+
+    /** Returns the value for a group: its own one, or else that of the broker's key, or else the default. */
+    public <T> T get(String groupId, ConfigKey<T> key) {
+        // Clients may send an empty group id, which no config can have.
+        String text = groupId.isEmpty() ? null
+                : metadata.get().configs().of(new ConfigResource(ConfigResourceType.GROUP, groupId))
+                        .value(key.name());
+        if (text != null && key.parse(text) instanceof Parsed.Good<T>(T value))
+            return value;
+        return key.synonym().map(each -> metadata.settings().broker().currentValue(each))
+                .orElseGet(() -> fixedDefault(key));
+    }
+
+    private static <T> T fixedDefault(ConfigKey<T> key) {
+        if (key.defaultValue() instanceof DefaultValue.Fixed<T> fixed)
+            return fixed.value();
+        throw new IllegalArgumentException(key.name() + " has no default of its own");
+    }
+
+    /** Returns a value within the broker's bounds, which may have changed since it was set. */
+    public int bounded(String groupId, ConfigKey<Integer> key, ConfigKey<Integer> min,
+            ConfigKey<Integer> max) {
+        NodeConfig broker = metadata.settings().broker().file();
+        return Math.clamp(get(groupId, key), broker.get(min), broker.get(max));
+    }
+}

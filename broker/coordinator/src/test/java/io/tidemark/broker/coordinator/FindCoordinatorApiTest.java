@@ -1,0 +1,85 @@
+package io.tidemark.broker.coordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.DirectRequests;
+import io.tidemark.broker.api.cluster.MetadataApi;
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.config.NodeConfigs;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.Events;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+import org.junit.jupiter.api.Test;
+
+/** The coordinators of share partitions; the expected errors are those of Kafka 4.4.0. */
+class FindCoordinatorApiTest {
+    private static final Uuid TOPIC = new Uuid(1, 1);
+    private static final String KEY = "crew:" + TOPIC + ":0";
+
+    private final MetadataCache images = new MetadataCache(NodeConfigs.of());
+    private final List<String> created = new ArrayList<>();
+    private final DirectRequests requests = new DirectRequests();
+
+    FindCoordinatorApiTest() {
+        requests.add(new FindCoordinatorApi(images, new MetadataApi.TopicCreation() {
+            @Override
+            public boolean isOn() {
+                return false;
+            }
+
+            @Override
+            public void create(Set<String> names, ApiRequest<?> onBehalfOf) {
+                created.addAll(names);
+            }
+        }));
+    }
+
+    private Errors find(int version, String key) {
+        FindCoordinatorRequestData request = new FindCoordinatorRequestData()
+                .setKeyType(CoordinatorType.SHARE.id()).setKey(key).setCoordinatorKeys(List.of(key));
+        List<Errors> errors = new ArrayList<>();
+        requests.serve((short) version, request, answer -> {
+            FindCoordinatorResponseData response = (FindCoordinatorResponseData) answer;
+            List<Coordinator> found = response.coordinators();
+            errors.add(Errors.forCode(found.isEmpty() ? response.errorCode() : found.getFirst().errorCode()));
+        });
+        return errors.getFirst();
+    }
+
+    @Test
+    void theFirstRequestCreatesTheTopic() {
+        assertThat(find(6, KEY)).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+        assertThat(created).containsExactly(Topic.SHARE_GROUP_STATE_TOPIC_NAME);
+    }
+
+    @Test
+    void keysHaveAGroupATopicIdAndAPartition() {
+        images.set(ClusterImage.EMPTY.replay(List.of(Events.registered(1, 10), Events.unfenced(1, 10),
+                Events.topic(TOPIC, Topic.SHARE_GROUP_STATE_TOPIC_NAME),
+                Events.created(Events.partition(TOPIC, 0, 1))), 4).after());
+        for (String valid : List.of(KEY, "a:" + KEY, "crew:" + TOPIC + ":-1",
+                "crew:" + Uuid.ZERO_UUID + ":9"))
+            assertThat(find(6, valid)).as(valid).isEqualTo(Errors.NONE);
+        for (String invalid : List.of("", "crew", "a:b:c", ":" + TOPIC + ":0", "crew:" + TOPIC + ":x",
+                "crew:" + TOPIC + ":", "crew::0", "::", TOPIC + ":0"))
+            assertThat(find(6, invalid)).as(invalid).isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(created).isEmpty();
+    }
+
+    @Test
+    void earlierVersionsHaveNoSharePartitions() {
+        for (int version = 0; version < 6; version++)
+            assertThat(find(version, KEY)).isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(created).isEmpty();
+    }
+}

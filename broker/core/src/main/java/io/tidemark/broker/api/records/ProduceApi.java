@@ -1,0 +1,111 @@
+package io.tidemark.broker.api.records;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.produce.BatchValidation;
+import io.tidemark.broker.produce.RecordChecks;
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.broker.transactional.TransactionVerification;
+import io.tidemark.common.port.Clock;
+import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.record.AppendOrigin;
+import io.tidemark.replication.request.ProduceRequest;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Produce (key 0), versions 3 to 13. Versions 0 to 2 are announced, since librdkafka checks for them, but close the
+ * connection, as in Kafka 4. A request for partitions of several shards is split; the response is sent when the last
+ * partition is done. A partition that a request names twice is appended to twice, in that order.
+ *
+ * <p>Before a transactional batch is appended, the transaction's coordinator verifies that the partition is part of
+ * the transaction, or adds it; see {@link TransactionalAppends}.
+ */
+public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceResponseData> {
+    private final MetadataCache images;
+    private final ReplicaHost replicas;
+    private final Clock clock;
+    private final TransactionalAppends transactional;
+
+    /** @param clock for the validation of timestamps */
+    public ProduceApi(MetadataCache images, ReplicaHost replicas, Clock clock,
+            TransactionVerification verification) {
+        this.images = images;
+        this.replicas = replicas;
+        this.clock = clock;
+        transactional = new TransactionalAppends(verification);
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.PRODUCE;
+    }
+
+    @Override
+    public short oldestAnnouncedVersion() {
+        return ApiKeys.PRODUCE_API_VERSIONS_RESPONSE_MIN_VERSION;
+    }
+
+    @Override
+    public void handle(ApiRequest<ProduceRequestData> request, Responder<ProduceResponseData> responder) {
+        ProduceRequestState state = new ProduceRequestState(request, images, responder);
+        if (state.openAppends().isEmpty()) {
+            state.respond();
+            return;
+        }
+        Map<ShardReplicas, List<PartitionAppend>> byShard = new HashMap<>();
+        for (PartitionAppend append : state.openAppends())
+            byShard.computeIfAbsent(replicas.of(append.openTarget().topicPartition()),
+                    _ -> new ArrayList<>())
+                    .add(append);
+        byShard.forEach((on, writes) -> dispatch(on, writes, request));
+    }
+
+    private void dispatch(ShardReplicas on, List<PartitionAppend> writes,
+            ApiRequest<ProduceRequestData> request) {
+        on.shard().dispatch(() -> append(on, writes, request), () -> writes
+                .forEach(each -> each.refuse(Errors.REQUEST_TIMED_OUT, "The broker has too much to do.")));
+    }
+
+    private void append(ShardReplicas on, List<PartitionAppend> writes,
+            ApiRequest<ProduceRequestData> request) {
+        for (PartitionAppend append : writes) {
+            if (TransactionalAppends.isTransactional(append, request.body()))
+                transactional.appendVerified(on, append, request, () -> append(on, append, request.body()));
+            else
+                append(on, append, request.body());
+        }
+    }
+
+    private void append(ShardReplicas on, PartitionAppend append, ProduceRequestData body) {
+        switch (on.find(append.openTarget())) {
+            case ShardReplicas.PartitionLookup.Hosted hosted ->
+                append(hosted.partition(), append, body);
+            case ShardReplicas.PartitionLookup.Unavailable unavailable ->
+                append.refuse(unavailable.error(), null);
+        }
+    }
+
+    private void append(Partition partition, PartitionAppend append, ProduceRequestData body) {
+        append.countIn(partition.traffic());
+        BatchValidation validation = partition.isLeader()
+                ? RecordChecks.check(append.openBatch(), partition.log().config(), clock.wallMs())
+                : new BatchValidation.Valid(append.openBatch());
+        switch (validation) {
+            case BatchValidation.Valid(ByteBuffer batch) -> partition.append(new ProduceRequest(batch,
+                    AppendOrigin.CLIENT, body.acks(), body.timeoutMs(), ProduceRequest.ANY_EPOCH, append));
+            case BatchValidation.Invalid invalid ->
+                append.refuse(invalid, partition.log().logStartOffset());
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.tidemark.broker.group;
+
+import io.tidemark.broker.coordinator.CoordinatorKind;
+import io.tidemark.broker.coordinator.CoordinatorRuntime;
+import io.tidemark.broker.coordinator.CoordinatorRuntime.Query;
+import io.tidemark.broker.coordinator.CoordinatorRuntime.QueryCallback;
+import io.tidemark.broker.coordinator.CoordinatorRuntime.Request;
+import io.tidemark.broker.group.share.ShareStateRequest;
+import io.tidemark.broker.group.share.StateCalls;
+import io.tidemark.broker.group.state.GroupLogFormat;
+import io.tidemark.broker.group.state.GroupRecord;
+import io.tidemark.broker.group.state.GroupSettings;
+import io.tidemark.broker.group.state.GroupsState;
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.broker.share.ShareStateStore;
+import io.tidemark.broker.transactional.TransactionEnd;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.GroupKeys;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metadata.image.TopicDelta;
+import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Randomness;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The groups that this broker coordinates: those whose partition of {@code __consumer_offsets} it leads. Thread-safe.
+ */
+public final class GroupCoordinators {
+    private final CoordinatorRuntime<GroupStateMachine, GroupsState, GroupRecord> runtime;
+
+    /**
+     * Creates coordinators that start when this broker begins to lead their partitions.
+     *
+     * @param replicas the partitions; not started yet
+     * @param io threads that may block
+     * @param randomness used on the shards; thread-safe
+     * @param states stores what share groups have read
+     */
+    public GroupCoordinators(NodeConfig config, ReplicaHost replicas, MetadataCache images, Clock clock,
+            Executor io, Randomness randomness, ShareStateStore states) {
+        GroupSettings settings = GroupSettings.of(config);
+        Compression compression = Compression
+                .of(CompressionType.forId(config.get(GroupKeys.OFFSETS_TOPIC_COMPRESSION_CODEC))).build();
+        StateCalls calls = new StateCalls(states, this::onResult);
+        runtime = new CoordinatorRuntime<>(
+                new CoordinatorKind<>(Topic.GROUP_METADATA_TOPIC_NAME, new GroupLogFormat(),
+                        _ -> new GroupStateMachine(settings, images, randomness, calls), compression,
+                        config.get(GroupKeys.OFFSETS_COMMIT_TIMEOUT_MS),
+                        config.get(GroupKeys.OFFSETS_LOAD_BUFFER_SIZE)),
+                replicas, images, clock, io);
+    }
+
+    private void onResult(ShareStateRequest request, Map<SharePartitionId, Errors> failed) {
+        runtime.submitInternal(request.groupId(),
+                (machine, step) -> machine.shares().onResult(request, failed, step));
+    }
+
+    /** Runs a request on the coordinator of a group; see {@link CoordinatorRuntime#submit}. */
+    public <T> void submit(String groupId, Request<GroupStateMachine, GroupsState, GroupRecord, T> request,
+            Function<Errors, T> refusal, Consumer<T> callback) {
+        runtime.submit(groupId, request, refusal, callback);
+    }
+
+    /** The partition of a group; null while the topic does not exist. */
+    public @Nullable TopicPartition partitionOf(String groupId) {
+        return runtime.partitionOf(groupId);
+    }
+
+    /**
+     * Ends a producer's transaction in a partition of {@code __consumer_offsets}, which commits or drops its offsets;
+     * see {@link CoordinatorRuntime#endTransaction}.
+     */
+    public void endTransaction(int partition, TransactionEnd end, Consumer<Errors> outcome) {
+        runtime.endTransaction(partition, end, outcome);
+    }
+
+    /** Queries all coordinators of this broker; see {@link CoordinatorRuntime#queryAll}. */
+    public <T> void queryAll(Query<GroupStateMachine, GroupsState, GroupRecord, T> query,
+            QueryCallback<T> done) {
+        runtime.queryAll(query, done);
+    }
+
+    /** Reads the groups of all coordinators of this broker; see {@link CoordinatorRuntime#committedStates}. */
+    public void committedStates(QueryCallback<CoordinatorRuntime.CommittedState<GroupsState>> done) {
+        runtime.committedStates(done);
+    }
+
+    /** Deletes what is stored about deleted topics, so that a new topic with the same name starts without any. */
+    public void onDelta(ClusterDelta delta) {
+        boolean hasDeleted = false;
+        for (TopicDelta topic : delta.topics().values()) {
+            TopicImage deleted = topic.after() == null ? topic.before() : null;
+            hasDeleted |= deleted != null;
+            if (deleted != null)
+                runtime.submitToAll(
+                        (machine, step) -> machine.offsets().topicDeleted(deleted.name(), deleted.id(),
+                                step));
+        }
+        if (hasDeleted)
+            runtime.submitToAll((machine, step) -> machine.shares().cleanUp(step));
+    }
+}

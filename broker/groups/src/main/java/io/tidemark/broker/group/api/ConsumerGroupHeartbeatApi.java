@@ -1,0 +1,63 @@
+package io.tidemark.broker.group.api;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.TopicVisibility;
+import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.group.classic.GroupClient;
+import io.tidemark.broker.group.consumer.ConsumerHeartbeat;
+import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.metadata.image.KnownFeatures;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * ConsumerGroupHeartbeat (key 68), versions 0 and 1: the only request by which members of a consumer group join, stay
+ * and leave (KIP-848). From version 1 on they can subscribe by a regular expression.
+ */
+public final class ConsumerGroupHeartbeatApi
+        implements
+            ApiHandler<ConsumerGroupHeartbeatRequestData, ConsumerGroupHeartbeatResponseData> {
+    private final GroupCoordinators groups;
+    private final MetadataCache images;
+    private final TopicVisibility visibility;
+
+    public ConsumerGroupHeartbeatApi(GroupCoordinators groups, MetadataCache images,
+            TopicVisibility visibility) {
+        this.groups = groups;
+        this.images = images;
+        this.visibility = visibility;
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.CONSUMER_GROUP_HEARTBEAT;
+    }
+
+    @Override
+    public void handle(ApiRequest<ConsumerGroupHeartbeatRequestData> request,
+            Responder<ConsumerGroupHeartbeatResponseData> responder) {
+        if (!KnownFeatures.hasConsumerGroups(images.get())) {
+            responder.respond(refusal(Errors.UNSUPPORTED_VERSION));
+            return;
+        }
+        GroupClient client = new GroupClient(Objects.requireNonNullElse(request.clientId(), ""),
+                request.connection().remoteAddress().toString(), request.version());
+        // Evaluated for each topic, so that a heartbeat which waits for a search does not keep outdated ACLs.
+        Predicate<String> isVisible = topic -> visibility.of(request).test(topic);
+        groups.<ConsumerGroupHeartbeatResponseData>submit(request.body().groupId(),
+                (machine, step, callback) -> machine.consumers().heartbeat(
+                        new ConsumerHeartbeat(client, request.body(), isVisible, callback),
+                        step),
+                ConsumerGroupHeartbeatApi::refusal, responder::respond);
+    }
+
+    private static ConsumerGroupHeartbeatResponseData refusal(Errors error) {
+        return new ConsumerGroupHeartbeatResponseData().setErrorCode(error.code());
+    }
+}

@@ -1,0 +1,34 @@
+package io.tidemark.broker.group.api;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.net.Responder;
+import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.LeaveGroupResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/**
+ * LeaveGroup (key 13), versions 0 to 5: removes members from a group; from version 3 on several at once, static
+ * members by their instance ids.
+ */
+public final class LeaveGroupApi implements ApiHandler<LeaveGroupRequestData, LeaveGroupResponseData> {
+    private final GroupCoordinators groups;
+
+    public LeaveGroupApi(GroupCoordinators groups) {
+        this.groups = groups;
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.LEAVE_GROUP;
+    }
+
+    @Override
+    public void handle(ApiRequest<LeaveGroupRequestData> request,
+            Responder<LeaveGroupResponseData> responder) {
+        groups.submit(request.body().groupId(),
+                (machine, step, callback) -> machine.leave(request.body(), request.version(), callback, step),
+                error -> new LeaveGroupResponseData().setErrorCode(error.code()), responder::respond);
+    }
+}

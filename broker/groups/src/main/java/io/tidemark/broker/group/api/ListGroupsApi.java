@@ -1,0 +1,48 @@
+package io.tidemark.broker.group.api;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.net.Responder;
+import java.util.List;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/**
+ * ListGroups (key 16), versions 0 to 5: the groups that this broker coordinates; a client queries all brokers. The
+ * filters for states and types ignore case.
+ */
+public final class ListGroupsApi implements ApiHandler<ListGroupsRequestData, ListGroupsResponseData> {
+    private final GroupCoordinators groups;
+
+    public ListGroupsApi(GroupCoordinators groups) {
+        this.groups = groups;
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.LIST_GROUPS;
+    }
+
+    @Override
+    public void handle(ApiRequest<ListGroupsRequestData> request,
+            Responder<ListGroupsResponseData> responder) {
+        groups.<List<ListedGroup>>queryAll(
+                (machine, step) -> machine.list(step),
+                (groupsByShard,
+                        error) -> responder.respond(new ListGroupsResponseData().setErrorCode(error.code())
+                                .setGroups(groupsByShard.stream().flatMap(List::stream)
+                                        .filter(each -> matches(each, request.body())).toList())));
+    }
+
+    private static boolean matches(ListedGroup group, ListGroupsRequestData request) {
+        return containsOrIsEmpty(group.groupState(), request.statesFilter())
+                && containsOrIsEmpty(group.groupType(), request.typesFilter());
+    }
+
+    private static boolean containsOrIsEmpty(String value, List<String> filter) {
+        return filter.isEmpty() || filter.stream().anyMatch(value::equalsIgnoreCase);
+    }
+}

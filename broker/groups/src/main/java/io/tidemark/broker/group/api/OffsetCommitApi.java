@@ -1,0 +1,60 @@
+package io.tidemark.broker.group.api;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.replica.MetadataCache;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * OffsetCommit (key 8), versions 2 to 10: commits a group's offsets. Partitions that do not exist get an error each;
+ * the other offsets are committed together, or not at all. From version 10 on topics are identified by id.
+ */
+public final class OffsetCommitApi implements ApiHandler<OffsetCommitRequestData, OffsetCommitResponseData> {
+    private static final short FIRST_WITH_MEMBER_EPOCHS = 9;
+    private static final short FIRST_WITH_IDS = 10;
+
+    private final GroupCoordinators groups;
+    private final MetadataCache images;
+
+    public OffsetCommitApi(GroupCoordinators groups, MetadataCache images) {
+        this.groups = groups;
+        this.images = images;
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.OFFSET_COMMIT;
+    }
+
+    @Override
+    public void handle(ApiRequest<OffsetCommitRequestData> request,
+            Responder<OffsetCommitResponseData> responder) {
+        OffsetCommitResponseBuilder results = new OffsetCommitResponseBuilder(
+                request.version() >= FIRST_WITH_IDS, error -> forVersion(error, request.version()));
+        OffsetCommitRequestData known = results.validate(request.body(), images.get());
+        if (known.topics().isEmpty())
+            responder.respond(results.response());
+        else
+            groups.<OffsetCommitResponseData>submit(known.groupId(),
+                    (machine, step, callback) -> {
+                        if (request.version() < FIRST_WITH_MEMBER_EPOCHS
+                                && step.newest().hasMemberEpoch(known.groupId(), known.memberId()))
+                            callback.accept(
+                                    OffsetCommitResponseBuilder.refusal(known, Errors.UNSUPPORTED_VERSION));
+                        else
+                            machine.offsets().commit(known, callback, step);
+                    },
+                    error -> OffsetCommitResponseBuilder.refusal(known, error),
+                    coordinated -> responder.respond(results.complete(coordinated)));
+    }
+
+    private static Errors forVersion(Errors error, short version) {
+        return error == Errors.GROUP_ID_NOT_FOUND && version < FIRST_WITH_MEMBER_EPOCHS
+                ? Errors.ILLEGAL_GENERATION : error;
+    }
+}

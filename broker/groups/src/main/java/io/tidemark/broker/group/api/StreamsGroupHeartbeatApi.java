@@ -1,0 +1,70 @@
+package io.tidemark.broker.group.api;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.group.classic.GroupClient;
+import io.tidemark.broker.group.member.GroupRefusal;
+import io.tidemark.broker.group.streams.StreamsHeartbeat;
+import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.metadata.image.KnownFeatures;
+import java.util.Objects;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse.Status;
+
+/**
+ * StreamsGroupHeartbeat (key 88), versions 0 and 1: the only request by which members of a Kafka Streams application
+ * join, stay and leave (KIP-1071). Internal topics that the application lacks are created with the rights of the member
+ * that asks.
+ */
+public final class StreamsGroupHeartbeatApi
+        implements
+            ApiHandler<StreamsGroupHeartbeatRequestData, StreamsGroupHeartbeatResponseData> {
+    private final GroupCoordinators groups;
+    private final MetadataCache images;
+    private final InternalTopicCreation topics;
+
+    public StreamsGroupHeartbeatApi(GroupCoordinators groups, MetadataCache images,
+            InternalTopicCreation topics) {
+        this.groups = groups;
+        this.images = images;
+        this.topics = topics;
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.STREAMS_GROUP_HEARTBEAT;
+    }
+
+    @Override
+    public void handle(ApiRequest<StreamsGroupHeartbeatRequestData> request,
+            Responder<StreamsGroupHeartbeatResponseData> responder) {
+        if (!KnownFeatures.hasStreamsGroups(images.get())) {
+            responder.respond(StreamsHeartbeat.Result.refused(Errors.UNSUPPORTED_VERSION, null).response());
+            return;
+        }
+        GroupClient client = new GroupClient(Objects.requireNonNullElse(request.clientId(), ""),
+                request.connection().remoteAddress().toString(), request.version());
+        groups.<StreamsHeartbeat.Result>submit(request.body().groupId(),
+                (machine, step, callback) -> machine.streams()
+                        .heartbeat(new StreamsHeartbeat(client, request.body(), callback), step),
+                error -> StreamsHeartbeat.Result.refused(error, null),
+                result -> responder.respond(withTopics(result, request)));
+    }
+
+    /** Has missing topics created; the response says so if that is impossible. */
+    private StreamsGroupHeartbeatResponseData withTopics(StreamsHeartbeat.Result result,
+            ApiRequest<StreamsGroupHeartbeatRequestData> request) {
+        String problem = result.missing().isEmpty() ? null : topics.create(result.missing(), request);
+        if (problem != null)
+            result.response().status().stream()
+                    .filter(each -> each.statusCode() == Status.MISSING_INTERNAL_TOPICS.code())
+                    .forEach(each -> each
+                            .setStatusDetail(each.statusDetail() + " " + GroupRefusal.abbreviate(problem)));
+        return result.response();
+    }
+}

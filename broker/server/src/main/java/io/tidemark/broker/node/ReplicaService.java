@@ -1,0 +1,196 @@
+package io.tidemark.broker.node;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.cluster.AlterReplicaLogDirsApi;
+import io.tidemark.broker.api.cluster.DescribeLogDirsApi;
+import io.tidemark.broker.balance.LoadReporter;
+import io.tidemark.broker.catalog.RemoteStorage;
+import io.tidemark.broker.follow.LeaderContact;
+import io.tidemark.broker.follow.ShardFetchers;
+import io.tidemark.broker.metrics.PartitionMetrics;
+import io.tidemark.broker.metrics.ReplicaReadings;
+import io.tidemark.broker.metrics.TopicMetrics;
+import io.tidemark.broker.peer.BrokerAddresses;
+import io.tidemark.broker.peer.BrokerCalls;
+import io.tidemark.broker.repair.DamageRecheck;
+import io.tidemark.broker.repair.DamagedReplicas;
+import io.tidemark.broker.repair.ReplicaCopies;
+import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metrics.MetricPage;
+import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.port.Outcome;
+import io.tidemark.replication.partition.ReplicaContext;
+import io.tidemark.replication.repair.RepairSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.message.AlterPartitionRequestData;
+import org.apache.kafka.common.message.AlterPartitionResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The replicas of the broker: connects them to the leaders that they follow, and to the active controller. */
+final class ReplicaService implements BrokerService {
+    /** How long a leader waits for the response to an ISR change, in milliseconds. */
+    private static final int PROPOSAL_TIMEOUT_MS = 2_000;
+
+    /** How long {@link #close} waits until nothing uses the logs any more, in milliseconds. */
+    private static final int RELEASE_MS = 5_000;
+
+    private static final String PRINCIPAL = "User:tidemark-broker";
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaService.class);
+
+    private final BrokerContext context;
+    private final LeaderContact leaderContact;
+    private final List<ShardFetchers> fetchers;
+
+    /** The connections for repairs of each shard: their responses are large, and delay no other requests. */
+    private final List<BrokerCalls> repairCalls;
+    private final DamagedReplicas damaged;
+    private final ReplicaHost host;
+    private final DamageRecheck recheck;
+    private final ReplicaReadings readings;
+    private final Optional<RemoteStorage> remoteStorage;
+    private final LoadReporter loadReporter;
+
+    ReplicaService(BrokerContext context) {
+        this.context = context;
+        NodeEnvironment environment = context.environment();
+        remoteStorage = RemoteStorage.of(context.config(), context.images(), environment.disk(),
+                environment.clock(),
+                environment.randomness(), environment.faults());
+        leaderContact = new LeaderContact(context.environment().clock());
+        fetchers = context.shards().all().stream()
+                .map(shard -> new ShardFetchers(shard, context.config(), context.images()::ownBrokerEpoch,
+                        context::address, context.lookups(), context.linkSecurity(), leaderContact))
+                .toList();
+        BrokerAddresses live = broker -> context.images().isAlive(broker) ? context.address(broker)
+                : Optional.empty();
+        repairCalls = context.shards().all().stream()
+                .map(shard -> new BrokerCalls(shard, live, context.lookups(), context.linkSecurity()))
+                .toList();
+        damaged = new DamagedReplicas(context.environment().clock());
+        host = new ReplicaHost(new ReplicaHost.Dependencies(context.config(), context.shards().all(),
+                context.store(), context.io(), context.environment().clock(), context.environment().faults(),
+                context.images(), fetchers::get, this::propose, this::copies, damaged, this::extend));
+        recheck = new DamageRecheck(context.config().nodeId(), host, damaged);
+        readings = new ReplicaReadings(host.shards(), context.images());
+        loadReporter = LoadReporter.of(context.firstShard(), context.environment().clock(),
+                context.config().nodeId(), context.images(), host, context.io(), context.store(),
+                context.environment().disk());
+    }
+
+    private ReplicaContext extend(ReplicaContext replicas, int shard) {
+        return remoteStorage.map(each -> each.extend(replicas, shard)).orElse(replicas);
+    }
+
+    private RepairSource copies(int shard) {
+        return new ReplicaCopies(context.shards().shard(shard), context.config().nodeId(), context.images(),
+                repairCalls.get(shard));
+    }
+
+    private void propose(AlterPartitionRequestData request,
+            Consumer<Outcome<AlterPartitionResponseData>> callback) {
+        context.forwarding().forward(ApiKeys.ALTER_PARTITION, ApiKeys.ALTER_PARTITION.latestVersion(),
+                request,
+                PRINCIPAL, PROPOSAL_TIMEOUT_MS,
+                outcome -> callback.accept(outcome.map(AlterPartitionResponseData.class::cast)));
+    }
+
+    ReplicaHost host() {
+        return host;
+    }
+
+    /** Returns what the sources of metrics read of the replicas. */
+    ReplicaReadings readings() {
+        return readings;
+    }
+
+    /** Returns what reports the load of the replicas to the controllers. */
+    LoadReporter loadReporter() {
+        return loadReporter;
+    }
+
+    Optional<RemoteStorage> remoteStorage() {
+        return remoteStorage;
+    }
+
+    /** Returns which replicas are damaged. */
+    DamagedReplicas damaged() {
+        return damaged;
+    }
+
+    LeaderContact leaderContact() {
+        return leaderContact;
+    }
+
+    @Override
+    public void begin() {
+        host.begin();
+    }
+
+    @Override
+    public List<ApiHandler<?, ?>> handlers() {
+        return List.of(
+                new DescribeLogDirsApi(context.config(), context.environment().disk(), context.store(),
+                        context.io(), host),
+                new AlterReplicaLogDirsApi(context.config(), context.store(), context.images(), host));
+    }
+
+    @Override
+    public List<MetricSource> metrics() {
+        List<MetricSource> sources = new ArrayList<>(List.of(new PartitionMetrics(host.shards(), readings),
+                new TopicMetrics(host.shards(), context.images()), this::addDirectories));
+        remoteStorage.ifPresent(sources::add);
+        return sources;
+    }
+
+    private void addDirectories(MetricPage page) {
+        long offline = context.store().directories().stream().filter(each -> each.failure() != null).count();
+        page.gauge("kafka_log_logmanager_offlinelogdirectorycount", "Log directories whose disk has failed.")
+                .add(offline);
+    }
+
+    /** Called with each new broker epoch, on the shard that applies the metadata. */
+    void onRegistered(long epoch) {
+        host.onRegistered(epoch);
+        recheck.onRegistered(epoch, context.images().get());
+    }
+
+    @Override
+    public void onDelta(ClusterDelta delta) {
+        host.onDelta(delta);
+        loadReporter.onDelta(delta);
+        damaged.retain(each -> isHere(delta.after(), each));
+        recheck.onImage(delta.after());
+    }
+
+    private boolean isHere(ClusterImage image, TopicIdPartition replica) {
+        PartitionImage partition = image.topics().partition(replica.topicId(), replica.partition());
+        return partition != null && partition.replicas().contains(context.config().nodeId());
+    }
+
+    /** Stops the fetchers and all partitions, and waits until their logs can be closed. */
+    @Override
+    public void close() throws InterruptedException {
+        context.firstShard().execute(loadReporter::close);
+        for (int i = 0; i < fetchers.size(); i++) {
+            context.shards().shard(i).execute(fetchers.get(i)::close);
+            context.shards().shard(i).execute(repairCalls.get(i)::close);
+        }
+        CountDownLatch released = new CountDownLatch(1);
+        host.stop(released::countDown);
+        if (!released.await(RELEASE_MS, TimeUnit.MILLISECONDS))
+            LOG.warn("A log was still being written after {} ms", RELEASE_MS);
+        if (remoteStorage.isPresent())
+            remoteStorage.get().close();
+    }
+}

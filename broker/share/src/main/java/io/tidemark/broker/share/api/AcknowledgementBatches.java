@@ -1,0 +1,82 @@
+package io.tidemark.broker.share.api;
+
+import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.broker.share.partition.AcknowledgeType;
+import io.tidemark.broker.share.partition.Acknowledgement;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * What a request says of the records of one partition: for each batch, one type for all its offsets, or one for each. Not
+ * thread-safe.
+ */
+final class AcknowledgementBatches {
+    private static final AcknowledgeType[] TYPES = AcknowledgeType.values();
+
+    private final SharePartitionId partition;
+    private final boolean mayRenew;
+    private final List<Acknowledgement> all = new ArrayList<>();
+    private Errors error = Errors.NONE;
+    private long end;
+
+    /** @param mayRenew whether the request says that it renews (KIP-1222) */
+    AcknowledgementBatches(SharePartitionId partition, boolean mayRenew) {
+        this.partition = partition;
+        this.mayRenew = mayRenew;
+    }
+
+    SharePartitionId partition() {
+        return partition;
+    }
+
+    /** Returns what is said, unless {@link #error} says otherwise. */
+    List<Acknowledgement> all() {
+        return all;
+    }
+
+    /** Returns NONE, or why nothing of it may be applied. */
+    Errors error() {
+        return error;
+    }
+
+    /** Prevents that any of it is applied, unless the error is NONE. */
+    void refuse(Errors why) {
+        if (why != Errors.NONE)
+            error = why;
+    }
+
+    /** Adds a batch. */
+    void add(long first, long last, List<Byte> types) {
+        if (error != Errors.NONE)
+            return;
+        boolean isOneForAll = types.size() == 1;
+        if (first < 0 || last < first || types.isEmpty() || (!isOneForAll && types.size() != last - first + 1)
+                || first < end - 1)
+            error = Errors.INVALID_REQUEST;
+        else if (first < end)
+            error = Errors.INVALID_RECORD_STATE;
+        else if (isOneForAll)
+            add(first, last, types.getFirst());
+        else
+            addEach(first, types);
+        end = last + 1;
+    }
+
+    private void addEach(long first, List<Byte> types) {
+        int from = 0;
+        for (int i = 1; i <= types.size(); i++) {
+            if (i < types.size() && types.get(i).equals(types.get(from)))
+                continue;
+            add(first + from, first + i - 1, types.get(from));
+            from = i;
+        }
+    }
+
+    private void add(long first, long last, byte type) {
+        if (type < 0 || type >= TYPES.length || (TYPES[type] == AcknowledgeType.RENEW && !mayRenew))
+            error = Errors.INVALID_REQUEST;
+        else
+            all.add(new Acknowledgement(first, last, TYPES[type]));
+    }
+}

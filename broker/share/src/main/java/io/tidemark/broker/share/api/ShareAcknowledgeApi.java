@@ -1,0 +1,135 @@
+package io.tidemark.broker.share.api;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.ClusterView;
+import io.tidemark.broker.api.LeaderHints;
+import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.broker.share.partition.SharePartitions;
+import io.tidemark.broker.share.session.ConnectionShareSessions;
+import io.tidemark.broker.share.session.ShareSession;
+import io.tidemark.broker.share.session.ShareSessions;
+import io.tidemark.broker.share.state.ShareCoordinators;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.common.metadata.image.PartitionImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData.AcknowledgePartition;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData.AcknowledgeTopic;
+import org.apache.kafka.common.message.ShareAcknowledgeResponseData;
+import org.apache.kafka.common.message.ShareAcknowledgeResponseData.LeaderIdAndEpoch;
+import org.apache.kafka.common.message.ShareAcknowledgeResponseData.NodeEndpoint;
+import org.apache.kafka.common.message.ShareAcknowledgeResponseData.PartitionData;
+import org.apache.kafka.common.message.ShareAcknowledgeResponseData.ShareAcknowledgeTopicResponse;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ShareRequestMetadata;
+
+/** ShareAcknowledge (key 79), versions 1 to 2: with renewed locks (KIP-1222). */
+public final class ShareAcknowledgeApi
+        implements
+            ApiHandler<ShareAcknowledgeRequestData, ShareAcknowledgeResponseData> {
+    private final Supplier<ClusterImage> images;
+    private final ShareSessions sessions;
+    private final SharePartitions partitions;
+
+    public ShareAcknowledgeApi(Supplier<ClusterImage> images, ShareSessions sessions,
+            SharePartitions partitions) {
+        this.images = images;
+        this.sessions = sessions;
+        this.partitions = partitions;
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.SHARE_ACKNOWLEDGE;
+    }
+
+    @Override
+    public void handle(ApiRequest<ShareAcknowledgeRequestData> request,
+            Responder<ShareAcknowledgeResponseData> responder) {
+        ShareAcknowledgeRequestData body = request.body();
+        String groupId = body.groupId();
+        String memberId = body.memberId();
+        if (!KnownFeatures.hasShareGroups(images.get()))
+            responder.respond(refusal(Errors.UNSUPPORTED_VERSION));
+        else if (groupId == null || !ShareCoordinators.isPossible(groupId) || memberId == null)
+            responder.respond(refusal(Errors.INVALID_REQUEST));
+        else if (body.shareSessionEpoch() == ShareRequestMetadata.INITIAL_EPOCH)
+            responder.respond(refusal(Errors.INVALID_SHARE_SESSION_EPOCH));
+        else
+            handle(request, groupId, memberId, responder);
+    }
+
+    private void handle(ApiRequest<ShareAcknowledgeRequestData> request, String groupId, String memberId,
+            Responder<ShareAcknowledgeResponseData> responder) {
+        ShareAcknowledgeRequestData body = request.body();
+        ConnectionShareSessions own = sessions.of(request.connection());
+        ConnectionShareSessions.SessionLookup found = own.find(groupId, memberId, body.shareSessionEpoch());
+        ShareSession session = found.session();
+        if (session == null) {
+            responder.respond(refusal(found.error()));
+            return;
+        }
+        new ShareAcknowledgements(partitions).apply(session.id(), requested(groupId, body),
+                results -> responder.respond(response(request, results)));
+        if (body.shareSessionEpoch() == ShareRequestMetadata.FINAL_EPOCH)
+            own.end(groupId, memberId);
+    }
+
+    private static ShareAcknowledgeResponseData refusal(Errors error) {
+        return new ShareAcknowledgeResponseData().setErrorCode(error.code());
+    }
+
+    private static List<AcknowledgementBatches> requested(String groupId, ShareAcknowledgeRequestData body) {
+        List<AcknowledgementBatches> requested = new ArrayList<>();
+        for (AcknowledgeTopic topic : body.topics()) {
+            for (AcknowledgePartition partition : topic.partitions()) {
+                AcknowledgementBatches batches = new AcknowledgementBatches(
+                        new SharePartitionId(groupId, topic.topicId(), partition.partitionIndex()),
+                        body.isRenewAck());
+                partition.acknowledgementBatches()
+                        .forEach(each -> batches.add(each.firstOffset(), each.lastOffset(),
+                                each.acknowledgeTypes()));
+                requested.add(batches);
+            }
+        }
+        return requested;
+    }
+
+    private ShareAcknowledgeResponseData response(ApiRequest<ShareAcknowledgeRequestData> request,
+            Map<AcknowledgementBatches, Errors> results) {
+        ShareAcknowledgeResponseData response = new ShareAcknowledgeResponseData()
+                .setAcquisitionLockTimeoutMs(partitions.lockMs(String.valueOf(request.body().groupId())));
+        LeaderHints hints = new LeaderHints(
+                new ClusterView(images.get(), request.connection().listenerName()));
+        results.forEach((batches, error) -> {
+            SharePartitionId id = batches.partition();
+            ShareAcknowledgeTopicResponse topic = response.responses().find(id.topicId());
+            if (topic == null) {
+                topic = new ShareAcknowledgeTopicResponse().setTopicId(id.topicId());
+                response.responses().add(topic);
+            }
+            PartitionData data = new PartitionData().setPartitionIndex(id.partition())
+                    .setErrorCode(error.code());
+            PartitionImage leader = error == Errors.NOT_LEADER_OR_FOLLOWER ? partitions.image(id) : null;
+            if (leader != null) {
+                data.setCurrentLeader(
+                        new LeaderIdAndEpoch().setLeaderId(leader.leader())
+                                .setLeaderEpoch(leader.leaderEpoch()));
+                hints.add(leader);
+            }
+            topic.partitions().add(data);
+        });
+        for (LeaderHints.Endpoint each : hints.endpoints())
+            response.nodeEndpoints().add(new NodeEndpoint().setNodeId(each.nodeId())
+                    .setHost(each.address().getHost()).setPort(each.address().getPort())
+                    .setRack(each.rack().isEmpty() ? null : each.rack()));
+        return response;
+    }
+}

@@ -1,0 +1,137 @@
+package io.tidemark.broker.transaction.api;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.FanOut;
+import io.tidemark.broker.api.RequestedPartitions;
+import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.transaction.coordinator.TransactionCoordinators;
+import io.tidemark.broker.transactional.TransactionEnd;
+import io.tidemark.broker.transactional.TransactionalProducer;
+import io.tidemark.common.metadata.image.ClusterImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTransaction;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnPartitionResult;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnResult;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnTopicResult;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnTopicResultCollection;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * AddPartitionsToTxn (key 24), versions 0 to 5: adds partitions to a transaction. Producers send versions up to 3.
+ * From version 4 on the leaders of the partitions send it, for several transactions at once, to add partitions or to
+ * verify that the transaction contains them (KIP-890).
+ */
+public final class AddPartitionsToTxnApi
+        implements
+            ApiHandler<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> {
+    private static final short FIRST_OF_BROKERS = 4;
+
+    private final TransactionCoordinators transactions;
+    private final Supplier<ClusterImage> images;
+
+    public AddPartitionsToTxnApi(TransactionCoordinators transactions, Supplier<ClusterImage> images) {
+        this.transactions = transactions;
+        this.images = images;
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.ADD_PARTITIONS_TO_TXN;
+    }
+
+    @Override
+    public void handle(ApiRequest<AddPartitionsToTxnRequestData> request,
+            Responder<AddPartitionsToTxnResponseData> responder) {
+        if (request.version() < FIRST_OF_BROKERS)
+            handleOne(request.body(), request.version(), responder);
+        else
+            handleAll(request.body(), request.version(), responder);
+    }
+
+    private void handleOne(AddPartitionsToTxnRequestData body, short version,
+            Responder<AddPartitionsToTxnResponseData> responder) {
+        AddPartitionsToTxnTransaction only = new AddPartitionsToTxnTransaction()
+                .setTransactionalId(body.v3AndBelowTransactionalId())
+                .setProducerId(body.v3AndBelowProducerId())
+                .setProducerEpoch(body.v3AndBelowProducerEpoch()).setTopics(body.v3AndBelowTopics());
+        process(only, version, errors -> responder.respond(new AddPartitionsToTxnResponseData()
+                .setResultsByTopicV3AndBelow(results(only, errors, version))));
+    }
+
+    private void handleAll(AddPartitionsToTxnRequestData body, short version,
+            Responder<AddPartitionsToTxnResponseData> responder) {
+        FanOut.<AddPartitionsToTxnTransaction, AddPartitionsToTxnResult>run(body.transactions(),
+                (each, callback) -> process(each, version, errors -> callback.accept(
+                        new AddPartitionsToTxnResult().setTransactionalId(each.transactionalId())
+                                .setTopicResults(results(each, errors, version)))),
+                results -> {
+                    AddPartitionsToTxnResponseData response = new AddPartitionsToTxnResponseData();
+                    results.forEach(response.resultsByTransaction()::add);
+                    responder.respond(response);
+                });
+    }
+
+    /** @param callback is called with the error of each partition, in the order of the request */
+    private void process(AddPartitionsToTxnTransaction transaction, short version,
+            Consumer<List<Errors>> callback) {
+        List<TopicPartition> partitions = partitions(transaction);
+        if (!TransactionCoordinators.isPossible(transaction.transactionalId())) {
+            callback.accept(partitions.stream().map(_ -> Errors.INVALID_REQUEST).toList());
+            return;
+        }
+        ClusterImage image = images.get();
+        if (partitions.stream().anyMatch(each -> isMissing(image, each))) {
+            callback.accept(partitions.stream().map(each -> isMissing(image, each)
+                    ? Errors.UNKNOWN_TOPIC_OR_PARTITION
+                    : Errors.OPERATION_NOT_ATTEMPTED).toList());
+            return;
+        }
+        TransactionalProducer producer = new TransactionalProducer(transaction.transactionalId(),
+                transaction.producerId(), transaction.producerEpoch());
+        if (transaction.verifyOnly())
+            transactions.verify(producer, partitions, callback);
+        else
+            transactions.add(producer, partitions,
+                    version < FIRST_OF_BROKERS ? 0 : TransactionEnd.FIRST_WITH_NEW_EPOCH,
+                    error -> callback.accept(partitions.stream().map(_ -> error).toList()));
+    }
+
+    private static boolean isMissing(ClusterImage image, TopicPartition partition) {
+        return RequestedPartitions.find(image, partition.topic(), partition.partition()) == null;
+    }
+
+    private static List<TopicPartition> partitions(AddPartitionsToTxnTransaction transaction) {
+        List<TopicPartition> partitions = new ArrayList<>();
+        for (AddPartitionsToTxnTopic topic : transaction.topics())
+            topic.partitions().forEach(each -> partitions.add(new TopicPartition(topic.name(), each)));
+        return partitions;
+    }
+
+    private static AddPartitionsToTxnTopicResultCollection results(AddPartitionsToTxnTransaction transaction,
+            List<Errors> errors, short version) {
+        AddPartitionsToTxnTopicResultCollection results = new AddPartitionsToTxnTopicResultCollection();
+        int next = 0;
+        for (AddPartitionsToTxnTopic topic : transaction.topics()) {
+            AddPartitionsToTxnTopicResult topicResult = new AddPartitionsToTxnTopicResult()
+                    .setName(topic.name());
+            for (int partition : topic.partitions())
+                topicResult.resultsByPartition()
+                        .add(new AddPartitionsToTxnPartitionResult().setPartitionIndex(partition)
+                                .setPartitionErrorCode(TransactionErrors
+                                        .forVersion(errors.get(next++), ApiKeys.ADD_PARTITIONS_TO_TXN,
+                                                version)
+                                        .code()));
+            results.add(topicResult);
+        }
+        return results;
+    }
+}

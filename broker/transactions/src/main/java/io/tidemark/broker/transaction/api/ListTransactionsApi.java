@@ -1,0 +1,83 @@
+package io.tidemark.broker.transaction.api;
+
+import com.google.re2j.PatternSyntaxException;
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.coordinator.ClientPattern;
+import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.transaction.coordinator.TransactionCoordinators;
+import io.tidemark.broker.transaction.coordinator.TransactionViews;
+import io.tidemark.broker.transaction.state.TransactionState;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.message.ListTransactionsRequestData;
+import org.apache.kafka.common.message.ListTransactionsResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * ListTransactions (key 66), versions 0 to 2: the transactions that this broker coordinates. A pattern must match the
+ * whole transactional id.
+ */
+public final class ListTransactionsApi
+        implements
+            ApiHandler<ListTransactionsRequestData, ListTransactionsResponseData> {
+    private final TransactionCoordinators transactions;
+
+    public ListTransactionsApi(TransactionCoordinators transactions) {
+        this.transactions = transactions;
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.LIST_TRANSACTIONS;
+    }
+
+    @Override
+    public void handle(ApiRequest<ListTransactionsRequestData> request,
+            Responder<ListTransactionsResponseData> responder) {
+        ListTransactionsRequestData body = request.body();
+        ListTransactionsResponseData response = new ListTransactionsResponseData();
+        Set<TransactionState> states = states(body.stateFilters(), response.unknownStateFilters());
+        if (states.isEmpty() && !body.stateFilters().isEmpty()) {
+            responder.respond(response);
+            return;
+        }
+        TransactionViews.Filter filter = new TransactionViews.Filter(states,
+                new HashSet<>(body.producerIdFilters()), body.durationFilter());
+        transactions.list(filter, (byShard, error) -> {
+            byShard.forEach(response.transactionStates()::addAll);
+            response.setErrorCode(
+                    error == Errors.COORDINATOR_LOAD_IN_PROGRESS ? error.code() : Errors.NONE.code());
+            responder.respond(matching(response, body.transactionalIdPattern()));
+        });
+    }
+
+    private static Set<TransactionState> states(List<String> names, List<String> unknown) {
+        Set<TransactionState> states = EnumSet.noneOf(TransactionState.class);
+        for (String name : names) {
+            TransactionState state = TransactionState.named(name);
+            if (state == null)
+                unknown.add(name);
+            else
+                states.add(state);
+        }
+        return states;
+    }
+
+    private static ListTransactionsResponseData matching(ListTransactionsResponseData all,
+            @Nullable String expression) {
+        if (expression == null || expression.isEmpty())
+            return all;
+        try {
+            ClientPattern pattern = ClientPattern.compile(expression);
+            all.transactionStates().removeIf(each -> !pattern.matches(each.transactionalId()));
+            return all;
+        } catch (PatternSyntaxException e) {
+            return new ListTransactionsResponseData().setErrorCode(Errors.INVALID_REGULAR_EXPRESSION.code());
+        }
+    }
+}

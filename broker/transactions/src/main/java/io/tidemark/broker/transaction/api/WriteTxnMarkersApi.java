@@ -1,0 +1,80 @@
+package io.tidemark.broker.transaction.api;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.FanOut;
+import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.transaction.partition.MarkerAppends;
+import io.tidemark.broker.transactional.TransactionEnd;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarker;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarkerTopic;
+import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
+import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerPartitionResult;
+import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerResult;
+import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerTopicResult;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * WriteTxnMarkers (key 27), versions 1 and 2: writes the markers that end transactions to partitions which this
+ * broker leads. Sent by transaction coordinators, and by administrators to abort a hanging transaction (KIP-664). The
+ * response is sent when all markers are committed or have failed.
+ */
+public final class WriteTxnMarkersApi
+        implements
+            ApiHandler<WriteTxnMarkersRequestData, WriteTxnMarkersResponseData> {
+    /** One marker for one partition, and its result in the response. */
+    private record MarkerAppend(TopicPartition partition, TransactionEnd end,
+            WritableTxnMarkerPartitionResult result) {}
+
+    private final MarkerAppends markers;
+
+    public WriteTxnMarkersApi(MarkerAppends markers) {
+        this.markers = markers;
+    }
+
+    @Override
+    public ApiKeys key() {
+        return ApiKeys.WRITE_TXN_MARKERS;
+    }
+
+    @Override
+    public void handle(ApiRequest<WriteTxnMarkersRequestData> request,
+            Responder<WriteTxnMarkersResponseData> responder) {
+        WriteTxnMarkersResponseData response = new WriteTxnMarkersResponseData();
+        List<MarkerAppend> appends = new ArrayList<>();
+        for (WritableTxnMarker marker : request.body().markers())
+            response.markers().add(read(marker, appends));
+        FanOut.<MarkerAppend, Errors>run(appends,
+                (each, callback) -> markers.append(each.partition(), each.end(), callback),
+                errors -> {
+                    for (int i = 0; i < errors.size(); i++)
+                        appends.get(i).result().setErrorCode(errors.get(i).code());
+                    responder.respond(response);
+                });
+    }
+
+    /** Adds a marker's results to the response, and its appends to {@code appends}. */
+    private static WritableTxnMarkerResult read(WritableTxnMarker marker, List<MarkerAppend> appends) {
+        TransactionEnd end = new TransactionEnd(marker.producerId(), marker.producerEpoch(),
+                marker.transactionResult(), marker.coordinatorEpoch(), marker.transactionVersion());
+        WritableTxnMarkerResult markerResult = new WritableTxnMarkerResult()
+                .setProducerId(marker.producerId());
+        for (WritableTxnMarkerTopic topic : marker.topics()) {
+            WritableTxnMarkerTopicResult topicResult = new WritableTxnMarkerTopicResult()
+                    .setName(topic.name());
+            markerResult.topics().add(topicResult);
+            for (int partition : topic.partitionIndexes()) {
+                WritableTxnMarkerPartitionResult result = new WritableTxnMarkerPartitionResult()
+                        .setPartitionIndex(partition);
+                topicResult.partitions().add(result);
+                appends.add(new MarkerAppend(new TopicPartition(topic.name(), partition), end, result));
+            }
+        }
+        return markerResult;
+    }
+}

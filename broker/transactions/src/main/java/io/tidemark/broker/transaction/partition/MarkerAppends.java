@@ -1,0 +1,90 @@
+package io.tidemark.broker.transaction.partition;
+
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.broker.transactional.TransactionEnd;
+import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.port.Clock;
+import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.request.ProduceListener;
+import io.tidemark.replication.request.ProduceRequest;
+import io.tidemark.replication.request.ProduceResult;
+import java.util.function.Consumer;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Appends transaction markers to partitions that this broker leads. A repeated marker is appended again, and has no
+ * effect. Thread-safe.
+ */
+public final class MarkerAppends {
+    /** How long a marker waits for the replicas, in milliseconds; after that the coordinator sends it again. */
+    static final int TIMEOUT_MS = 3_000;
+
+    private final MetadataCache images;
+    private final ReplicaHost replicas;
+    private final TransactionVerifier transactionVerifier;
+    private final OffsetTransactionCompletion offsets;
+    private final Clock clock;
+
+    /** @param clock supplies the markers' timestamps */
+    public MarkerAppends(MetadataCache images, ReplicaHost replicas, TransactionVerifier transactionVerifier,
+            OffsetTransactionCompletion offsets, Clock clock) {
+        this.images = images;
+        this.replicas = replicas;
+        this.transactionVerifier = transactionVerifier;
+        this.offsets = offsets;
+        this.clock = clock;
+    }
+
+    /**
+     * Appends a marker.
+     *
+     * @param callback called once, on any thread: with NONE once the marker is committed
+     */
+    public void append(TopicPartition partition, TransactionEnd end, Consumer<Errors> callback) {
+        if (end.producerId() < 0 || end.producerEpoch() < 0) {
+            callback.accept(Errors.INVALID_REQUEST);
+            return;
+        }
+        TopicImage topic = images.get().topics().topic(partition.topic());
+        if (topic == null || partition.partition() < 0
+                || partition.partition() >= topic.partitions().size()) {
+            callback.accept(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+            return;
+        }
+        TopicIdPartition target = new TopicIdPartition(topic.id(), partition);
+        ShardReplicas replica = replicas.of(partition);
+        replica.shard().dispatch(() -> append(replica, target, end, callback),
+                () -> callback.accept(Errors.REQUEST_TIMED_OUT));
+    }
+
+    private void append(ShardReplicas replica, TopicIdPartition target, TransactionEnd end,
+            Consumer<Errors> callback) {
+        transactionVerifier.onMarker(target.topicPartition(), end.producerId());
+        if (target.topic().equals(Topic.GROUP_METADATA_TOPIC_NAME)) {
+            offsets.complete(target.partition(), end, callback);
+            return;
+        }
+        switch (replica.find(target)) {
+            case ShardReplicas.PartitionLookup.Hosted(Partition partition) -> partition
+                    .append(new ProduceRequest(end.marker(clock.wallMs()), end.origin(), ProduceRequest.ALL,
+                            TIMEOUT_MS, ProduceRequest.ANY_EPOCH, new AppendListener(callback)));
+            case ShardReplicas.PartitionLookup.Unavailable(Errors error) -> callback.accept(error);
+        }
+    }
+
+    /** Passes the result of an append to the caller. */
+    private record AppendListener(Consumer<Errors> callback) implements ProduceListener {
+        @Override
+        public void recordsDone() {}
+
+        @Override
+        public void answered(ProduceResult produceResult) {
+            callback.accept(produceResult.error());
+        }
+    }
+}

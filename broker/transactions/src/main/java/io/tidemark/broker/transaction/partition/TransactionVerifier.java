@@ -1,0 +1,78 @@
+package io.tidemark.broker.transaction.partition;
+
+import io.tidemark.broker.coordinator.CoordinatorRuntime;
+import io.tidemark.broker.peer.Peers;
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.broker.transactional.TransactionVerification;
+import io.tidemark.broker.transactional.TransactionalProducer;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.TransactionKeys;
+import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.port.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Verifies transactional writes to all partitions of this broker, over its shards. Thread-safe. */
+public final class TransactionVerifier implements TransactionVerification {
+    private final MetadataCache images;
+    private final List<ShardTransactionVerifier> shards = new ArrayList<>();
+
+    /** @param peers sends to coordinators; its requests must wait for nothing but the coordinators' commits */
+    public TransactionVerifier(NodeConfig config, ReplicaHost replicas, MetadataCache images, Peers peers,
+            Clock clock) {
+        this.images = images;
+        ShardTransactionVerifier.RetryBackoff retryBackoff = new ShardTransactionVerifier.RetryBackoff(
+                config.get(TransactionKeys.ADD_PARTITIONS_TO_TXN_RETRY_BACKOFF_MS),
+                config.get(TransactionKeys.ADD_PARTITIONS_TO_TXN_RETRY_BACKOFF_MAX_MS));
+        for (ShardReplicas each : replicas.shards())
+            shards.add(new ShardTransactionVerifier(each.shard(), clock, partition -> find(each, partition),
+                    this::coordinatorOf, peers, retryBackoff));
+    }
+
+    private ShardReplicas.PartitionLookup find(ShardReplicas on, TopicPartition partition) {
+        TopicImage topic = images.get().topics().topic(partition.topic());
+        return topic == null ? new ShardReplicas.PartitionLookup.Unavailable(Errors.NOT_LEADER_OR_FOLLOWER)
+                : on.find(new TopicIdPartition(topic.id(), partition));
+    }
+
+    private int coordinatorOf(String transactionalId) {
+        TopicImage topic = images.get().topics().topic(Topic.TRANSACTION_STATE_TOPIC_NAME);
+        return topic == null ? PartitionImage.NO_LEADER
+                : topic.partitions()
+                        .get(CoordinatorRuntime.partitionOf(transactionalId, topic.partitions().size()))
+                        .leader();
+    }
+
+    @Override
+    public void addOrVerify(TopicPartition partition, TransactionalProducer producer, boolean isAdded,
+            Consumer<Errors> callback) {
+        ShardTransactionVerifier verifier = of(partition);
+        boolean isVerified = isAdded || isVerifying();
+        ShardTransactionVerifier.PendingWrite request = new ShardTransactionVerifier.PendingWrite(producer,
+                isAdded, isVerified, callback);
+        verifier.shard().dispatch(() -> verifier.addOrVerify(partition, request),
+                () -> callback.accept(Errors.COORDINATOR_NOT_AVAILABLE));
+    }
+
+    private boolean isVerifying() {
+        return images.settings().broker()
+                .currentValue(TransactionKeys.TRANSACTION_PARTITION_VERIFICATION_ENABLE);
+    }
+
+    /** Called on the partition's shard, before a marker of a producer is appended. */
+    void onMarker(TopicPartition partition, long producerId) {
+        of(partition).onMarker(partition, producerId);
+    }
+
+    private ShardTransactionVerifier of(TopicPartition partition) {
+        return shards.get(ReplicaHost.shardOf(partition, shards.size()));
+    }
+}

@@ -1,0 +1,122 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <!--
+    SOFAJRaft, repackaged; docs/dependencies.md says why. No code of ours is in it. Its jar is unpacked rather
+    than depended on, for two reasons: its generated protobuf classes are too old for our protobuf-java, and
+    which of two classes of one name counts must not hang on the order of a class path; and its POM has a
+    parent that was never published.
+  -->
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.tidemark</groupId>
+    <artifactId>tidemark</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>tidemark-jraft</artifactId>
+  <name>controller/jraft</name>
+  <dependencies>
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.lmax</groupId>
+      <artifactId>disruptor</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.dropwizard.metrics</groupId>
+      <artifactId>metrics-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-lang3</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jctools</groupId>
+      <artifactId>jctools-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>protocol</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <includes>*.proto</includes>
+              <outputDirectory>${project.build.directory}/protocol</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>classes</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <includes>com/**,raft.desc,META-INF/services/com.alipay.sofa.jraft.util.timer.RaftTimerFactory</includes>
+              <excludes>**/RpcRequests*.class,**/CliRequests*.class,**/LocalFileMetaOutter*.class,**/LocalStorageOutter*.class,**/EnumOutter*.class,**/RaftOutter*.class,**/LogOutter*.class,com/alipay/sofa/jraft/rpc/impl/Bolt*.class,com/alipay/sofa/jraft/rpc/impl/cli/*</excludes>
+              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+        <configuration>
+          <artifactItems>
+            <artifactItem>
+              <groupId>com.alipay.sofa</groupId>
+              <artifactId>jraft-core</artifactId>
+              <version>${jraft.version}</version>
+            </artifactItem>
+          </artifactItems>
+          <markersDirectory>${project.build.directory}/unpacked</markersDirectory>
+          <overWriteReleases>true</overWriteReleases>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>io.github.ascopes</groupId>
+        <artifactId>protobuf-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <sourceDirectories>
+            <sourceDirectory>${project.build.directory}/protocol</sourceDirectory>
+          </sourceDirectories>
+        </configuration>
+      </plugin>
+      <plugin>
+        <!-- Generated code alone: it is not ours to warn about. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <annotationProcessorPaths combine.self="override"/>
+          <proc>none</proc>
+          <showWarnings>false</showWarnings>
+          <compilerArgs combine.self="override">
+            <arg>-nowarn</arg>
+          </compilerArgs>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,64 @@
+package io.tidemark.deploy.tier;
+
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.Parsed;
+import io.tidemark.common.config.key.RemoteStorageUrl;
+import io.tidemark.common.config.key.TieringKeys;
+import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.replication.s3.ObjectStores;
+import io.tidemark.replication.s3.S3Connection;
+import io.tidemark.replication.tier.ObjectStore;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Opens the remote storage that a cluster's brokers use, with the credentials of this process. */
+final class StoreOptions {
+    @Option(names = "--url", paramLabel = "URL", description = "The store, if this machine has it at another place than "
+            + "the brokers' remote.log.storage.url says.")
+    private @Nullable String url;
+
+    @Option(names = "--s3-endpoint", paramLabel = "URL", description = "The address of the S3 store, if this machine "
+            + "reaches it at another one than the brokers.")
+    private @Nullable String endpoint;
+
+    ObjectStore open(ClusterClient cluster) throws CommandException, IOException {
+        Node broker = cluster.await(cluster.admin().describeCluster().nodes()).iterator().next();
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, broker.idString());
+        Config config = cluster.await(cluster.admin().describeConfigs(List.of(resource)).all()).values()
+                .iterator().next();
+        if (value(TieringKeys.REMOTE_LOG_STORAGE_URL, null, config).flatMap(each -> each).isEmpty())
+            throw new CommandException("Broker " + broker.id() + " has no remote storage: set "
+                    + "remote.log.storage.system.enable and remote.log.storage.url on all brokers, and restart them");
+        RemoteStorageUrl place = value(TieringKeys.REMOTE_LOG_STORAGE_URL, url, config).flatMap(each -> each)
+                .orElseThrow(() -> new CommandException("--url is empty"));
+        S3Connection s3 = new S3Connection(
+                value(TieringKeys.REMOTE_LOG_STORAGE_S3_ENDPOINT, endpoint, config).flatMap(each -> each),
+                value(TieringKeys.REMOTE_LOG_STORAGE_S3_REGION, null, config).flatMap(each -> each),
+                value(TieringKeys.REMOTE_LOG_STORAGE_S3_PATH_STYLE_ACCESS, null, config).orElse(false));
+        return ObjectStores.open(place, s3, OsDisk.INSTANCE, SystemClock.INSTANCE, SystemRandomness.INSTANCE);
+    }
+
+    /** Returns the value of an option, or else that of the broker. */
+    private static <T> Optional<T> value(ConfigKey<T> key, @Nullable String option, Config config)
+            throws CommandException {
+        ConfigEntry entry = config.get(key.name());
+        String text = option != null || entry == null ? option : entry.value();
+        if (text == null)
+            return Optional.empty();
+        return switch (key.parse(text)) {
+            case Parsed.Good<T>(T value) -> Optional.of(value);
+            case Parsed.Bad<T>(String problem, String _) -> throw new CommandException(problem);
+        };
+    }
+}

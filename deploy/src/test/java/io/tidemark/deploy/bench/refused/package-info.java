@@ -1,5 +1,0 @@
-/** The part of {@code scripts/bench hostile} about connections that nodes refuse. */
-@NullMarked
-package io.tidemark.deploy.bench.refused;
-
-import org.jspecify.annotations.NullMarked;

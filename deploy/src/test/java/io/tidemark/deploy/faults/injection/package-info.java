@@ -1,9 +1,0 @@
-/**
- * The faults that a run can inject. {@link io.tidemark.deploy.faults.injection.FaultKind} lists them by name; it makes
- * a {@link io.tidemark.deploy.faults.injection.ClusterFault} from a random source, which has all choices made, so that
- * a seed repeats them. Each fault runs in a thread of its own.
- */
-@NullMarked
-package io.tidemark.deploy.faults.injection;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * The machines that a run uses: a network address for each node and for each group of clients, the nodes' processes on
- * them, and where a fault needs it a disk and a clock for each node. {@link io.tidemark.deploy.faults.machine.Machines}
- * is what the rest of a run sees of them. Faults call it from several threads.
- */
-@NullMarked
-package io.tidemark.deploy.faults.machine;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The examination of a run after its end, when the nodes have stopped: whether the logs of all replicas are equal, and
- * how long the faults kept writers waiting. Everything is read from files, by one thread.
- */
-@NullMarked
-package io.tidemark.deploy.faults.result;
-
-import org.jspecify.annotations.NullMarked;

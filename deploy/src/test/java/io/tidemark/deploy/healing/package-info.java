@@ -1,5 +1,0 @@
-/** Replicas of the distribution that repair themselves after their files were damaged. */
-@NullMarked
-package io.tidemark.deploy.healing;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Runs the commands of {@code docs/operations.md} as an operator types them, so that the page stays true. */
-@NullMarked
-package io.tidemark.deploy.operations;
-
-import org.jspecify.annotations.NullMarked;

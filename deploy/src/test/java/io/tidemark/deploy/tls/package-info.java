@@ -1,5 +1,0 @@
-/** Tests clusters that speak TLS, and says how clients connect to them. */
-@NullMarked
-package io.tidemark.deploy.tls;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Transactions with Kafka's own clients, on a cluster of processes. */
-@NullMarked
-package io.tidemark.deploy.transactions;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,42 @@
+package io.tidemark.replication.s3;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.common.config.key.RemoteStorageUrl;
+import io.tidemark.replication.s3.ScriptedServer.Response;
+import io.tidemark.replication.tier.Contents;
+import io.tidemark.replication.tier.ObjectStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Conditional writes to stores that honour the condition, and to those that reject it. */
+class S3ConditionalPutTest {
+    private static final Response ABSENT = Response.error(404, "NoSuchKey");
+
+    /** The ETag is the MD5 of one zero byte. */
+    private static final Response STORED = new Response(200,
+            Map.of("ETag", "\"93b885adfe0da089cdf634904fd59f71\""), "", 0);
+
+    private static int requestsFor(Response... responses) throws IOException {
+        try (ScriptedServer server = new ScriptedServer(responses)) {
+            S3Connection connection = TestClients.connection(server.endpoint());
+            try (ObjectStore store = S3Store.of(TestClients.client(connection, TestClients.PASSWORD, _ -> {}),
+                    new RemoteStorageUrl.Bucket("archive", ""), connection, S3Upload.PART_BYTES)) {
+                store.putIfAbsent("a", Contents.of(ByteBuffer.allocate(1)));
+            }
+            return server.requests();
+        }
+    }
+
+    @Test
+    void theLoserOfARaceDoesNotOverwrite() throws IOException {
+        assertThat(requestsFor(ABSENT, Response.error(412, "PreconditionFailed"), STORED)).isEqualTo(2);
+    }
+
+    @Test
+    void aStoreThatRejectsTheConditionGetsAPlainPut() throws IOException {
+        assertThat(requestsFor(ABSENT, Response.error(501, "NotImplemented"), STORED)).isEqualTo(3);
+    }
+}

@@ -1,0 +1,82 @@
+package io.tidemark.replication.s3;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
+import io.tidemark.common.config.key.RemoteStorageUrl;
+import io.tidemark.replication.tier.ObjectStore;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Instant;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+
+/** A certificate that the node refuses is reported as such, and not as a problem of the network. */
+class S3TlsTest {
+    private static final Instant LONG_AGO = Instant.parse("2020-01-01T00:00:00Z");
+
+    private final X509Bundle authority = new CertificateBuilder().subject("CN=private")
+            .setIsCertificateAuthority(true)
+            .buildSelfSigned();
+
+    S3TlsTest() throws Exception {}
+
+    private static CertificateBuilder store() {
+        return new CertificateBuilder().subject("CN=store");
+    }
+
+    @Test
+    void aPrivateCaIsReportedWithTheWayToTrustIt() {
+        assertThatThrownBy(() -> read(store().addSanIpAddress("127.0.0.1"), false))
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll("is not signed by a trusted CA", "-Djavax.net.ssl.trustStore=");
+    }
+
+    @Test
+    void aCertificateForAnotherNameIsReported() {
+        assertThatThrownBy(() -> read(store().addSanDnsName("other.example"), true))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("use one of its names");
+    }
+
+    @Test
+    void anExpiredCertificateIsReported() {
+        assertThatThrownBy(() -> read(
+                store().addSanIpAddress("127.0.0.1").notBefore(LONG_AGO).notAfter(LONG_AGO.plusSeconds(1)),
+                true))
+                .isInstanceOf(IOException.class).hasMessageContaining("is not valid at this time");
+    }
+
+    private void read(CertificateBuilder certificate, boolean isTrusted) throws Exception {
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(certificate.buildIssuedBy(authority).toKeyManagerFactory().getKeyManagers(), null, null);
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+
+        HttpsServer server = HttpsServer.create(address, 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        server.start();
+        TestClients.isolate();
+        S3Connection connection = TestClients
+                .connection(URI.create("https://127.0.0.1:" + server.getAddress().getPort()));
+        S3ClientBuilder client = S3ClientFactory.builder(connection)
+                .credentialsProvider(AnonymousCredentialsProvider.create());
+        if (isTrusted)
+            client.httpClientBuilder(UrlConnectionHttpClient.builder()
+                    .tlsTrustManagersProvider(() -> new TrustManager[] {authority.toTrustManager()}));
+        try (ObjectStore store = S3Store.of(client.build(), new RemoteStorageUrl.Bucket(S3Server.BUCKET, ""),
+                connection, S3Upload.PART_BYTES)) {
+            store.read("a", 0, 1);
+        } finally {
+            server.stop(0);
+        }
+    }
+}

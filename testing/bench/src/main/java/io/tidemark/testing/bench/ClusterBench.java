@@ -1,0 +1,62 @@
+package io.tidemark.testing.bench;
+
+import static io.tidemark.testing.bench.Targets.atLeast;
+import static io.tidemark.testing.bench.Targets.atMost;
+
+import io.tidemark.testing.bench.balance.JoiningBrokerPart;
+import io.tidemark.testing.bench.scrape.ScrapePart;
+import io.tidemark.testing.bench.scrape.ScrapedWritesPart;
+import io.tidemark.testing.bench.tier.RemoteReadPart;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Measures three combined nodes beside three of Apache Kafka, in turns, with Kafka's own clients: throughput and
+ * processor time, also with TLS, latency, idle cost, startup, a topic of 2,000 partitions. Both run with the flags that
+ * they ship with. The parts {@code metrics} and {@code scraped} measure what scrapes of Tidemark's metrics cost, {@code
+ * joined} how evenly {@code tidemark balance} uses a new broker. {@code -Drounds=N} sets the number of measurements. The
+ * arguments select parts by name, and {@code --dir DIR} sets the directory.
+ */
+final class ClusterBench {
+    private static final List<String> HEAP = List.of("-Xmx512m");
+    private static final Map<String, Part> PARTS = new LinkedHashMap<>();
+
+    static {
+        PARTS.put("throughput", new ThroughputPart(false));
+        PARTS.put("tls", new ThroughputPart(true));
+        PARTS.put("latency", new LatencyPart());
+        PARTS.put("transactions", new TransactionsPart());
+        PARTS.put("resting", new RestingPart());
+        PARTS.put("ready", new ReadyPart());
+        PARTS.put("partitions", new ManyInOneTopicPart());
+        PARTS.put("partitions-5000", new FiveThousandPart());
+        PARTS.put("joined", new JoiningBrokerPart());
+        PARTS.put("tier", new RemoteReadPart("tier", false));
+        PARTS.put("tier-s3", new RemoteReadPart("tier_s3", true));
+        PARTS.put("metrics", new ScrapePart());
+        PARTS.put("scraped", new ScrapedWritesPart());
+    }
+
+    private static final Targets TARGETS = new Targets(List.of(atLeast("produce_100b_mb_per_s_ratio", 2.5),
+            atLeast("produce_1k_mb_per_s_ratio", 2.5), atMost("produce_100b_cpu_s_per_gb_ratio", 0.25),
+            atMost("produce_1k_cpu_s_per_gb_ratio", 0.25), atMost("produce_1k_lz4_cpu_s_per_gb_ratio", 0.25),
+            atMost("consume_100b_cpu_s_per_gb_ratio", 0.5), atMost("consume_1k_cpu_s_per_gb_ratio", 0.5),
+            atLeast("tls_produce_1k_mb_per_s_ratio", 2), atMost("tls_produce_1k_cpu_s_per_gb_ratio", 0.5),
+            atMost("ack_p99_ms_ratio", 0.4), atLeast("transactions_1_per_s_ratio", 1),
+            atLeast("transactions_4_per_s_ratio", 1), atMost("resting_rss_mb_ratio", 0.4),
+            atMost("resting_threads_ratio", 0.25), atMost("resting_cpu_pct_ratio", 0.3),
+            atMost("ready_s_ratio", 0.3), atMost("partitions_5000_wrong", 0),
+            atMost("partitions_5000_restart_s", 10), atMost("partitions_5000_restart_wrong", 0),
+            atMost("partitions_5000_wrong_after_restart", 0), atMost("scrape_median_ms", 200),
+            atMost("joined_leaders_off_pct", 10), atMost("joined_replicas_off_pct", 10),
+            atMost("joined_bytes_off_pct", 10), atMost("joined_ack_p99_ratio", 2),
+            atLeast("tier_read_ratio", 0.5), atMost("tier_remote_read_p99_ratio", 1.5),
+            atLeast("tier_s3_read_ratio", 0.5), atMost("tier_s3_remote_read_p99_ratio", 1.5)));
+
+    private ClusterBench() {}
+
+    public static void main(String[] arguments) throws Exception {
+        new BenchmarkRunner("cluster", ClusterBench.class, HEAP, PARTS, TARGETS).run(arguments);
+    }
+}

@@ -1,0 +1,47 @@
+package io.tidemark.testing.bench;
+
+import io.tidemark.testing.cluster.ServerCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The resources of one or more processes, as {@code /proc} reports them.
+ *
+ * @param threads the number of threads
+ * @param rssMb resident memory, in MiB
+ * @param cpuS user and system time since the start, in seconds
+ */
+public record ProcessCost(int threads, double rssMb, double cpuS) {
+    private static final double TICKS_PER_S = 100;
+
+    /** Reads the resources of a running process. */
+    public static ProcessCost of(long pid) throws IOException {
+        int threads = 0;
+        double rssMb = 0;
+        for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
+            if (line.startsWith("Threads:"))
+                threads = (int) number(line);
+            if (line.startsWith("VmRSS:"))
+                rssMb = number(line) / 1024;
+        }
+        String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+        return new ProcessCost(threads, rssMb,
+                (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_S);
+    }
+
+    /** Adds up the resources of all nodes, which must be running. */
+    public static ProcessCost of(ServerCluster cluster) throws IOException {
+        ProcessCost sum = new ProcessCost(0, 0, 0);
+        for (int node : cluster.nodes()) {
+            ProcessCost one = of(cluster.process(node).pid());
+            sum = new ProcessCost(sum.threads + one.threads, sum.rssMb + one.rssMb, sum.cpuS + one.cpuS);
+        }
+        return sum;
+    }
+
+    private static double number(String line) {
+        return Double.parseDouble(line.replaceAll("[^0-9]", ""));
+    }
+}

@@ -1,0 +1,163 @@
+package io.tidemark.testing.cluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ext4 file systems on loop devices, one for each process, that can fail or lose power, also several at the same
+ * moment. They are numbered from 0. Needs root and loop devices, and removes everything afterwards.
+ */
+public final class LoopImages implements AutoCloseable {
+    private static final int DEFAULT_MB = 128;
+
+    /** The kernel writes nothing by itself within five minutes, so everything that was not synced is lost. */
+    private static final String OPTIONS = "loop,commit=300";
+
+    /**
+     * A file that is written at the last moment and never synced: it is missing afterwards, which proves that the power
+     * failed.
+     */
+    private static final String WITNESS = "witness";
+
+    /**
+     * Stops all threads of all processes, and then shuts the file systems down without flushing anything, not even
+     * their journals. The order matters: a sync that is in progress during the shutdown reports success (Linux 6.18),
+     * and a process that still runs could acknowledge it. In a real power failure that is impossible.
+     */
+    private static final String CUT_POWER = """
+            my $count = shift @ARGV;
+            my @mounts = splice @ARGV, 0, $count;
+            my @roots = map { open my $root, '<', $_ or die $!; $root } @mounts;
+            kill 'STOP', $_ for @ARGV;
+            for my $pid (@ARGV) {
+                for my $task (glob "/proc/$pid/task/*/stat") {
+                    while (open my $stat, '<', $task) { last if <$stat> =~ /\\) [TtDZX] / }
+                }
+            }
+            for (@mounts) { open my $witness, '>', "$_/%s" or die $!; print $witness 'written'; close $witness }
+            my $flags = pack 'L', 2;
+            for (@roots) { ioctl $_, 0x8004587d, $flags or die $! }
+            """
+            .formatted(WITNESS);
+
+    /** Images in memory: a sync then takes as long as on a fast disk, and not as on a disk within a disk. */
+    private static final Path IN_MEMORY = Path.of("/dev/shm");
+
+    /** What must be free in memory for each byte of an image, so that it is never full. */
+    private static final int SPARE = 2;
+
+    /** Flushes a file system, and then fails all further operations on it with an I/O error. */
+    private static final String FAIL = """
+            open my $root, '<', $ARGV[0] or die $!;
+            my $flags = pack 'L', 0;
+            ioctl $root, 0x8004587d, $flags or die $!
+            """;
+
+    private final List<Path> images = new ArrayList<>();
+    private final List<Path> mountPoints = new ArrayList<>();
+    private final Path store;
+
+    private LoopImages(Path store) {
+        this.store = store;
+    }
+
+    private static Path store(Path directory, long bytes) throws IOException {
+        boolean fits = Files.isWritable(IN_MEMORY)
+                && Files.getFileStore(IN_MEMORY).getUsableSpace() > SPARE * bytes;
+        return Files.createTempDirectory(fits ? IN_MEMORY : directory, "loop-images");
+    }
+
+    /** Creates and mounts file systems; adds the reason to {@code whyNot} if this machine does not support it. */
+    public static LoopImages make(Path directory, int count, List<String> whyNot) throws IOException {
+        return make(directory, count, DEFAULT_MB, whyNot);
+    }
+
+    /** The same with a size in MiB for each. */
+    public static LoopImages make(Path directory, int count, int megabytes, List<String> whyNot)
+            throws IOException {
+        LoopImages made = new LoopImages(store(directory, ((long) count * megabytes) << 20));
+        for (int i = 0; i < count && whyNot.isEmpty(); i++) {
+            Path image = made.store.resolve("ext4-" + i + ".img");
+            Path mountPoint = Files.createDirectory(directory.resolve("mnt-" + i));
+            made.images.add(image);
+            made.mountPoints.add(mountPoint);
+            String failure = run("truncate", "-s", megabytes + "M", image.toString());
+            if (failure == null)
+                failure = run("mkfs.ext4", "-qF", "-m", "0", image.toString());
+            if (failure == null)
+                failure = run("perl", "-e", "exit 0");
+            if (failure == null)
+                failure = run("mount", "-o", OPTIONS, image.toString(), mountPoint.toString());
+            if (failure != null)
+                whyNot.add(failure);
+        }
+        return made;
+    }
+
+    public Path directory(int index) {
+        return mountPoints.get(index);
+    }
+
+    /** Simulates a power failure of all file systems while the processes write; the caller kills the processes next. */
+    public void cutPower(List<Long> pids) {
+        cutPower(IntStream.range(0, images.size()).boxed().toList(), pids);
+    }
+
+    /** The same for some file systems and the processes that use them. */
+    public void cutPower(List<Integer> indexes, List<Long> pids) {
+        List<String> command = new ArrayList<>(
+                List.of("perl", "-e", CUT_POWER, Integer.toString(indexes.size())));
+        indexes.forEach(each -> command.add(directory(each).toString()));
+        pids.forEach(each -> command.add(each.toString()));
+        SystemCommand.run(command);
+    }
+
+    /** Lets all operations on a file system fail with an I/O error from now on; nothing written before is lost. */
+    public void fail(int index) {
+        SystemCommand.run(List.of("perl", "-e", FAIL, directory(index).toString()));
+    }
+
+    /** Mounts all file systems again as after a power failure; no process may have files open in them. */
+    public void restart() {
+        for (int i = 0; i < images.size(); i++)
+            restart(i);
+    }
+
+    /** Mounts a file system again after it has failed or lost power; no process may have files open in it. */
+    public void restart(int index) {
+        String mountPoint = directory(index).toString();
+        SystemCommand.run(List.of("umount", mountPoint));
+        SystemCommand.run(List.of("mount", "-o", OPTIONS, images.get(index).toString(), mountPoint));
+        if (Files.exists(directory(index).resolve(WITNESS)))
+            throw new AssertionError("what nobody forced was not lost in " + mountPoint);
+    }
+
+    /** Returns the commands that remove everything, for a shell that outlives this process. */
+    public List<String> removal() {
+        List<String> commands = new ArrayList<>();
+        mountPoints.forEach(each -> commands.add("umount '" + each + "' || umount -l '" + each + "'"));
+        commands.add("rm -r '" + store + "'");
+        return commands;
+    }
+
+    private static @Nullable String run(String... command) {
+        return SystemCommand.failureOf(List.of(command));
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Path mountPoint : mountPoints) {
+            if (run("mountpoint", "-q", mountPoint.toString()) == null
+                    && run("umount", mountPoint.toString()) != null)
+                SystemCommand.run(List.of("umount", "-l", mountPoint.toString()));
+        }
+        for (Path image : images)
+            Files.deleteIfExists(image);
+        Files.delete(store);
+    }
+}

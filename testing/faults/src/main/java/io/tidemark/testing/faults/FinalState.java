@@ -1,0 +1,88 @@
+package io.tidemark.testing.faults;
+
+import io.tidemark.testing.cluster.DirectoryTree;
+import io.tidemark.testing.faults.machine.Machines;
+import io.tidemark.testing.faults.machine.ReportedCluster;
+import io.tidemark.testing.faults.machine.ReportedCluster.PartitionView;
+import io.tidemark.testing.faults.result.ReplicaComparison;
+import io.tidemark.testing.faults.result.ReplicaLogs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
+
+/** The replicas of all partitions when no client writes any more. Read while the nodes run, and compared afterwards. */
+record FinalState(List<ReplicaLogs> replicas) {
+    private static final int TIMEOUT_S = 60;
+
+    static FinalState read(Machines machines) throws Exception {
+        ReportedCluster view = ReportedCluster.read(machines.clientAddress(1));
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", machines.bootstrapServers()))) {
+            Map<TopicPartition, ListOffsetsResultInfo> ends = admin
+                    .listOffsets(view.partitions().values().stream().collect(Collectors.toMap(
+                            each -> new TopicPartition(each.topic(), each.partition()),
+                            _ -> OffsetSpec.latest())))
+                    .all().get(TIMEOUT_S, TimeUnit.SECONDS);
+            Set<String> compacted = compactedTopics(admin, view);
+            List<ReplicaLogs> all = new ArrayList<>();
+            view.partitions().forEach((name, each) -> {
+                ListOffsetsResultInfo end = Objects
+                        .requireNonNull(ends.get(new TopicPartition(each.topic(), each.partition())));
+                all.add(new ReplicaLogs(name, end.offset(), compacted.contains(each.topic()),
+                        directories(machines, name, each)));
+            });
+            return new FinalState(all);
+        }
+    }
+
+    private static Map<Integer, Path> directories(Machines machines, String name, PartitionView partition) {
+        Map<Integer, Path> directories = new HashMap<>();
+        for (int node : partition.replicas())
+            directories.put(node, machines.logDirectory(node).resolve(name));
+        return directories;
+    }
+
+    private static Set<String> compactedTopics(Admin admin, ReportedCluster view) throws Exception {
+        List<ConfigResource> topics = view.partitions().values().stream().map(PartitionView::topic).distinct()
+                .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic)).toList();
+        Map<ConfigResource, Config> configs = admin.describeConfigs(topics).all().get(TIMEOUT_S,
+                TimeUnit.SECONDS);
+        return configs.entrySet().stream()
+                .filter(each -> each.getValue().get(TopicConfig.CLEANUP_POLICY_CONFIG).value()
+                        .contains(TopicConfig.CLEANUP_POLICY_COMPACT))
+                .map(each -> each.getKey().name()).collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns the first difference of each partition whose replicas differ, and copies these replicas. All nodes must
+     * have stopped.
+     *
+     * @param copies gets a directory for each replica, such as {@code node-1/orders-0}
+     */
+    List<String> differences(Path copies) throws IOException {
+        List<String> differences = new ArrayList<>();
+        for (ReplicaLogs each : replicas) {
+            String difference = ReplicaComparison.compare(each);
+            if (difference == null)
+                continue;
+            differences.add(difference);
+            for (Map.Entry<Integer, Path> replica : each.directories().entrySet())
+                DirectoryTree.copy(replica.getValue(),
+                        copies.resolve("node-" + replica.getKey()).resolve(each.partition()));
+        }
+        return differences;
+    }
+}

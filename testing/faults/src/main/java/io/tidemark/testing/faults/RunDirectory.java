@@ -1,0 +1,84 @@
+package io.tidemark.testing.faults;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.tidemark.cli.show.JsonLines;
+import io.tidemark.testing.faults.injection.FaultKind;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/**
+ * The directory of a run, from which a report can be made later:
+ *
+ * <pre>
+ * run.json          what was run: seed, command line, versions, nodes, kinds of faults, times
+ * schedule.txt      the rounds of faults, as the seed gives them
+ * events.txt        what happened, with the seconds since the beginning
+ * history/          the histories of all clients, and of the faults (faults.jsonl)
+ * clients.txt       the output of the clients' processes
+ * nodes/            the nodes' configuration and output
+ * replicas/         copies of the replicas that differ
+ * verdict.json      figures and findings
+ * report.html       the same for people, with a chart
+ * </pre>
+ */
+record RunDirectory(Path path) {
+    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyy-MM-dd-HH-mm-ss");
+
+    /** Creates a directory named after the present time below another one. */
+    static RunDirectory create(Path parent) throws IOException {
+        RunDirectory created = new RunDirectory(
+                parent.toAbsolutePath().resolve(NAME.format(LocalDateTime.now(ZoneId.systemDefault()))));
+        Files.createDirectories(created.history());
+        Files.createDirectories(created.nodes());
+        return created;
+    }
+
+    /** Writes down what is run, and with what. */
+    void describe(RunOptions options) throws IOException {
+        try (Writer out = Files.newBufferedWriter(file("run.json"))) {
+            new JsonLines(out).line(json -> {
+                json.writeStringField("product", options.product().toString());
+                json.writeStringField("version", options.product().version());
+                json.writeStringField("command", options.command());
+                json.writeNumberField("seed", options.seed());
+                json.writeNumberField("nodes", options.nodes());
+                json.writeNumberField("seconds", options.duration().toSeconds());
+                json.writeStringField("begun", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
+                json.writeStringField("java", Runtime.version().toString());
+                json.writeStringField("system",
+                        System.getProperty("os.name") + " " + System.getProperty("os.version"));
+                json.writeNumberField("processors", Runtime.getRuntime().availableProcessors());
+                writeAll(json, "faults", options.faults().stream().map(FaultKind::option).toList());
+                writeAll(json, "leftOut", options.leftOut());
+                writeAll(json, "workloads", options.workloads());
+            });
+        }
+    }
+
+    private static void writeAll(JsonGenerator json, String name, List<String> values) throws IOException {
+        json.writeArrayFieldStart(name);
+        for (String each : values)
+            json.writeString(each);
+        json.writeEndArray();
+    }
+
+    Path history() {
+        return path.resolve("history");
+    }
+
+    Path nodes() {
+        return path.resolve("nodes");
+    }
+
+    Path file(String name) {
+        return path.resolve(name);
+    }
+}

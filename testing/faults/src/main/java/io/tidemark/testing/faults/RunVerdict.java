@@ -1,0 +1,105 @@
+package io.tidemark.testing.faults;
+
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.verify.check.Anomaly;
+import io.tidemark.cli.verify.check.CheckResult;
+import io.tidemark.cli.verify.check.CheckResult.Finding;
+import io.tidemark.cli.verify.check.HistoryChecker;
+import io.tidemark.cli.verify.history.HistoryReader;
+import io.tidemark.testing.faults.result.WritePauses;
+import io.tidemark.testing.faults.result.WritePauses.WritePause;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The result of a run.
+ *
+ * @param findings a sentence for each promise that the cluster has broken, apart from those of the history
+ */
+record RunVerdict(CheckResult history, List<WritePause> pauses, List<String> findings) {
+    private static final int SHOWN_EXAMPLES = 3;
+
+    RunVerdict {
+        findings = List.copyOf(findings);
+    }
+
+    static RunVerdict of(RunDirectory directory, List<String> findings) throws CommandException {
+        WritePauses pauses = new WritePauses();
+        HistoryReader.read(directory.history(), pauses);
+        CheckResult history = HistoryChecker.check(directory.history());
+        List<String> all = new ArrayList<>(findings);
+        if (history.confirmed() == 0)
+            all.add("the cluster has confirmed no record");
+        return new RunVerdict(history, pauses.pauses(), all);
+    }
+
+    /** The number of broken promises. */
+    long broken() {
+        return history.faults() + findings.size();
+    }
+
+    /** Returns the result for people. */
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        lines.add("Longest time without a confirmed write:");
+        for (WritePause each : pauses)
+            lines.add(String.format(Locale.ROOT, "%8.2f s  %s", each.nanos() / 1e9, each.fault()));
+        lines.add(String.format(Locale.ROOT, "%,d operations, %,d records confirmed, %,d read",
+                history.operations(), history.confirmed(), history.read()));
+        for (Finding each : history.findings()) {
+            if (each.allowed() > 0)
+                lines.add(String.format(Locale.ROOT, "Allowed: %s, %,d times (%s)", each.rule().meaning(),
+                        each.allowed(), each.rule().id()));
+            if (each.faults() > 0) {
+                lines.add(String.format(Locale.ROOT, "BROKEN: %s, %,d times (%s)", each.rule().meaning(),
+                        each.faults(), each.rule().id()));
+                each.examples().stream().filter(Anomaly::isFault).limit(SHOWN_EXAMPLES)
+                        .forEach(example -> lines.add("  " + example.place() + ": " + example.sentence()));
+            }
+        }
+        if (!history.withoutFinalRead().isEmpty())
+            lines.add("Not read to their ends: " + history.withoutFinalRead());
+        for (String each : findings)
+            lines.add("BROKEN: " + each);
+        lines.add(broken() == 0 ? "No promise was broken." : broken() + " broken promises");
+        return lines;
+    }
+
+    /** Writes the result for programs. */
+    void write(RunDirectory directory) throws IOException {
+        try (Writer out = Files.newBufferedWriter(directory.file("verdict.json"))) {
+            new JsonLines(out).line(json -> {
+                json.writeNumberField("broken", broken());
+                json.writeNumberField("operations", history.operations());
+                json.writeNumberField("confirmed", history.confirmed());
+                json.writeNumberField("read", history.read());
+                json.writeArrayFieldStart("findings");
+                for (String each : findings)
+                    json.writeString(each);
+                json.writeEndArray();
+                json.writeArrayFieldStart("anomalies");
+                for (Finding each : history.findings()) {
+                    json.writeStartObject();
+                    json.writeStringField("rule", each.rule().id());
+                    json.writeNumberField("faults", each.faults());
+                    json.writeNumberField("allowed", each.allowed());
+                    json.writeEndObject();
+                }
+                json.writeEndArray();
+                json.writeArrayFieldStart("pauses");
+                for (WritePause each : pauses) {
+                    json.writeStartObject();
+                    json.writeStringField("fault", each.fault());
+                    json.writeNumberField("seconds", each.nanos() / 1e9);
+                    json.writeEndObject();
+                }
+                json.writeEndArray();
+            });
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.tidemark.testing.faults.injection;
+
+import io.tidemark.testing.faults.injection.DamagedSegment.Damage;
+import io.tidemark.testing.faults.machine.Equipment;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The kinds of faults, each with its name on the command line: {@code kill-all} for {@link #KILL_ALL}. */
+@SuppressWarnings("ImmutableEnumChecker") // The functions keep nothing, and the traits never change.
+public enum FaultKind {
+    KILL("kill -9 of one node", choices -> new KilledNodes(List.of(choices.node()))),
+    KILL_MAJORITY("kill -9 of a majority", choices -> new KilledNodes(choices.majority())),
+    KILL_ALL("kill -9 of all nodes", choices -> new KilledNodes(choices.shuffledNodes())),
+    KILL_CLIENTS("kill -9 of a client process, and another one in its place",
+            choices -> new KilledClients(choices.between(0, 1_000))),
+    PAUSE("SIGSTOP of one node", choices -> new PausedNode(choices.node())),
+    RESTART("all nodes are restarted one after the other",
+            choices -> new RollingRestart(choices.shuffledNodes())),
+    CUT("one node is cut off from the others", NetworkCut::isolation),
+    CUT_ONE_WAY("the same, in one direction only", NetworkCut::oneWay),
+    CUT_BRIDGE("two halves, and a node that reaches both", NetworkCut::bridge),
+    CUT_RINGS("each node receives from a different majority", NetworkCut::rings),
+    CUT_CLIENTS("clients do not reach one node, or any", NetworkCut::clients),
+    SLOW("a node can send little", choices -> new SlowNetwork(choices.node(), choices.between(100, 2_000)),
+            Trait.RATE),
+    LOSSY("packets to a node are lost", choices -> new LossyNetwork(choices.node(), choices.between(5, 40)),
+            Trait.LOSS),
+    CLOCK("a node's wall clock jumps", WrongClock::jump, Trait.CLOCK),
+    DRIFT("a node's wall clock is too fast or too slow", WrongClock::drift, Trait.CLOCK),
+    DISK_FULL("a node's disk has no space left", choices -> new FullDisk(choices.node()), Trait.DISK,
+            Trait.DAMAGE),
+    DISK_ERROR("a node's disk fails", choices -> new FailedDisk(choices.node()), Trait.DISK, Trait.DAMAGE),
+    POWER("power failure of some nodes; all flush each record then",
+            choices -> new PowerFailure(choices.random().nextBoolean() ? choices.shuffledNodes()
+                    : choices.majority()),
+            Trait.DISK, Trait.FLUSH),
+    FLIP("a bit flips in a closed segment of one node",
+            choices -> DamagedSegment.choose(Damage.FLIPPED_BIT, choices), Trait.DAMAGE, Trait.REPAIR),
+    TRUNCATE("a closed segment of one node loses its end",
+            choices -> DamagedSegment.choose(Damage.TRUNCATED_FILE, choices), Trait.DAMAGE, Trait.REPAIR),
+    ZERO("a page of a closed segment of one node is zeroed",
+            choices -> DamagedSegment.choose(Damage.ZEROED_PAGE, choices), Trait.DAMAGE, Trait.REPAIR),
+    REPLACE("a node is replaced by an empty one", choices -> new EmptiedNode(choices.node()), Trait.DAMAGE,
+            Trait.TIDEMARK),
+    VOTERS("a controller loses its vote and gets it back", choices -> new ChangedVoters(choices.node()),
+            Trait.TIDEMARK);
+
+    /** What distinguishes some kinds. */
+    private enum Trait {
+        /** Needs a clock for each node. */
+        CLOCK,
+        /** Needs a file system for each node. */
+        DISK,
+        /** Needs a limit on the rate of a network. */
+        RATE,
+        /** Needs random loss of packets. */
+        LOSS,
+        /** Loses or damages data of one node, so it must not overlap with another one that does. */
+        DAMAGE,
+        /** The product only promises to survive it if each record is flushed before it is acknowledged. */
+        FLUSH,
+        /** Leaves damage that replicas repair by themselves, which Kafka's do not. */
+        REPAIR,
+        /** Uses what only Tidemark has. */
+        TIDEMARK
+    }
+
+    private final String about;
+    private final Function<Choices, ClusterFault> chooser;
+    private final Set<Trait> traits = EnumSet.noneOf(Trait.class);
+
+    FaultKind(String about, Function<Choices, ClusterFault> chooser, Trait... traits) {
+        this.about = about;
+        this.chooser = chooser;
+        this.traits.addAll(List.of(traits));
+    }
+
+    /** Its name on the command line. */
+    public String option() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** What it does, in a few words. */
+    public String about() {
+        return about;
+    }
+
+    /** Whether it belongs to a run that names no kinds. */
+    public boolean isUsual() {
+        return !needsFlush();
+    }
+
+    /** Whether it may damage the data of a node: all others must then be in sync. */
+    public boolean damagesData() {
+        return traits.contains(Trait.DAMAGE);
+    }
+
+    /** Whether acknowledged records survive it only if they are flushed before. */
+    public boolean needsFlush() {
+        return traits.contains(Trait.FLUSH);
+    }
+
+    /** Whether Apache Kafka's nodes can be subjected to it. */
+    public boolean isForKafka() {
+        return !traits.contains(Trait.TIDEMARK) && !traits.contains(Trait.REPAIR);
+    }
+
+    /** What it needs on the machines. */
+    public Set<Equipment> equipment() {
+        Set<Equipment> equipment = EnumSet.noneOf(Equipment.class);
+        if (traits.contains(Trait.CLOCK))
+            equipment.add(Equipment.CLOCKS);
+        if (traits.contains(Trait.DISK))
+            equipment.add(Equipment.DISKS);
+        if (traits.contains(Trait.RATE))
+            equipment.add(Equipment.RATE_LIMITS);
+        if (traits.contains(Trait.LOSS))
+            equipment.add(Equipment.PACKET_LOSS);
+        return equipment;
+    }
+
+    public ClusterFault choose(Choices choices) {
+        return chooser.apply(choices);
+    }
+}

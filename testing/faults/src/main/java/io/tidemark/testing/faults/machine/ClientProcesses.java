@@ -1,0 +1,157 @@
+package io.tidemark.testing.faults.machine;
+
+import io.tidemark.testing.cluster.Pause;
+import io.tidemark.testing.cluster.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The processes of the workload: one for each of its parts, spread over the machines for clients. Each writes a history
+ * of its own and ends with this process. Thread-safe.
+ */
+public final class ClientProcesses implements AutoCloseable {
+    /** How many client numbers a process has. */
+    private static final int NUMBERS = 10_000;
+
+    /** The most processes of a run: each has a file, and the checker has all of them open. */
+    private static final int MAX_STARTS = 900;
+
+    private static final int POLL_MS = 100;
+    private static final Duration ENDS_WITHIN = Duration.ofMinutes(1);
+    private static final Duration READS_WITHIN = Duration.ofSeconds(150);
+
+    /** A part of the workload, and the process that runs it now. */
+    private static final class Part {
+        private final String workload;
+        private final int machine;
+        private final String name;
+        private ServerProcess process;
+
+        Part(String workload, int machine, String name, ServerProcess process) {
+            this.workload = workload;
+            this.machine = machine;
+            this.name = name;
+            this.process = process;
+        }
+    }
+
+    private final Machines machines;
+    private final Path histories;
+    private final Path output;
+    private final List<String> topics;
+    private final long seed;
+    private final List<Part> parts = new ArrayList<>();
+    private final List<Path> written = new ArrayList<>();
+    private int starts;
+
+    /**
+     * @param histories the directory for the histories
+     * @param output the file for the output of all processes
+     * @param topics the topics to write and read
+     */
+    public ClientProcesses(Machines machines, Path histories, Path output, List<String> topics, long seed) {
+        this.machines = machines;
+        this.histories = histories;
+        this.output = output;
+        this.topics = List.copyOf(topics);
+        this.seed = seed;
+    }
+
+    /** Starts a process for each workload. */
+    public synchronized void start(List<String> workloads) throws IOException {
+        for (String workload : workloads) {
+            int machine = machines.nodes() + 1 + parts.size() % machines.clientMachines();
+            String name = workload + "-" + (parts.size() + 1);
+            parts.add(new Part(workload, machine, name, launch(workload, machine, name)));
+        }
+    }
+
+    /** Waits until each process has completed an operation; returns whether all have. */
+    public synchronized boolean awaitBegun(Duration patience) throws IOException, InterruptedException {
+        long end = System.nanoTime() + patience.toNanos();
+        for (Path each : written) {
+            while (!Files.exists(each) || !Files.readString(each).contains("\"result\":\"ok\"")) {
+                if (System.nanoTime() > end)
+                    return false;
+                Pause.ms(POLL_MS);
+            }
+        }
+        return true;
+    }
+
+    /** The number of processes that run at a time. */
+    public synchronized int count() {
+        return parts.size();
+    }
+
+    /** Sends SIGKILL to a process, and starts another one in its place. */
+    public synchronized void replace(int index) throws Exception {
+        Part part = parts.get(index);
+        part.process.kill();
+        part.process = launch(part.workload, part.machine, part.name);
+    }
+
+    private ServerProcess launch(String workload, int machine, String name) throws IOException {
+        return launch(machine, name, List.of("client", "--workload", workload, "--name", name, "--seed",
+                String.valueOf(seed)));
+    }
+
+    private ServerProcess launch(int machine, String name, List<String> words) throws IOException {
+        if (++starts > MAX_STARTS)
+            throw new IOException("more than " + MAX_STARTS + " client processes were started");
+        List<String> command = new ArrayList<>(
+                List.of("verify"));
+        command.addAll(words);
+        Path history = histories.resolve(name + "-" + starts + ".jsonl");
+        written.add(history);
+        command.addAll(List.of("--topics", String.join(",", topics), "--bootstrap-server",
+                machines.bootstrapServers(), "--history", history.toString(), "--first-client",
+                String.valueOf(starts * NUMBERS)));
+        return machines.start(machine, command, output);
+    }
+
+    /**
+     * Asks all processes to end, and waits for them.
+     *
+     * @return a sentence for each that failed
+     */
+    public synchronized List<String> stop() throws IOException, InterruptedException {
+        List<String> failures = new ArrayList<>();
+        for (Part each : parts)
+            each.process.closeInput();
+        for (Part each : parts) {
+            if (!each.process.endsWithin(ENDS_WITHIN))
+                failures.add("the clients " + each.name + " do not end");
+            else if (each.process.exitCode() != 0)
+                failures.add("the clients " + each.name + " ended with " + each.process.exitCode()
+                        + "; see " + output.getFileName());
+        }
+        close();
+        return failures;
+    }
+
+    /**
+     * Reads everything that was written, from the first record to the last.
+     *
+     * @return whether the end of each partition was reached
+     */
+    public synchronized boolean readAll() throws IOException, InterruptedException {
+        ServerProcess reader = launch(machines.nodes() + 1, "final", List.of("final-read"));
+        try {
+            return reader.endsWithin(READS_WITHIN) && reader.exitCode() == 0;
+        } finally {
+            reader.close();
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        for (Part each : parts)
+            each.process.close();
+        parts.clear();
+    }
+}

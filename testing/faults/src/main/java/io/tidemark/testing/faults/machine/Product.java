@@ -1,0 +1,67 @@
+package io.tidemark.testing.faults.machine;
+
+import io.tidemark.deploy.node.ProductVersion;
+import io.tidemark.testing.cluster.ChosenServers;
+import io.tidemark.testing.cluster.KafkaCluster;
+import io.tidemark.testing.cluster.NodeHosts;
+import io.tidemark.testing.cluster.ServerCluster;
+import io.tidemark.testing.cluster.TidemarkCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/** The product whose nodes a run uses. */
+public enum Product {
+    /** The built distribution. */
+    TIDEMARK {
+        @Override
+        public String version() throws IOException {
+            return ProductVersion.read();
+        }
+
+        @Override
+        ServerCluster cluster(Path home, IntFunction<Path> data, Path installation, int nodes,
+                String settings, NodeHosts hosts) throws Exception {
+            return TidemarkCluster.create(home, data, installation.resolve("bin/tidemark"), nodes,
+                    _ -> settings,
+                    hosts);
+        }
+    },
+    /** Apache Kafka, for comparison. */
+    KAFKA {
+        // The version is in the name of the server's jar.
+        @Override
+        public String version() throws IOException {
+            try (Stream<Path> jars = Files.list(KAFKA_JARS)) {
+                return jars.map(each -> each.getFileName().toString()).filter(each -> each.startsWith(JAR))
+                        .map(each -> each.substring(JAR.length(), each.length() - ".jar".length()))
+                        .findFirst()
+                        .orElseThrow(
+                                () -> new IOException("There is no Kafka in " + KAFKA_JARS));
+            }
+        }
+
+        @Override
+        ServerCluster cluster(Path home, IntFunction<Path> data, Path installation, int nodes,
+                String settings, NodeHosts hosts) throws Exception {
+            return KafkaCluster.format(home, data, KAFKA_JARS, nodes, settings, hosts);
+        }
+    };
+
+    private static final String JAR = "kafka-server-common-";
+
+    /** The jars that {@code scripts/faults} fetches for the comparison. */
+    private static final Path KAFKA_JARS = ChosenServers.KAFKA_JARS.resolveSibling("control");
+
+    public abstract String version() throws IOException;
+
+    /**
+     * Creates a cluster below a directory, without starting it.
+     *
+     * @param installation where {@code hosts} have the distribution
+     */
+    abstract ServerCluster cluster(Path home, IntFunction<Path> data, Path installation, int nodes,
+            String settings, NodeHosts hosts) throws Exception;
+}

@@ -1,0 +1,69 @@
+package io.tidemark.testing.faults.machine;
+
+import io.tidemark.testing.cluster.RawKafkaClient;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cluster as one node reports it.
+ *
+ * @param brokers the brokers that are not fenced
+ * @param partitions all partitions of all topics, by the name of their directory
+ */
+public record ReportedCluster(Set<Integer> brokers, Map<String, PartitionView> partitions) {
+    private static final short METADATA_VERSION = 12;
+    private static final int TIMEOUT_MS = 5_000;
+
+    /** A partition; {@code leader} is negative if it has none. */
+    public record PartitionView(String topic, int partition, int leader, Set<Integer> replicas,
+            Set<Integer> isr) {}
+
+    /** Reads what one node reports. */
+    public static ReportedCluster read(InetSocketAddress node) throws IOException {
+        try (RawKafkaClient client = new RawKafkaClient(node, TIMEOUT_MS)) {
+            MetadataResponseData response = client.call(ApiKeys.METADATA, METADATA_VERSION,
+                    new MetadataRequestData().setTopics(null));
+            return of(response);
+        }
+    }
+
+    private static ReportedCluster of(MetadataResponseData response) {
+        Set<Integer> brokers = new TreeSet<>();
+        for (MetadataResponseBroker each : response.brokers())
+            brokers.add(each.nodeId());
+        Map<String, PartitionView> partitions = new TreeMap<>();
+        for (MetadataResponseTopic topic : response.topics()) {
+            for (MetadataResponsePartition each : topic.partitions())
+                partitions.put(topic.name() + "-" + each.partitionIndex(),
+                        new PartitionView(topic.name(), each.partitionIndex(), each.leaderId(),
+                                new TreeSet<>(each.replicaNodes()), new TreeSet<>(each.isrNodes())));
+        }
+        return new ReportedCluster(brokers, partitions);
+    }
+
+    /** Returns what keeps the cluster from being whole, or null. */
+    @Nullable
+    String problem(int nodes) {
+        if (brokers.size() < nodes)
+            return "of " + nodes + " brokers only " + brokers + " are there";
+        for (Map.Entry<String, PartitionView> each : partitions.entrySet()) {
+            PartitionView partition = each.getValue();
+            if (partition.leader() < 0 || !partition.isr().equals(partition.replicas()))
+                return "%s has the leader %d, and of the replicas %s only %s are in sync".formatted(
+                        each.getKey(),
+                        partition.leader(), partition.replicas(), partition.isr());
+        }
+        return null;
+    }
+}

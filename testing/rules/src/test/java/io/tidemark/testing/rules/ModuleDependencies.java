@@ -1,0 +1,48 @@
+package io.tidemark.testing.rules;
+
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The permitted dependencies between the Maven modules, each of which is the first package below {@code io.tidemark},
+ * and between the packages of {@code common}.
+ */
+final class ModuleDependencies {
+    static final String HOUSE = "io.tidemark";
+
+    /** Each module, with the modules whose classes it may use. */
+    static final Map<String, Set<String>> MODULES = Map.of( //
+            "common", Set.of(), //
+            "replication", Set.of("common"), //
+            "controller", Set.of("common", "replication"), //
+            "broker", Set.of("common", "replication", "controller"), //
+            "cli", Set.of("common"), //
+            "deploy", Set.of("common", "replication", "controller", "broker", "cli"));
+
+    /** Each package of {@code common}, with the packages beside it that it may use. */
+    static final Map<String, Set<String>> COMMON_PACKAGES = Map.ofEntries( //
+            Map.entry("port", Set.of()), //
+            Map.entry("id", Set.of("port")), //
+            Map.entry("status", Set.of()), //
+            Map.entry("wire", Set.of("port", "id", "status")), //
+            Map.entry("text", Set.of()), //
+            Map.entry("balance", Set.of()), //
+            Map.entry("metrics", Set.of("port")), //
+            Map.entry("config", Set.of("port", "id", "text")), //
+            Map.entry("metadata", Set.of("port", "id")), //
+            Map.entry("access", Set.of("port", "id", "metadata", "config")), //
+            Map.entry("quota", Set.of("metadata")), //
+            Map.entry("tls", Set.of("port", "config", "metrics")), //
+            Map.entry("sasl", Set.of("port", "config", "metadata", "access")));
+
+    private ModuleDependencies() {}
+
+    /** Returns the name that follows {@code parent} in a package's name, or "" if the package is not below it. */
+    static String below(String parent, String packageName) {
+        if (!packageName.startsWith(parent + "."))
+            return "";
+        String rest = packageName.substring(parent.length() + 1);
+        int dot = rest.indexOf('.');
+        return dot < 0 ? rest : rest.substring(0, dot);
+    }
+}

@@ -1,0 +1,124 @@
+package io.tidemark.testing.system.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.NodeStatusResult;
+import io.tidemark.cli.cluster.NodeStatusResult.Answered;
+import io.tidemark.cli.cluster.NodeStatusResult.NotAnswered;
+import io.tidemark.cli.cluster.NodeStatusResult.Reason;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.OutOfSyncReplica;
+import io.tidemark.common.status.TroubledPartition;
+import io.tidemark.common.status.UnavailableBroker;
+import io.tidemark.testing.cluster.Pause;
+import io.tidemark.testing.cluster.TidemarkCluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.Node;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Asks the nodes of a cluster for their status, by the commands' client and by the health check, while two are killed. */
+class NodeStatusIT {
+    private static final Path BIN = Path.of(System.getProperty("tidemark.home", ""), "bin");
+    private static final int PATIENCE_S = 60;
+    private static final int POLL_MS = 100;
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final NodeStatusRequest EVERYTHING = NodeStatusRequest.newBuilder().setIncludeCluster(true)
+            .build();
+
+    @TempDir
+    Path home;
+
+    @Test
+    @Timeout(5 * PATIENCE_S)
+    void theLastOfThreeNodesIsLiveButNotReadyAndKnowsWhatIsWrong() throws Exception {
+        try (TidemarkCluster cluster = TidemarkCluster.create(home, BIN.resolve("tidemark"), 3, "")) {
+            cluster.startAll();
+            try (ClusterClient client = connect(address(cluster, 3))) {
+                client.await(
+                        client.admin().createTopics(List.of(new NewTopic("orders", 6, (short) 3))).all());
+                NodeStatusResponse well = awaitStatus(client, cluster, NodeStatusResponse::getReady);
+                assertThat(well.getNodeId()).isEqualTo(3);
+                assertThat(well.getTroubledPartitionCount()).isZero();
+                while (health(cluster, "ready") != 0)
+                    Pause.ms(POLL_MS);
+
+                cluster.process(1).kill();
+                NodeStatusResponse one = awaitStatus(client, cluster,
+                        status -> status.getReady() && status.getTroubledPartitionCount() == 6);
+                assertThat(one.getUnavailableBrokersList()).extracting(UnavailableBroker::getBrokerId)
+                        .containsExactly(1);
+                assertThat(one.getTroubledPartitionsList()).allSatisfy(partition -> lacks(partition, 1));
+
+                cluster.process(2).kill();
+                NodeStatusResponse last = awaitStatus(client, cluster,
+                        status -> !status.getReady() && status.getUnavailableBrokersCount() == 2);
+                assertThat(last.getNotReadyBecause(0))
+                        .startsWith("No active controller has answered the node");
+                assertThat(last.getControllerSilentMs()).isPositive();
+                assertThat(last.getTroubledPartitionsList()).hasSize(6)
+                        .allSatisfy(partition -> lacks(partition, 1, 2))
+                        .anyMatch(TroubledPartition::getLeaderless);
+                assertThat(ask(client, cluster, 1)).isInstanceOfSatisfying(NotAnswered.class,
+                        result -> assertThat(result.reason()).isEqualTo(Reason.REFUSED));
+                assertThat(health(cluster, "ready")).isEqualTo(1);
+                assertThat(health(cluster, "live")).isZero();
+            }
+        }
+    }
+
+    private static void lacks(TroubledPartition partition, Integer... brokers) {
+        assertThat(partition.getOutOfSyncList()).allMatch(OutOfSyncReplica::hasSinceMs)
+                .extracting(OutOfSyncReplica::getBrokerId).containsExactlyInAnyOrder(brokers);
+    }
+
+    private static String address(TidemarkCluster cluster, int id) {
+        return "127.0.0.1:" + cluster.clientPort(id);
+    }
+
+    private static ClusterClient connect(String address) throws Exception {
+        return CommandLine.populateCommand(new ClusterOptions(), "--bootstrap-server", address).connect();
+    }
+
+    /** Asks node 3 until its response is as expected. */
+    private static NodeStatusResponse awaitStatus(ClusterClient client, TidemarkCluster cluster,
+            Predicate<NodeStatusResponse> expected) throws Exception {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+        while (true) {
+            NodeStatusResult result = ask(client, cluster, 3);
+            if (result instanceof Answered answered && expected.test(answered.status()))
+                return answered.status();
+            assertThat(System.nanoTime()).as("%s", result).isLessThan(deadline);
+            Pause.ms(POLL_MS);
+        }
+    }
+
+    private static NodeStatusResult ask(ClusterClient client, TidemarkCluster cluster, int id)
+            throws Exception {
+        Node node = new Node(id, "127.0.0.1", cluster.clientPort(id));
+        Map<Node, NodeStatusResult> results = client.nodeStatusClient().ask(List.of(node), EVERYTHING,
+                TIMEOUT);
+        return Objects.requireNonNull(results.get(node));
+    }
+
+    /** Runs the health check on node 3, and returns its exit code. */
+    private static int health(TidemarkCluster cluster, String what) throws Exception {
+        Process check = new ProcessBuilder(BIN.resolve("tidemark-health").toString(), what,
+                address(cluster, 3))
+                .inheritIO().start();
+        assertThat(check.waitFor(PATIENCE_S, TimeUnit.SECONDS)).isTrue();
+        return check.exitValue();
+    }
+}

@@ -1,0 +1,66 @@
+package io.tidemark.testing.system.operations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Follows {@code docs/operations.md} from the archive in an empty folder: everything that the page shows as a command
+ * is run as written, in a network namespace of its own, so that the page's ports are free. The page itself keeps a
+ * client writing meanwhile, and compares at its end what was acknowledged with what can be read.
+ */
+class OperationsPageIT {
+    private static final Path HOME = Path.of(System.getProperty("tidemark.home", ""));
+    private static final int PATIENCE_S = 400;
+    private static final int SHOWN_LINES = 80;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void everyCommandOfThePageDoesWhatItSaysAndNoRecordIsLost() throws Exception {
+        assumeTrue(run("true").waitFor() == 0, "needs root, unshare and ip for a network namespace");
+        assertThat(run("tar --create --gzip --file tidemark-1.tar.gz --directory '" + HOME.getParent()
+                + "' --transform s,^tidemark,tidemark-1, tidemark").waitFor()).as(output()).isZero();
+        Process shell = run(PageCommands.read(HOME.resolve("docs/operations.md")).script());
+        try {
+            assertThat(shell.waitFor(PATIENCE_S, TimeUnit.SECONDS)).as(output()).isTrue();
+            assertThat(shell.exitValue()).as(output()).isZero();
+            assertThat(Files.readString(folder.resolve("output")))
+                    .contains("Broker 3 has not answered", "No majority of the controllers has answered");
+        } finally {
+            shell.destroyForcibly();
+        }
+    }
+
+    private Process run(String script) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder("unshare", "--net", "bash", "-c",
+                "ip link set lo up\n" + script).directory(folder.toFile()).redirectErrorStream(true)
+                .redirectOutput(folder.resolve("output").toFile());
+        builder.environment().remove("JAVA_TOOL_OPTIONS");
+        return builder.start();
+    }
+
+    private String output() throws IOException {
+        List<String> lines = Files.readAllLines(folder.resolve("output"));
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size()));
+    }
+
+    /** Ends the nodes that the page has started, if it did not come to its end. */
+    @AfterEach
+    void stopNodes() {
+        ProcessHandle.allProcesses()
+                .filter(each -> each.info().arguments().stream().flatMap(Arrays::stream)
+                        .anyMatch(argument -> argument.contains(folder.toString())))
+                .forEach(ProcessHandle::destroyForcibly);
+    }
+}

@@ -1,0 +1,197 @@
+# "promtool test rules testing/system/src/test/prometheus/alerts-test.yml" checks when the alerts fire.
+rule_files:
+  - ../../../monitoring/alerts.yml
+
+evaluation_interval: 15s
+
+tests:
+  # A process that restarts again and again. Once is an upgrade.
+  - interval: 1m
+    input_series:
+      - series: 'process_start_time_seconds{job="tidemark", instance="a"}'
+        values: 100x5 200x3 300x3 400x10
+      - series: 'process_start_time_seconds{job="tidemark", instance="b"}'
+        values: 100x5 200x20
+    promql_expr_test:
+      - expr: ALERTS{alertname="TidemarkNodeRestarts", alertstate="firing"}
+        eval_time: 15m
+        exp_samples:
+          - labels: 'ALERTS{alertname="TidemarkNodeRestarts", alertstate="firing", instance="a", job="tidemark", severity="warning"}'
+            value: 1
+
+  # The active controller changes; then there is none.
+  - interval: 15s
+    input_series:
+      - series: 'kafka_controller_kafkacontroller_activecontrollercount{job="tidemark", instance="a"}'
+        values: 1x8 0x40
+      - series: 'kafka_controller_kafkacontroller_activecontrollercount{job="tidemark", instance="b"}'
+        values: 0x8 1x20 0x20
+    alert_rule_test:
+      - alertname: TidemarkNoActiveController
+        eval_time: 5m
+      - alertname: TidemarkNoActiveController
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+            exp_annotations:
+              summary: No controller is active
+              description: "Most controllers are down or do not reach each other: no leader can be replaced and nothing can be changed. 'tidemark quorum describe' shows which ones are missing."
+
+  # Only the active controller counts: another may have old metadata.
+  - interval: 15s
+    input_series:
+      - series: 'kafka_controller_kafkacontroller_activecontrollercount{job="tidemark", instance="a"}'
+        values: 1x40
+      - series: 'kafka_controller_kafkacontroller_offlinepartitionscount{job="tidemark", instance="a"}'
+        values: 0x40
+      - series: 'kafka_controller_kafkacontroller_activecontrollercount{job="tidemark", instance="b"}'
+        values: 0x40
+      - series: 'kafka_controller_kafkacontroller_offlinepartitionscount{job="tidemark", instance="b"}'
+        values: 7x40
+    alert_rule_test:
+      - alertname: TidemarkPartitionsWithoutLeader
+        eval_time: 5m
+
+  - interval: 1m
+    input_series:
+      - series: 'kafka_controller_kafkacontroller_activecontrollercount{job="tidemark", instance="a"}'
+        values: 1x40
+      - series: 'kafka_controller_controllerstats_uncleanleaderelections_total{job="tidemark", instance="a"}'
+        values: 0x5 1x30
+      - series: 'kafka_log_logmanager_offlinelogdirectorycount{job="tidemark", instance="a"}'
+        values: 0x5 1x30
+      - series: 'tidemark_disk_full{job="tidemark", instance="a", directory="/d"}'
+        values: 0x40
+      - series: 'tidemark_disk_full_in_seconds{job="tidemark", instance="a", directory="/d"}'
+        values: +Inf+0x5 3000x30
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - labels: '{alertname="TidemarkUncleanElection"}'
+            value: 1
+          - labels: '{alertname="TidemarkDiskFailed"}'
+            value: 1
+      - expr: ALERTS{alertname="TidemarkDiskFillsUp", alertstate="firing"}
+        eval_time: 25m
+        exp_samples:
+          - labels: 'ALERTS{alertname="TidemarkDiskFillsUp", alertstate="firing", directory="/d", instance="a", job="tidemark", severity="warning"}'
+            value: 1
+
+  # A node is restarted in order: for 45 seconds it does not answer, is fenced, and its replicas are out of sync.
+  - interval: 15s
+    input_series:
+      - series: 'up{job="tidemark", instance="a"}'
+        values: 1x40
+      - series: 'up{job="tidemark", instance="b"}'
+        values: 1x8 0x2 1x28
+      - series: 'process_start_time_seconds{job="tidemark", instance="b"}'
+        values: 100x8 _x3 200x28
+      - series: 'kafka_controller_kafkacontroller_activecontrollercount{job="tidemark", instance="b"}'
+        values: 1x7 0 _x3 0x28
+      - series: 'kafka_controller_kafkacontroller_activecontrollercount{job="tidemark", instance="a"}'
+        values: 0x7 1x32
+      - series: 'kafka_controller_kafkacontroller_fencedbrokercount{job="tidemark", instance="a"}'
+        values: 0x8 1x3 0x28
+      - series: 'kafka_cluster_partition_underreplicated{job="tidemark", instance="a", topic="orders", partition="0"}'
+        values: 0x8 1x4 0x27
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertstate="firing"}[10m])
+        eval_time: 10m
+
+  # A clock differs for ten minutes, a disk is full for five, and a group is late for ten.
+  - interval: 1m
+    input_series:
+      - series: 'tidemark_clock_ahead_seconds{job="tidemark", instance="a"}'
+        values: 0x40
+      - series: 'tidemark_clock_ahead_seconds{job="tidemark", instance="b"}'
+        values: 0x4 -30x10 0x24
+      - series: 'tidemark_disk_full{job="tidemark", instance="a", directory="/d"}'
+        values: 0x4 1x5 0x29
+      - series: 'tidemark_disk_full_in_seconds{job="tidemark", instance="a", directory="/d"}'
+        values: +Inf+0x4 0x5 +Inf+0x29
+      - series: 'tidemark_disk_free_bytes{job="tidemark", instance="a", directory="/e"}'
+        values: 60x10 40x20 60x9
+      - series: 'tidemark_disk_size_bytes{job="tidemark", instance="a", directory="/e"}'
+        values: 1000x40
+      - series: 'tidemark_disk_full{job="tidemark", instance="a", directory="/e"}'
+        values: 0x40
+      - series: 'tidemark_consumergroup_lag_seconds{job="tidemark", instance="a", consumergroup="g", topic="t", partition="0"}'
+        values: 0x4 900x10 0x24
+      - series: 'kafka_controller_kafkacontroller_activecontrollercount{job="tidemark", instance="a"}'
+        values: 1x40
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - labels: '{alertname="TidemarkDiskFull"}'
+            value: 1
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - labels: '{alertname="TidemarkClockDiffers", instance="b"}'
+            value: 1
+          - labels: '{alertname="TidemarkGroupLate"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 20m
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 25m
+        exp_samples:
+          - labels: 'ALERTS{alertname="TidemarkDiskNearlyFull", alertstate="firing", directory="/e", instance="a", job="tidemark", severity="warning"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 35m
+
+  # A remote segment is missing until its object is restored.
+  - interval: 1m
+    input_series:
+      - series: 'tidemark_remote_storage_damaged_segments{job="tidemark", instance="a"}'
+        values: 0 0 1 1 0 0
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="TidemarkRemoteSegmentsDamaged", alertstate="firing"})
+        eval_time: 3m
+        exp_samples:
+          - labels: '{instance="a"}'
+            value: 1
+      - expr: ALERTS{alertname="TidemarkRemoteSegmentsDamaged"}
+        eval_time: 5m
+
+  # A remote storage that fails for long, and one that fails for a moment.
+  - interval: 1m
+    input_series:
+      - series: 'tidemark_remote_storage_failures_total{job="tidemark", instance="a"}'
+        values: 0+1x20 20x10
+      - series: 'tidemark_remote_storage_failures_total{job="tidemark", instance="b"}'
+        values: 0 5 9x28
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="TidemarkRemoteStorageFails", alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - labels: '{instance="a"}'
+            value: 1
+      - expr: ALERTS{alertname="TidemarkRemoteStorageFails"}
+        eval_time: 28m
+
+  # Certificates with an hour, a week and a month left; the first one is renewed.
+  - interval: 1m
+    input_series:
+      - series: 'tidemark_certificate_expiry_timestamp_seconds{job="tidemark", instance="a", listener="CLIENTS", subject="CN=node"}'
+        values: 3600x10 9000000x10
+      - series: 'tidemark_certificate_expiry_timestamp_seconds{job="tidemark", instance="b", listener="CLIENTS", subject="CN=node"}'
+        values: 604800x20
+      - series: 'tidemark_certificate_expiry_timestamp_seconds{job="tidemark", instance="c", listener="CLIENTS", subject="CN=node"}'
+        values: 2592000x20
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertname=~"TidemarkCertificate.*", alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - labels: '{alertname="TidemarkCertificateExpires", instance="a"}'
+            value: 1
+          - labels: '{alertname="TidemarkCertificateExpiresSoon", instance="b"}'
+            value: 1
+      - expr: ALERTS{alertname=~"TidemarkCertificate.*", instance="a"}
+        eval_time: 15m

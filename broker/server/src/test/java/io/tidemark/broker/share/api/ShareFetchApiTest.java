@@ -290,15 +290,53 @@ class ShareFetchApiTest {
         assertThat(acquired(fetch(both))).as("while the states are read").isEmpty();
     }
 
+    private ShareFetchRequestData accepting(int epoch, int partition, long first, long last) {
+        ShareFetchRequestData request = request("one", epoch, said(first, last, ACCEPT));
+        request.topics().find(id).partitions().iterator().next().setPartitionIndex(partition);
+        return request;
+    }
+
+    private List<String> fetchAhead(int epoch) throws IOException {
+        return acquired(fetch(request("one", epoch).setMaxWaitMs(SHORT_WAIT_MS)));
+    }
+
     @Test
-    void aLastDeliveryComesWithoutRecordsOfOtherPartitions() throws Exception {
+    void aConsumerThatHoldsALastDeliveryGetsNoOtherRecords() throws Exception {
+        beginWithTwoPartitions(4, 4);
+        ShareFetchResponseData first = fetch(request("one", 1));
+        assertThat(acquired(first)).containsExactly("0-0 x 5");
+        assertThat(fetchAhead(2)).isEmpty();
+        assertThat(fetchAhead(3)).isEmpty();
+        assertThat(acquired(fetch(accepting(4, only(first).partitionIndex(), 0, 0))))
+                .singleElement().asString().endsWith(" x 5");
+    }
+
+    /** The second fetch of a session begins with partition 1. */
+    @Test
+    void aLastDeliveryWaitsForTheRecordsOfOtherPartitions() throws Exception {
         beginWithTwoPartitions(4, 0);
-        List<List<String>> responses = new ArrayList<>();
-        responses.add(acquired(fetch(request("one", 1))));
-        responses.add(acquired(fetch(request("one", 2))));
-        responses.add(acquired(fetch(request("one", 3, said(0, 0, ACCEPT)))));
-        assertThat(responses).containsExactlyInAnyOrder(List.of("0-0 x 5"), List.of("1-1 x 5"),
-                List.of("0-1 x 1"));
+        assertThat(acquired(fetch(request("one", 1)))).containsExactly("0-1 x 1");
+        assertThat(fetchAhead(2)).isEmpty();
+        write(broker, BY_ID_VERSION, "t", id, 1, records(T0, T0));
+        assertThat(fetchAhead(3)).as("new records, which would put off the last delivery").isEmpty();
+
+        assertThat(acquired(fetch(accepting(4, 1, 0, 1)))).containsExactly("0-0 x 5");
+        assertThat(fetchAhead(5)).isEmpty();
+        assertThat(acquired(fetch(accepting(6, 0, 0, 0)))).containsExactly("1-1 x 5");
+        assertThat(acquired(fetch(accepting(7, 0, 1, 1)))).containsExactly("2-3 x 1");
+        produce(1);
+        assertThat(acquired(fetch(request("one", 8)))).as("fetched ahead again").containsExactly("2-3 x 1");
+    }
+
+    @Test
+    void aConsumerFetchesAheadAgainOnceOthersHaveTheLastDeliveries() throws Exception {
+        beginWithTwoPartitions(4, 0);
+        assertThat(acquired(fetch(request("one", 1)))).containsExactly("0-1 x 1");
+        assertThat(fetchAhead(2)).isEmpty();
+        assertThat(acquired(fetch(request("two", 0)))).containsExactly("0-0 x 5");
+        assertThat(acquired(fetch(request("three", 0)))).containsExactly("1-1 x 5");
+        produce(1);
+        assertThat(acquired(fetch(request("one", 3)))).containsExactly("2-3 x 1");
     }
 
     // ---- limits and rights

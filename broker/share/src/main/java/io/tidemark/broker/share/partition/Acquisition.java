@@ -8,5 +8,7 @@ package io.tidemark.broker.share.partition;
  * @param isStrict whether it must not be exceeded (KIP-1206)
  * @param batchSize the size from which on acquired records are in several ranges of the response
  * @param isFirst whether the response has no records of other partitions yet
+ * @param allowsLastDelivery whether the session is known to hold no records; see {@link SessionHoldings}
  */
-record Acquisition(long session, int maxRecords, boolean isStrict, int batchSize, boolean isFirst) {}
+record Acquisition(long session, int maxRecords, boolean isStrict, int batchSize, boolean isFirst,
+        boolean allowsLastDelivery) {}

@@ -53,7 +53,8 @@ final class Delivery {
     void offer(RecordRun run) {
         int failures = run.condition().deliveryCount();
         boolean isSuspect = isSuspect(failures, deliveryLimit);
-        if (isSuspect && runs.isEmpty() && wish.isFirst()) {
+        if (isSuspect && runs.isEmpty() && wish.isFirst()
+                && (wish.allowsLastDelivery() || !isLastChance(failures, deliveryLimit))) {
             isIsolated = true;
             maxCount = Math.min(maxCount, isolatedSize(run));
         } else if (isIsolated ? failures != runs.getFirst().condition().deliveryCount() : isSuspect) {

@@ -80,23 +80,20 @@ final class InFlightRecords {
         return undecided < rules.maxInFlight() ? OptionalLong.of(endOffset) : OptionalLong.empty();
     }
 
-    /**
-     * Whether a session has to acknowledge its records before it gets those from an offset on. Clients may fetch ahead,
-     * and a record on its last delivery would be given up if another one crashes its consumer.
-     */
-    boolean isWithheld(long session, long offset, DeliveryRules rules) {
-        boolean hasRecords = false;
-        boolean isNextLast = false;
-        for (RecordRun run : runs.all()) {
-            int deliveries = run.condition().deliveryCount();
-            if (run.condition().owner() == session) {
-                if (Delivery.isLastChance(deliveries - 1, rules.deliveryLimit()))
-                    return true;
-                hasRecords = true;
-            } else if (run.first() == offset)
-                isNextLast = Delivery.isLastChance(deliveries, rules.deliveryLimit());
-        }
-        return hasRecords && isNextLast;
+    /** Whether the available record at an offset has only one delivery left. */
+    boolean isLastChance(long offset, DeliveryRules rules) {
+        return offset < endOffset && runs.within(offset, offset).stream()
+                .anyMatch(
+                        run -> Delivery.isLastChance(run.condition().deliveryCount(), rules.deliveryLimit()));
+    }
+
+    SessionHoldings holdings(long session, long nowMs, DeliveryRules rules) {
+        List<RecordCondition> held = runs.all().stream().map(RecordRun::condition)
+                .filter(each -> each.owner() == session).toList();
+        return new SessionHoldings(!held.isEmpty(),
+                held.stream().anyMatch(
+                        each -> Delivery.isLastChance(each.deliveryCount() - 1, rules.deliveryLimit())),
+                isLastChance(nextReadable(nowMs, rules).orElse(endOffset), rules));
     }
 
     private long undecided() {

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
@@ -63,6 +64,13 @@ public final class ShardSharePartitions {
                 records -= (int) range.count();
         }
         return taken;
+    }
+
+    /** Returns what a session holds of some partitions. */
+    public SessionHoldings holdings(String groupId, long session, List<TopicIdPartition> partitions) {
+        shard().requireOwner(this);
+        return partitions.stream().map(each -> open.get(key(groupId, each))).filter(Objects::nonNull)
+                .map(each -> each.holdings(session)).reduce(SessionHoldings.NONE, SessionHoldings::plus);
     }
 
     private boolean hasEnough(ShareFetchPart wanted) {

@@ -11,10 +11,13 @@ import org.apache.kafka.common.TopicIdPartition;
  * @param maxBytes the size that only the first batch of a response may exceed
  * @param isFirst whether the response has no records of other shards yet
  * @param isLast whether it takes what there is, even if that is less
+ * @param allowsLastDelivery whether the session is known to hold no records; see {@link SessionHoldings}
  */
 public record ShareFetchPart(String groupId, long session, List<TopicIdPartition> partitions, int maxRecords,
-        boolean isStrict, int batchSize, int minBytes, int maxBytes, boolean isFirst, boolean isLast) {
+        boolean isStrict, int batchSize, int minBytes, int maxBytes, boolean isFirst, boolean isLast,
+        boolean allowsLastDelivery) {
     Acquisition wish(int records, boolean isFirstOfShard) {
-        return new Acquisition(session, records, isStrict, batchSize, isFirst && isFirstOfShard);
+        return new Acquisition(session, records, isStrict, batchSize, isFirst && isFirstOfShard,
+                allowsLastDelivery);
     }
 }

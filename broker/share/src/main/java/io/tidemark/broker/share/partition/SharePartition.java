@@ -176,6 +176,11 @@ final class SharePartition {
         return from.isEmpty() ? 0 : log.size(from.getAsLong(), maxBytes);
     }
 
+    SessionHoldings holdings(long session) {
+        return state instanceof State.Open(InFlightRecords records, _)
+                ? records.holdings(session, nowMs(), rules()) : SessionHoldings.NONE;
+    }
+
     /**
      * Gives records to a session.
      *
@@ -216,8 +221,8 @@ final class SharePartition {
 
     private @Nullable TakenRecords take(Acquisition wish, int maxBytes, InFlightRecords records, long from,
             DeliveryRules rules) {
-        if (records.isWithheld(wish.session(), from, rules))
-            return null;
+        if (!wish.allowsLastDelivery() && records.isLastChance(from, rules))
+            return TakenRecords.deferred();
         return switch (log.read(from, maxBytes, ports.rules().isReadCommitted(id.groupId()))) {
             case Found found when !wish.isFirst() && found.bytes().remaining() > maxBytes -> null;
             case Found found ->

@@ -16,4 +16,14 @@ public record TakenRecords(Errors error, ByteBuffer bytes, List<AcquiredRange> a
     static TakenRecords failed(Errors error) {
         return new TakenRecords(error, ByteBuffer.allocate(0), List.of(), false);
     }
+
+    /** Stands for a last delivery that has to wait until the session is known to hold no records. */
+    static TakenRecords deferred() {
+        return new TakenRecords(Errors.NONE, ByteBuffer.allocate(0), List.of(), true);
+    }
+
+    /** Whether it is {@link #deferred}, and so no part of a response. */
+    public boolean isDeferred() {
+        return isIsolated && acquired.isEmpty();
+    }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.broker.share.session;
 
 import io.tidemark.broker.share.partition.AcquiredRange;
+import io.tidemark.broker.share.partition.SessionHoldings;
 import io.tidemark.broker.share.partition.ShardSharePartitions;
 import io.tidemark.broker.share.partition.ShareFetchPart;
 import io.tidemark.broker.share.partition.SharePartitions;
@@ -22,6 +23,9 @@ import org.apache.kafka.common.TopicIdPartition;
  *   ASKING --all asked, nothing found--> WAITING --woken, or its time is up--> ASKING
  *      +--records, an error, or the last round--> DONE
  * </pre>
+ *
+ * <p>While last deliveries are due, each round first collects the {@link SessionHoldings} from all shards. Other
+ * fetches do without that.
  *
  * <p>Owned by the shard of its connection.
  */
@@ -46,6 +50,9 @@ public final class RunningShareFetch {
     private State state = State.WAITING;
     private boolean isWoken;
     private boolean isLast;
+
+    /** Whether this round has found that the session holds no records. */
+    private boolean allowsLastDelivery;
 
     /** Whether a shard calls the waker. */
     private boolean isRegistered;
@@ -102,7 +109,40 @@ public final class RunningShareFetch {
     private void ask() {
         state = State.ASKING;
         isWoken = false;
-        ask(List.copyOf(parts.keySet()), 0, isLast);
+        allowsLastDelivery = false;
+        List<ShardSharePartitions> shards = List.copyOf(parts.keySet());
+        if (session.expectsLastDelivery())
+            collectHoldings(shards, 0, SessionHoldings.NONE);
+        else
+            ask(shards, 0, isLast);
+    }
+
+    private void collectHoldings(List<ShardSharePartitions> shards, int index, SessionHoldings earlier) {
+        if (state != State.ASKING)
+            return;
+        if (index == shards.size()) {
+            askUnlessHolding(shards, earlier);
+            return;
+        }
+        ShardSharePartitions on = shards.get(index);
+        List<TopicIdPartition> partitions = parts.getOrDefault(on, List.of());
+        on.shard().dispatch(() -> {
+            SessionHoldings all = earlier.plus(on.holdings(session.groupId(), session.id(), partitions));
+            shard.dispatch(() -> collectHoldings(shards, index + 1, all), () -> {
+                // The connection's shard is closed.
+            });
+        }, () -> askUnlessHolding(shards, SessionHoldings.UNKNOWN));
+    }
+
+    /** A fetch that takes nothing needs no waker: the request with the acknowledgements ends its wait. */
+    private void askUnlessHolding(List<ShardSharePartitions> shards, SessionHoldings holdings) {
+        if (holdings.mustAcknowledgeFirst()) {
+            asked(isLast);
+            return;
+        }
+        allowsLastDelivery = holdings.isLastDeliveryDue();
+        session.expectLastDelivery(allowsLastDelivery);
+        ask(shards, 0, isLast);
     }
 
     private void ask(List<ShardSharePartitions> shards, int index, boolean isLastRound) {
@@ -131,7 +171,7 @@ public final class RunningShareFetch {
         return new ShareFetchPart(session.groupId(), session.id(), parts.getOrDefault(on, List.of()),
                 (int) Math.max(0, limits.maxRecords() - records), limits.isStrict(), limits.batchSize(),
                 minBytes,
-                limits.maxBytes() - bytes, records == 0, isLastRound);
+                limits.maxBytes() - bytes, records == 0, isLastRound, allowsLastDelivery);
     }
 
     private void found(Map<TopicIdPartition, TakenRecords> found, List<ShardSharePartitions> shards,
@@ -144,7 +184,12 @@ public final class RunningShareFetch {
     }
 
     private void asked(boolean isLastRound) {
-        if (!taken.isEmpty() || isLastRound) {
+        boolean isDeferred = taken.values().removeIf(TakenRecords::isDeferred);
+        if (isDeferred)
+            session.expectLastDelivery(true);
+        if (isDeferred && taken.isEmpty())
+            ask();
+        else if (!taken.isEmpty() || isLastRound) {
             end();
             callback.accept(taken);
         } else if (isWoken)

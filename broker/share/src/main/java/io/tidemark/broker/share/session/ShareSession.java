@@ -18,6 +18,7 @@ public final class ShareSession {
     private int nextEpoch = 1;
     private int fetches;
     private boolean isEnded;
+    private boolean expectsLastDelivery;
 
     ShareSession(long id, String groupId) {
         this.id = id;
@@ -48,6 +49,15 @@ public final class ShareSession {
     /** Whether its records were released. It must take no others: nobody could acknowledge them. */
     boolean isEnded() {
         return isEnded;
+    }
+
+    /** Whether a last delivery was due at its latest fetch, so that it may hold one or have to wait for one. */
+    boolean expectsLastDelivery() {
+        return expectsLastDelivery;
+    }
+
+    void expectLastDelivery(boolean isExpected) {
+        expectsLastDelivery = isExpected;
     }
 
     public void add(SharePartitionId partition) {

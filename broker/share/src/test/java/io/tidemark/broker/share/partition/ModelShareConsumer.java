@@ -59,8 +59,11 @@ final class ModelShareConsumer {
             session = world.nextSession();
         }
         at.join(session);
+        SessionHoldings holdings = at.holdings(session);
+        if (holdings.mustAcknowledgeFirst())
+            return;
         Acquisition wish = new Acquisition(session, 1 + random.nextInt(12), random.oneIn(2),
-                1 + random.nextInt(5), true);
+                1 + random.nextInt(5), true, holdings.isLastDeliveryDue());
         TakenRecords taken = at.take(wish, ModelSourceLog.BATCH_BYTES * (1 + random.nextInt(4)));
         if (taken == null) {
             isWaiting = true;
@@ -71,7 +74,7 @@ final class ModelShareConsumer {
             });
         } else if (taken.error() != Errors.NONE)
             close();
-        else {
+        else if (!taken.isDeferred()) {
             world.acquired(at, session, wish, taken);
             held.addAll(taken.acquired());
         }

@@ -71,7 +71,12 @@ class SharePartitionTest implements ShareGroupRules {
     private List<AcquiredRange> take(int maxRecords) {
         List<AcquiredRange> acquired = new ArrayList<>();
         run(() -> {
-            TakenRecords taken = partition.take(new Acquisition(1, maxRecords, isStrict, ALL, true), 1 << 20);
+            SessionHoldings holdings = partition.holdings(1);
+            if (holdings.mustAcknowledgeFirst())
+                return;
+            TakenRecords taken = partition.take(
+                    new Acquisition(1, maxRecords, isStrict, ALL, true, holdings.isLastDeliveryDue()),
+                    1 << 20);
             if (taken != null)
                 acquired.addAll(taken.acquired());
         });

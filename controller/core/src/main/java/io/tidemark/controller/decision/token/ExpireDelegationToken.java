@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision.token;
 
+import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.DelegationTokenChanged;
 import io.tidemark.controller.decision.ControllerResult;
@@ -10,7 +11,10 @@ import org.apache.kafka.common.message.ExpireDelegationTokenRequestData;
 import org.apache.kafka.common.message.ExpireDelegationTokenResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Sets when a delegation token expires, or removes it at once if the requested period is negative. */
+/**
+ * Sets when a delegation token expires, no later than a renewal could, or removes it at once if the requested period is
+ * negative.
+ */
 public final class ExpireDelegationToken
         implements
             Decision<ExpireDelegationTokenRequestData, ExpireDelegationTokenResponseData> {
@@ -30,7 +34,9 @@ public final class ExpireDelegationToken
                     new ExpireDelegationTokenResponseData().setExpiryTimestampMs(context.nowMs()));
         if (TokenRules.isExpired(token, context.nowMs()))
             return refused(Errors.DELEGATION_TOKEN_EXPIRED);
-        long expiresAtMs = TokenRules.expiry(context.nowMs(), request.expiryTimePeriodMs(),
+        long periodMs = Math.min(request.expiryTimePeriodMs(),
+                context.config().get(SecurityKeys.DELEGATION_TOKEN_EXPIRY_TIME_MS));
+        long expiresAtMs = TokenRules.expiry(context.nowMs(), periodMs,
                 token.getRenewableUntilMs());
         return new ControllerResult<>(
                 List.of(TokenRules.changed(token.toBuilder().setExpiresAtMs(expiresAtMs).build())),

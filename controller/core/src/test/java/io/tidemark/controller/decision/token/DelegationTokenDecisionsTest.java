@@ -62,6 +62,17 @@ class DelegationTokenDecisionsTest {
     }
 
     @Test
+    void expiringATokenProlongsItNoMoreThanARenewal() {
+        ControllerResult<CreateDelegationTokenResponseData> created = create(LEVEL_2, ALICE, -1);
+        ExpireDelegationTokenRequestData request = new ExpireDelegationTokenRequestData()
+                .setHmac(created.response().hmac()).setExpiryTimePeriodMs(Long.MAX_VALUE);
+        assertThat(
+                new ExpireDelegationToken().decide(after(LEVEL_2, created), request, context(ALICE, SECRET))
+                        .response().expiryTimestampMs())
+                .isEqualTo(NOW_MS + 2_000);
+    }
+
+    @Test
     void aTokenIsNotRenewedBeyondTheEndOfItsLife() {
         ControllerResult<CreateDelegationTokenResponseData> created = create(LEVEL_2, ALICE, 1_500);
         assertThat(new RenewDelegationToken().decide(after(LEVEL_2, created),

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -52,7 +53,7 @@ final class ResetGroupCommand implements Callable<Integer> {
             + ".")
     private @Nullable Position to;
 
-    @Option(names = "--shift", paramLabel = "N", description = "N records further, or back if N is negative, but not beyond the ends of the log.")
+    @Option(names = "--shift", paramLabel = "N", description = "N records further, or back if N is negative, but not beyond the ends of the log. Refused if it exceeds the lag of every partition.")
     private @Nullable Long shift;
 
     @Option(names = "--file", paramLabel = "FILE", description = "The offsets that 'groups export' has printed; --topic and --all-topics select some of them.")
@@ -127,26 +128,19 @@ final class ResetGroupCommand implements Callable<Integer> {
         return partitions;
     }
 
-    /** The new offsets. A shift stops at the ends of a log; an offset beyond its end is refused. */
+    /** The new offsets. One beyond the end of its log is refused. */
     private Map<TopicPartition, Long> offsets(ClusterClient clusterClient, List<TopicPartition> partitions,
             Map<TopicPartition, OffsetAndMetadata> before, Map<TopicPartition, Long> saved)
             throws CommandException {
         LogOffsets log = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED);
         if (to != null)
             return log.notBeyondEnd(to, partitions);
-        Map<TopicPartition, Long> wanted = new HashMap<>();
-        for (TopicPartition each : partitions)
-            wanted.put(each, shift == null ? Objects.requireNonNull(saved.get(each))
-                    : shifted(each, before.get(each), shift));
-        return shift == null ? log.notBeyondEnd(wanted) : log.nearest(wanted);
-    }
-
-    private static long shifted(TopicPartition partition, @Nullable OffsetAndMetadata committed, long by)
-            throws CommandException {
-        if (committed == null)
-            throw new CommandException("The group has no offset in " + partition
-                    + " that could be shifted; --to sets one");
-        return committed.offset() + Math.min(by, Long.MAX_VALUE - committed.offset());
+        if (shift != null)
+            return new OffsetShift(shift).apply(log, partitions, before,
+                    spec.commandLine().getErr()::println);
+        Map<TopicPartition, Long> wanted = new HashMap<>(saved);
+        wanted.keySet().retainAll(Set.copyOf(partitions));
+        return log.notBeyondEnd(wanted);
     }
 
     private void print(OffsetChanges changes, boolean isNew) {

@@ -62,12 +62,10 @@ final class AddUserCommand implements Callable<Integer> {
                 throw new CommandException(
                         "There is a user '" + user + "' already; 'tidemark users set-password "
                                 + user + "' changes the password");
-            if (!dryRun) {
-                String password = passwordOptions.get(file == null ? out : null);
-                if (file != null)
-                    write(file, clientConfig.withLogin(user, chosen.getFirst().mechanismName(), password));
-                credentials.set(user, chosen, password);
-            }
+            if (!dryRun && file != null)
+                addWithFile(credentials, chosen, file, clientConfig);
+            else if (!dryRun)
+                credentials.set(user, chosen, passwordOptions, out);
         }
         out.println(ConsoleText.sanitize((dryRun ? "This would add '" : "Added '") + user + "'"));
         return 0;
@@ -98,6 +96,28 @@ final class AddUserCommand implements Callable<Integer> {
     }
 
     /** Writes the file before the user exists: without it, a generated password would be lost. */
+    private void addWithFile(UserCredentials credentials, List<ScramMechanism> chosen, Path target,
+            ClientConfig config) throws CommandException {
+        String password = passwordOptions.get();
+        write(target, config.withLogin(user, chosen.getFirst().mechanismName(), password));
+        try {
+            credentials.set(user, chosen, password);
+        } catch (CommandException e) {
+            if (UserCredentials.isRefusal(e))
+                remove(target, e);
+            throw e;
+        }
+    }
+
+    private static void remove(Path file, CommandException refusal) throws CommandException {
+        try {
+            Files.delete(file);
+        } catch (IOException e) {
+            throw new CommandException(refusal.getMessage() + "; failed to remove " + file + ": " + e,
+                    refusal);
+        }
+    }
+
     private static void write(Path file, ClientConfig config) throws CommandException {
         try {
             PrivateFiles.write(file, config.toText());

@@ -36,18 +36,10 @@ final class PasswordOptions {
         private boolean generate;
     }
 
-    /**
-     * Returns the password.
-     *
-     * @param out shows a generated one; null if it is written to a file instead
-     */
-    String get(@Nullable PrintWriter out) throws CommandException {
-        if (source != null && source.generate) {
-            String password = RandomPassword.next();
-            if (out != null)
-                out.println("Password: " + password);
-            return password;
-        }
+    /** Returns the password. */
+    String get() throws CommandException {
+        if (isGenerated())
+            return RandomPassword.next();
         Path file = source == null ? null : source.file;
         if (file == null && Terminal.isIn())
             return prompt(System.console());
@@ -58,6 +50,16 @@ final class PasswordOptions {
         } catch (IOException e) {
             throw new CommandException("The password cannot be read: " + e, e);
         }
+    }
+
+    private boolean isGenerated() {
+        return source != null && source.generate;
+    }
+
+    /** Shows a password if it was generated. */
+    void show(String password, PrintWriter out) {
+        if (isGenerated())
+            out.println("Password: " + password);
     }
 
     /** Returns the first line, which must be a password. */

@@ -41,10 +41,11 @@ final class SetPasswordCommand implements Callable<Integer> {
             UserCredentials credentials = new UserCredentials(clusterClient);
             List<ScramMechanism> mechanisms = credentials.required(user);
             if (!dryRun)
-                credentials.set(user, mechanisms, passwordOptions.get(out));
+                credentials.set(user, mechanisms, passwordOptions, out);
         }
         out.println(ConsoleText.sanitize(
                 (dryRun ? "This would change the password of '" : "Changed the password of '") + user + "'"));
         return 0;
     }
+
 }

@@ -2,6 +2,7 @@ package io.tidemark.cli.users;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
+import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -12,7 +13,10 @@ import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.ResourceNotFoundException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.UnknownServerException;
 
 /** The SCRAM credentials of a cluster's users. */
 record UserCredentials(ClusterClient clusterClient) {
@@ -53,6 +57,26 @@ record UserCredentials(ClusterClient clusterClient) {
     void set(String user, Collection<ScramMechanism> mechanisms, String password) throws CommandException {
         alter(mechanisms.stream().map(each -> new UserScramCredentialUpsertion(user,
                 new ScramCredentialInfo(each, ITERATIONS), password)));
+    }
+
+    /** Sets the password that the options give. Shows a generated one, unless the cluster has refused it. */
+    void set(String user, Collection<ScramMechanism> mechanisms, PasswordOptions options, PrintWriter out)
+            throws CommandException {
+        String password = options.get();
+        try {
+            set(user, mechanisms, password);
+        } catch (CommandException e) {
+            if (!isRefusal(e))
+                options.show(password, out);
+            throw e;
+        }
+        options.show(password, out);
+    }
+
+    /** Whether a change that has failed is known to have no effect. After a timeout, for example, it may still have. */
+    static boolean isRefusal(CommandException failure) {
+        return failure.getCause() instanceof ApiException cause && !(cause instanceof RetriableException)
+                && !(cause instanceof UnknownServerException);
     }
 
     /** Removes a user's credentials for these mechanisms. */

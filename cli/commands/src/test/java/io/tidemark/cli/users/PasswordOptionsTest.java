@@ -25,7 +25,9 @@ class PasswordOptionsTest {
     private static String get(StringWriter out, String... arguments) throws CommandException {
         Holder holder = new Holder();
         new CommandLine(holder).parseArgs(arguments);
-        return holder.passwordOptions.get(new PrintWriter(out, true));
+        String password = holder.passwordOptions.get();
+        holder.passwordOptions.show(password, new PrintWriter(out, true));
+        return password;
     }
 
     @Test

@@ -212,6 +212,32 @@ class CommandsIT {
     }
 
     @Test
+    void aShiftThatLeavesTheLogIsRefusedOrReported() throws Exception {
+        runOk("", "topics", "create", "shifted", "--partitions", "2");
+        runOk(numbers(9), "produce", "shifted", "--partition", "0");
+        runOk("", "groups", "reset", "shifter", "--topic", "shifted", "--to", "earliest");
+        Result beyond = run("", "groups", "reset", "shifter", "--all-topics", "--shift", "10");
+        assertThat(beyond.exitCode()).isEqualTo(1);
+        assertThat(beyond.err()).contains("shifted-0", "9 records", "--to latest");
+
+        Result forward = run("", "groups", "reset", "shifter", "--all-topics", "--shift", "4");
+        assertThat(forward.out()).containsPattern("(?m)^ +0 +0 +4$");
+        assertThat(forward.err()).isEqualTo("shifted-1 moves by 0 instead of 4: its log ends at offset 0\n");
+        Result back = run("", "groups", "reset", "shifter", "--topic", "shifted:0", "--shift", "-5",
+                "--json");
+        assertThat(back.out()).hasLineCount(1).contains("\"before\":4,\"after\":0,");
+        assertThat(back.err()).isEqualTo("shifted-0 moves by -4 instead of -5: its log starts at offset 0\n");
+    }
+
+    @Test
+    void aUserThatIsRefusedGetsNoPassword() throws Exception {
+        Result refused = run("", "users", "add", "j\u00fcrgen", "--generate");
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.out()).isEmpty();
+        assertThat(runOk("", "users", "add", "ann", "--generate")).matches("Password: \\w+\nAdded 'ann'\n");
+    }
+
+    @Test
     void aMeasurementLeavesNothingBehind() throws Exception {
         assertThat(runOk("", "perf", "produce", "--records", "50", "--warm-up", "0s", "--producers", "2",
                 "--json"))

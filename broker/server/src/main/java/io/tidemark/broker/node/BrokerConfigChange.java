@@ -1,6 +1,7 @@
 package io.tidemark.broker.node;
 
 import io.tidemark.common.config.key.DynamicConfigKeys;
+import io.tidemark.common.config.key.ListenerOverrides;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,16 @@ record BrokerConfigChange(int brokerId, Map<String, Optional<String>> values) {
     boolean setsSecurity() {
         return values.entrySet().stream()
                 .anyMatch(each -> isOfSecurity(each.getKey()) && each.getValue().isPresent());
+    }
+
+    /** Returns the connection limits that it sets for single listeners. */
+    Map<String, String> listenerLimits() {
+        Map<String, String> limits = new HashMap<>();
+        values.forEach((name, value) -> {
+            if (name.startsWith(ListenerOverrides.PREFIX) && name.contains(".max.connection"))
+                value.ifPresent(limit -> limits.put(name, limit));
+        });
+        return limits;
     }
 
     private static boolean isOfSecurity(String key) {

@@ -14,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -23,7 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks changes of this broker's TLS and SASL settings before they are forwarded to the controllers, which cannot read
  * its files. Kafka's clients send changes of a broker's config to that broker. A request with settings that cannot be
- * used, or that are for another broker, is refused as a whole. Safe on any thread.
+ * used, or that are for another broker, is refused as a whole, and so is one with a connection limit for an unknown
+ * listener. Safe on any thread.
  */
 final class StoreCheck implements Forwarding {
     /** Tells in an exception why a configuration cannot be used; may block. */
@@ -68,20 +70,30 @@ final class StoreCheck implements Forwarding {
 
     private void check(ApiKeys key, short version, ApiMessage body, Consumer<Outcome<ApiMessage>> done,
             Runnable forward) {
-        List<BrokerConfigChange> changes = BrokerConfigChange.in(body, () -> newest.get().ownValues())
-                .stream()
+        Consumer<String> refuse = reason -> done.accept(
+                new Outcome.Answered<>(
+                        ErrorResponses.of(key, version, body, Errors.INVALID_REQUEST, reason)));
+        List<BrokerConfigChange> all = BrokerConfigChange.in(body, () -> newest.get().ownValues());
+        Optional<String> ignoredLimit = all.stream().filter(each -> each.brokerId() == ownId)
+                .flatMap(this::ignoredLimits).findFirst();
+        List<BrokerConfigChange> changes = all.stream()
                 .filter(each -> each.brokerId() == ownId ? each.affectsSecurity() : each.setsSecurity())
                 .toList();
-        if (changes.isEmpty()) {
-            forward.run();
+        if (ignoredLimit.isPresent() || changes.isEmpty()) {
+            ignoredLimit.ifPresentOrElse(refuse, forward);
             return;
         }
         try {
-            io.execute(() -> problem(changes).ifPresentOrElse(reason -> done.accept(new Outcome.Answered<>(
-                    ErrorResponses.of(key, version, body, Errors.INVALID_REQUEST, reason))), forward));
+            io.execute(() -> problem(changes).ifPresentOrElse(refuse, forward));
         } catch (RejectedExecutionException full) {
             done.accept(new Outcome.NotDone<>("The broker is too busy to check its settings."));
         }
+    }
+
+    /** Returns why connection limits of this broker would have no effect. */
+    private Stream<String> ignoredLimits(BrokerConfigChange change) {
+        return change.listenerLimits().entrySet().stream()
+                .flatMap(each -> newest.get().ignoredRestriction(each.getKey(), each.getValue()).stream());
     }
 
     /** Returns why the changes are refused; empty if they are valid. May block. */

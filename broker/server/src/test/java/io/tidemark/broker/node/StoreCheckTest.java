@@ -123,6 +123,18 @@ class StoreCheckTest {
     }
 
     @Test
+    void aConnectionLimitMustNameAListener() {
+        alter("1", "listener.name.typo.max.connections", "5");
+        alter("1", "listener.name.ssl.max.connection.creation.rate", "5");
+        assertThat(forwarded).isEmpty();
+        assertThat(outcomes).hasSize(2).allMatch(each -> each.toString().contains("has no listener"));
+
+        alter("1", "listener.name.plaintext.max.connections", "5");
+        alter(check, "1", "listener.name.typo.max.connections", OpType.DELETE, "");
+        assertThat(forwarded).hasSize(2);
+    }
+
+    @Test
     void aRestrictionOrASecretThatWouldHaveNoEffectIsRefused() {
         alter("1", "listener.name.typo.ssl.client.auth", "required");
         alter("1", "listener.name.plaintext.ssl.key.password", "${env:MISSING}");

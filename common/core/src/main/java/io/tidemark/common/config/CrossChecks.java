@@ -155,7 +155,7 @@ final class CrossChecks {
     private void checkConnections() {
         if (values.get(MAX_CONNECTIONS_PER_IP) == 0 && values.get(MAX_CONNECTIONS_PER_IP_OVERRIDES).isEmpty())
             problems.add("max.connections.per.ip is 0, but must be at least 1 while"
-                    + " max.connections.per.ip.overrides names nobody who may connect: raise the first or set the"
+                    + " max.connections.per.ip.overrides allows no address to connect: raise the first or set the"
                     + " second.");
     }
 

@@ -27,7 +27,8 @@ final class IgnoredRestrictions {
     static final List<String> RESTRICTING = List.of("alter.config.policy.class.name", "authorizer.class.name",
             "client.quota.callback.class", "connections.max.reauth.ms", "create.topic.policy.class.name",
             "delegation.token.expiry.time.ms", "delegation.token.max.lifetime.ms",
-            "listener.security.protocol.map", "listeners", "max.connections.per.ip",
+            "listener.security.protocol.map", "listeners", "max.connection.creation.rate", "max.connections",
+            "max.connections.per.ip", "max.connections.per.ip.overrides",
             "principal.builder.class",
             "sasl.enabled.mechanisms", "sasl.oauthbearer.expected.audience",
             "sasl.oauthbearer.expected.issuer",
@@ -50,6 +51,9 @@ final class IgnoredRestrictions {
                     KAFKA + "oauthbearer.BrokerJwtValidator"));
 
     private static final String CLIENT_AUTH = "ssl.client.auth";
+
+    /** What the keys of all connection limits begin with. */
+    private static final String CONNECTION_LIMITS = "max.connection";
     private static final String JAAS = "sasl.jaas.config";
     private static final Set<String> MECHANISMS = Set.of("plain", "scram-sha-256", "scram-sha-512",
             "oauthbearer",
@@ -61,7 +65,7 @@ final class IgnoredRestrictions {
 
     /** The keys whose values are fixed on a controller listener, or that it has no use for, begin with one of these. */
     private static final List<String> NOT_OF_CONTROLLERS = List.of(CLIENT_AUTH, "ssl.enabled.protocols",
-            "sasl.");
+            "sasl.", CONNECTION_LIMITS);
 
     /** The first words that the variables of other images leave before a key, as in {@code KAFKA_CFG_SSL_CLIENT_AUTH}. */
     private static final Pattern IMAGE_PREFIX = Pattern.compile("^(kafka\\.)?(cfg\\.)?");
@@ -155,6 +159,10 @@ final class IgnoredRestrictions {
             return refusal(name, key + " is set for a whole listener, not for " + ConfigKey.quote(mechanism));
         if (!mechanism.isEmpty() && !MECHANISMS.contains(mechanism))
             return refusal(name, ConfigKey.quote(mechanism) + " is not a SASL mechanism");
+        if (key.startsWith(CONNECTION_LIMITS)
+                && listeners.ofControllers().stream()
+                        .anyMatch(each -> each.name().equalsIgnoreCase(listener)))
+            return refusal(name, "the controller listener has a fixed limit of connections");
         boolean isUnencrypted = listeners.find(listener).map(Listener::protocol)
                 .filter(each -> each == SecurityProtocol.PLAINTEXT || each == SecurityProtocol.SASL_PLAINTEXT)
                 .isPresent();

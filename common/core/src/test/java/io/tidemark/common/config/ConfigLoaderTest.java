@@ -197,13 +197,13 @@ class ConfigLoaderTest {
         NodeConfig config = load("""
                 max.connections=100
                 listener.name.plaintext.max.connections=5
-                listener.name.elsewhere.max.connections=6
+                listener.name.ssl.max.connections=6
                 """).config();
         assertThat(config.forListener("PLAINTEXT", ListenerKeys.MAX_CONNECTIONS)).isEqualTo(5);
         assertThat(config.forListener("CONTROLLER", ListenerKeys.MAX_CONNECTIONS)).isEqualTo(100);
-        assertThat(load("listener.name.elsewhere.max.connections=6").warnings()).anyMatch(
+        assertThat(load("listener.name.ssl.max.connections=6").warnings()).anyMatch(
                 w -> w.equals(
-                        "\"listener.name.elsewhere.max.connections\" has no effect: there is no listener of that name."));
+                        "\"listener.name.ssl.max.connections\" has no effect: there is no listener of that name."));
         assertThat(load("listener.name.plaintext.num.partitions=6").warnings())
                 .anyMatch(w -> w
                         .startsWith("\"listener.name.plaintext.num.partitions\" is not a key that is known"));

@@ -55,6 +55,10 @@ class IgnoredRestrictionsTest {
         "plain.sasl.server.callback.handler.class=x",
         "scram-sha-512.connections.max.reauth.ms=60000", "listener=SSL://:9092",
         "cfg.listeners=SASL_PLAINTEXT://:9092", "listener.name.iner.sasl.enabled.mechanisms=GSSAPI",
+        "listener.name.iner.max.connections=5", "listener.name.iner.max.connection.creation.rate=5",
+        "listener.name.inner.plain.max.connections=5", "listener.name.controller.max.connections=5",
+        "max.conections=5", "listener.name.inner.max.connections.per.ip=5",
+        "listener.name.inner.max.connections.per.ip.overrides=10.0.0.1:5",
         "authoriser.class.name=x", "authorizer.class=x", "sasl.oauthbearer.expected.audiences=us"})
     void aRestrictionUnderAWrongNameStopsTheStart(String line) {
         assertRefused(line);
@@ -74,7 +78,8 @@ class IgnoredRestrictionsTest {
         "kafka.rest.client.ssl.truststore.location=/ca", "cfg.zookeeper.ssl.truststore.location=/ca",
         "cfg.listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT",
         "cfg.listeners=PLAINTEXT://:9092",
-        "listener.name.gone.connections.max.reauth.ms=0",
+        "listener.name.gone.connections.max.reauth.ms=0", "listener.name.elsewhere.max.connections=5",
+        "listener.name.gone.max.connections=2147483647",
         "listener.name.gone.ssl.principal.mapping.rules=DEFAULT"})
     void whatOpensNothingDoesNot(String line) {
         assertThatCode(() -> NodeConfigs.of(LISTENERS, line)).doesNotThrowAnyException();
@@ -96,7 +101,8 @@ class IgnoredRestrictionsTest {
                 listener.security.protocol.map=CONTROLLER:SSL,SSL:SSL
                 """;
         assertThatCode(() -> NodeConfigs.of(controller, "listener.name.ssl.ssl.client.auth=required",
-                "listener.name.outer.sasl.enabled.mechanisms=PLAIN")).doesNotThrowAnyException();
+                "listener.name.outer.sasl.enabled.mechanisms=PLAIN", "listener.name.outer.max.connections=5",
+                "listener.name.outer.max.connection.creation.rate=5")).doesNotThrowAnyException();
         assertThatThrownBy(
                 () -> NodeConfigs.of(controller, "listener.name.controler.ssl.truststore.location=/ca"))
                 .hasMessageContaining("no listener \"controler\"");

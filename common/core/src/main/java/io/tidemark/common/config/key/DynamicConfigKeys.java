@@ -49,6 +49,8 @@ public enum DynamicConfigKeys {
 
     /** The message for an unknown name, with the most similar key. */
     public String unknownKeyMessage(String name) {
+        if (this == CLUSTER_DEFAULT && BROKER.find(name).isPresent())
+            return ConfigKey.quote(name) + " cannot be set for all brokers: set it for each one.";
         return ConfigKey.quote(name) + " is not " + noun + NearestName.suggestion(name, byName.keySet());
     }
 

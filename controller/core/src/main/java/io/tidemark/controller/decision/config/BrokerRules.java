@@ -28,7 +28,7 @@ final class BrokerRules {
 
     private static Optional<String> closedBroker(DynamicBrokerConfig broker) {
         return POSITIVE.stream().filter(key -> broker.dynamicValue(key).equals(Optional.of(0))).findFirst()
-                .map(key -> key + " cannot be 0 while brokers run: nobody could connect to undo it.");
+                .map(key -> key + " cannot be 0 while brokers run: no client could connect to undo it.");
     }
 
     private static Optional<String> closedListeners(DynamicBrokerConfig broker, List<String> listeners) {
@@ -36,7 +36,7 @@ final class BrokerRules {
                 .anyMatch(key -> broker.listenerOverride(listener, key).equals(Optional.of(0))));
         return isClosed
                 ? Optional.of(
-                        "The connection limits cannot be 0 on all listeners of a broker: nobody could connect"
+                        "The connection limits cannot be 0 on all listeners of a broker: no client could connect"
                                 + " to undo it.")
                 : Optional.empty();
     }
@@ -48,7 +48,7 @@ final class BrokerRules {
         return isAnyoneNamed || broker.currentValue(ListenerKeys.MAX_CONNECTIONS_PER_IP) > 0
                 ? Optional.empty()
                 : Optional.of(ListenerKeys.MAX_CONNECTIONS_PER_IP + " cannot be 0 while "
-                        + ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES + " names nobody who may connect.");
+                        + ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES + " allows no address to connect.");
     }
 
     private static Optional<String> mistypedHost(DynamicBrokerConfig broker) {

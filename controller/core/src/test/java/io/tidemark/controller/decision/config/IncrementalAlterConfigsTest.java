@@ -118,7 +118,7 @@ class IncrementalAlterConfigsTest {
         ClusterImage after = ClusterImages.replayed(image, controllerResult.records());
         AlterConfigsResource unnamed = of(BROKER, "");
         op(unnamed, DELETE, "max.connections.per.ip.overrides", null);
-        assertRefused(decide(after, unnamed), Errors.INVALID_REQUEST, "names nobody who may connect");
+        assertRefused(decide(after, unnamed), Errors.INVALID_REQUEST, "allows no address to connect");
     }
 
     @Test
@@ -129,7 +129,7 @@ class IncrementalAlterConfigsTest {
                 .replay(Events.config(ConfigResourceType.BROKER, "1", Map.of("max.connections.per.ip", "0")));
         AlterConfigsResource nobody = of(BROKER, "");
         op(nobody, SET, "max.connections.per.ip.overrides", "10.0.0.1:0");
-        assertRefused(decide(after, nobody), Errors.INVALID_REQUEST, "names nobody who may connect");
+        assertRefused(decide(after, nobody), Errors.INVALID_REQUEST, "allows no address to connect");
     }
 
     @Test
@@ -201,14 +201,15 @@ class IncrementalAlterConfigsTest {
         "BROKER | '' | SET | ssl.client.auth | none | INVALID_REQUEST | set it for each one",
         "BROKER | 1 | SET | ssl.keystore.location | /k | INVALID_REQUEST | cannot be changed while brokers run",
         "BROKER | 1 | SET | listeners | A://:1 | INVALID_REQUEST | cannot be changed while brokers run",
-        "BROKER | 1 | SET | max.connections | 0 | INVALID_REQUEST | nobody could connect to undo it",
+        "BROKER | 1 | SET | max.connections | 0 | INVALID_REQUEST | no client could connect to undo it",
         "BROKER | 1 | SET | listener.name.plaintext.max.connections | 0 | INVALID_REQUEST | on all listeners",
-        "BROKER | '' | SET | max.connections.per.ip | 0 | INVALID_REQUEST | names nobody who may connect",
+        "BROKER | '' | SET | listener.name.plaintext.max.connections | 5 | INVALID_CONFIG | set it for each one",
+        "BROKER | '' | SET | max.connections.per.ip | 0 | INVALID_REQUEST | allows no address to connect",
         "BROKER | '' | SET | max.connections.per.ip.overrides | a:b | INVALID_REQUEST | HOST:COUNT",
         "BROKER | '' | SET | max.connections.per.ip.overrides | 10.0.0.0/8:1 | INVALID_REQUEST | matches no client",
         "BROKER | 1 | SET | max.connections.per.ip.overrides | 10.0.1:1 | INVALID_REQUEST | matches no client",
         "BROKER | 1 | SET | max.connections.per.ip.overrides | 2001:db8::1 | INVALID_REQUEST | matches no client",
-        "BROKER | '' | SET | listener.name.x.ssl.keystore.location | /k | INVALID_CONFIG | is not a broker's key",
+        "BROKER | '' | SET | listener.name.x.ssl.keystore.location | /k | INVALID_CONFIG | set it for each one",
         "BROKER | 1 | SET | listener.name.x.node.id | 7 | INVALID_CONFIG | is not a broker's key",
         "BROKER | 1 | SET | log.segment.bytes | none | INVALID_REQUEST | must be a number of bytes",
         "BROKER | 1 | SET | log.segment.byte | 1 | INVALID_CONFIG | did you mean log.segment.bytes?",

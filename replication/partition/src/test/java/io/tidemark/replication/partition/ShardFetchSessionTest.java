@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.replication.fetch.ShardFetchSession;
 import io.tidemark.replication.fetch.ShardFetchSession.FetchParams;
 import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Rolling;
+import io.tidemark.replication.log.LogConfig.Tiering;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
@@ -197,6 +199,54 @@ class ShardFetchSessionTest {
         it.produce(ALL);
         again(session, 0);
         assertThat(results).singleElement().satisfies(each -> assertThat(each.bytes()).isPositive());
+    }
+
+    @Test
+    void idleFollowerGetsTheLogStartOffsetThatRetentionHasRaised() {
+        it.lead(1, 1, 2);
+        it.produce(ALL);
+        ShardFetchSession session = fetch(follower(1), 1, 0);
+        results.clear();
+        expireAllRecords();
+        again(session, 0);
+        assertThat(results).singleElement().satisfies(each -> assertThat(each.logStartOffset()).isEqualTo(1));
+    }
+
+    @Test
+    void idleConsumerOfAFollowerGetsItsNewLogStartOffset() {
+        it.lead(1, 1, 2);
+        it.produce(ALL);
+        it.followerFetches(2, 1, 1);
+        it.follow(2, 2);
+        ShardFetchSession session = fetch(
+                new PartitionFetch(new FetchReader.Consumer(false, false), 1, 2, -1, 1 << 20), 1, 0);
+        results.clear();
+        expireAllRecords();
+        again(session, 0);
+        assertThat(results).singleElement().satisfies(each -> assertThat(each.logStartOffset()).isEqualTo(1));
+    }
+
+    @Test
+    void consumerThatWaitsForRemoteStorageFailsWhenTheTopicStopsUsingIt() {
+        it.lead(1, 1, 2);
+        it.produce(ALL);
+        it.followerFetches(2, 1, 1);
+        expireAllRecords();
+        it.run(() -> it.partition
+                .reconfigure(LogConfig.DEFAULT.with(new Tiering(true, Retention.FOR_EVER, true, false)), 2));
+        fetch(consumer(), 1, 500);
+        assertThat(results).isEmpty();
+        it.run(() -> it.partition.reconfigure(LogConfig.DEFAULT, 2));
+        assertThat(results).singleElement()
+                .satisfies(each -> assertThat(each.error()).isEqualTo(Errors.OFFSET_OUT_OF_RANGE));
+    }
+
+    private void expireAllRecords() {
+        it.run(() -> it.log.reconfigure(LogConfig.DEFAULT.with(new Retention(1, -1))));
+        it.passMs(10);
+        it.run(it.partition::applyRetention);
+        it.passMs(10);
+        assertThat(it.log.logStartOffset()).isEqualTo(it.log.logEndOffset());
     }
 
     @Test

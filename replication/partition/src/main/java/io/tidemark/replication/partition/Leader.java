@@ -487,7 +487,6 @@ final class Leader implements PartitionRole, IsrNegotiation.Listener {
             return Errors.REQUEST_TIMED_OUT;
         tiering.deleteBelow(start, () -> {
             trimming.deleteBelow(start);
-            pendingFetches.wake();
             checkDeletes();
         });
         deletes.add(start, local.context.nowMs() + Math.max(0, timeoutMs), listener);

@@ -5,17 +5,20 @@ import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.SegmentDeletion;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Removes records from the start of a replica's log, by retention or DeleteRecords. It persists each new log start
- * offset at once, so that deleted records do not reappear after a crash. Owned by the shard.
+ * offset at once, so that deleted records do not reappear after a crash, and wakes the pending fetches: an idle
+ * follower joins the ISR only once it has the leader's log start offset. Owned by the shard.
  */
 final class LogTrimming {
     private static final Logger LOG = LoggerFactory.getLogger(LogTrimming.class);
 
     private final LocalReplica local;
+    private final PendingFetches pendingFetches;
     private final SegmentCleanup cleanup;
     private final Runnable onDurable;
 
@@ -29,8 +32,10 @@ final class LogTrimming {
      * @param onFailure called on the shard when the disk under the replica's log has failed
      * @param onDurable runs on the shard when a later log start offset is durable, or the log has gone offline
      */
-    LogTrimming(LocalReplica local, Consumer<LogOfflineException> onFailure, Runnable onDurable) {
+    LogTrimming(LocalReplica local, PendingFetches pendingFetches, Consumer<LogOfflineException> onFailure,
+            Runnable onDurable) {
         this.local = local;
+        this.pendingFetches = pendingFetches;
         this.cleanup = new SegmentCleanup(local, onFailure);
         this.onDurable = onDurable;
         reportedStart = local.log.durableLogStartOffset();
@@ -38,7 +43,7 @@ final class LogTrimming {
 
     /** Deletes the records below an offset, which must not be above the high watermark. */
     void deleteBelow(long offset) {
-        delete(local.log.advanceLogStartOffset(offset));
+        delete(() -> local.log.advanceLogStartOffset(offset));
     }
 
     /**
@@ -49,7 +54,7 @@ final class LogTrimming {
      */
     void applyRetention(boolean isLeader) {
         local.log.expireProducers();
-        delete(local.log.applyRetention());
+        delete(local.log::applyRetention);
         if (isLeader && local.isBacklogExcessive() && local.log.config().tiering().backlog().deletes())
             deleteBacklog();
         awaitsFlush = local.log.flushing().hasClosedUnflushed();
@@ -73,8 +78,11 @@ final class LogTrimming {
         return awaitsFlush;
     }
 
-    private void delete(SegmentDeletion deletion) {
-        cleanup.delete(deletion);
+    private void delete(Supplier<SegmentDeletion> removal) {
+        long startBefore = local.log.logStartOffset();
+        cleanup.delete(removal.get());
+        if (local.log.logStartOffset() != startBefore)
+            pendingFetches.wake();
         local.repair.onDeleted();
         local.countBacklog();
         commitLogStart();

@@ -60,7 +60,7 @@ public final class Partition {
         this.context = context;
         this.local = new LocalReplica(context, partition, log, directory, minInsyncReplicas, this::flushed);
         this.pendingFetches = new PendingFetches(context.limits().maxWaitingFetches());
-        this.trimming = new LogTrimming(local, this::goOffline, this::flushed);
+        this.trimming = new LogTrimming(local, pendingFetches, this::goOffline, this::flushed);
         this.role = new CurrentRole(local, trimming, pendingFetches, this::notifyIfReady,
                 this::applyRetention, this::mayLead);
         this.jobs = new LogJobs(local, role::isOffline,
@@ -141,6 +141,7 @@ public final class Partition {
         local.reconfigure(config, minInsyncReplicas);
         if (role.get() instanceof Leader leader)
             role.guarded(leader::reconfigured);
+        pendingFetches.wake(); // switching remote storage on or off moves the log start offset
     }
 
     /** Sets whether its replication is throttled (KIP-73). */

@@ -230,6 +230,21 @@ class CatalogJobTest {
     }
 
     @Test
+    void theOffsetsOfAFormerClusterStayAsTheyWereWhenItsTopicWasRestored() throws IOException {
+        Cluster former = new Cluster(1).withOrders(3);
+        former.commit("orders", 5);
+        settle();
+        new Cluster(2).withOrders(3 + RestoredTopic.EPOCH_GAP);
+        settle();
+        former.commit("orders", 6);
+        settle();
+        assertThat(offsets()).containsExactly(5L);
+        former.coordinatorEpoch++;
+        settle();
+        assertThat(offsets()).containsExactly(5L);
+    }
+
+    @Test
     void aTopicThatLeavesTheStoreIsDescribedUntilItsLeadersHaveDeletedAll() throws IOException {
         Cluster cluster = new Cluster(1).withOrders(0);
         put(SEGMENT, "");

@@ -214,6 +214,17 @@ class StoreRegistrationTest {
     }
 
     @Test
+    void aDamagedIdentityOrLeaseIsReportedWithItsRemedy() throws IOException {
+        StoreRegistration writer = original();
+        for (String name : List.of("catalog/identity", Catalog.leaseOf(writer.writerId()))) {
+            store.store().put(name, Contents.of(ByteBuffer.allocate(2)));
+            assertThatThrownBy(writer::renewIfInUse).hasMessageContainingAll(name, "delete that object");
+            store.store().delete(List.of(name));
+            assertThat(writer.renewIfInUse()).isTrue();
+        }
+    }
+
+    @Test
     void aDamagedFileIsNotTakenForANewDisk() throws IOException {
         original();
         new AtomicFile(disk, Path.of("/data", WriterFiles.NAME)).write("{");

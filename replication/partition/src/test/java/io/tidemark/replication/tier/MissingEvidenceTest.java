@@ -95,6 +95,28 @@ class MissingEvidenceTest {
     }
 
     @Test
+    void anOwnerThatIsDamagedWhileItLeadsIsReportedWithItsRemedy() throws IOException {
+        fill();
+        replica.put(ObjectNames.OWNER);
+        replica.write(50);
+        replica.retry();
+        assertThat(replica.status().problem()).contains("owner is damaged", "'tidemark tier repair t'");
+        repair();
+        replica.retry();
+        assertThat(replica.status().pendingBytes()).isZero();
+    }
+
+    @Test
+    void theDamagedClaimOfThePresentEpochIsRepaired() throws IOException {
+        fill();
+        replica.put(ObjectNames.leader(1));
+        restart(1);
+        assertThat(replica.status().problem()).contains("is damaged", "'tidemark tier repair t'");
+        repair();
+        assertThat(replica.status().problem()).isNull();
+    }
+
+    @Test
     void aRebuiltManifestEqualsTheLostOneWithoutDivergedSegments() throws IOException {
         fill();
         long cut = replica.remote().segments().get(5).baseOffset() + 2;

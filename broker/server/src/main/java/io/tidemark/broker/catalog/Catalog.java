@@ -61,6 +61,15 @@ public record Catalog(ObjectStore store) {
         return JsonObject.find(store, name, MAX_BYTES, type);
     }
 
+    /** Reads an object that the brokers write again when it is missing, but do not overwrite when it is damaged. */
+    private <T> Optional<T> readRewritable(String name, Class<T> type) throws IOException {
+        try {
+            return read(name, type);
+        } catch (DamagedObjectException e) {
+            throw new IOException(e.getMessage() + "; delete that object, and the brokers write it again", e);
+        }
+    }
+
     private <T> Map<String, T> readAll(List<StoredObject> objects, Class<T> type,
             Consumer<DamagedObjectException> damage) throws IOException {
         Map<String, T> all = new LinkedHashMap<>();
@@ -100,8 +109,13 @@ public record Catalog(ObjectStore store) {
 
     /** Reads the last object of each coordinator of all clusters, by their names. */
     public Map<String, CatalogOffsets> offsets(Consumer<DamagedObjectException> damage) throws IOException {
+        return offsetsBelow(OFFSETS, damage);
+    }
+
+    Map<String, CatalogOffsets> offsetsBelow(String folder, Consumer<DamagedObjectException> damage)
+            throws IOException {
         Map<String, StoredObject> last = new LinkedHashMap<>();
-        for (StoredObject each : list(OFFSETS))
+        for (StoredObject each : list(folder))
             last.put(each.name().substring(0, each.name().lastIndexOf('/')), each);
         return readAll(List.copyOf(last.values()), CatalogOffsets.class, damage);
     }
@@ -132,7 +146,7 @@ public record Catalog(ObjectStore store) {
 
     /** Reads the id of the store; it has none until a broker of this release has written there. */
     public Optional<String> identity() throws IOException {
-        return read(IDENTITY, Identity.class).map(Identity::storeId);
+        return readRewritable(IDENTITY, Identity.class).map(Identity::storeId);
     }
 
     /** Gives the store an id unless it has one; returns the one that it has then. */
@@ -168,7 +182,7 @@ public record Catalog(ObjectStore store) {
 
     /** Reads the lease of one broker's disks. */
     public Optional<WriterLease> lease(String writerId) throws IOException {
-        return read(leaseOf(writerId), WriterLease.class);
+        return readRewritable(leaseOf(writerId), WriterLease.class);
     }
 
     /** Reads the leases of all clusters, by their names. */

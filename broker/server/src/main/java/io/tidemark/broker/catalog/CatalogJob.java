@@ -30,6 +30,7 @@ public final class CatalogJob {
 
     private final Ports ports;
     private final long intervalMs;
+    private final TopicDescriptions descriptions;
     private final TopicPublisher topics;
     private final OffsetPublisher offsets;
     private final DeletedTopics deleted;
@@ -45,8 +46,9 @@ public final class CatalogJob {
     public CatalogJob(Ports ports, long intervalMs) {
         this.ports = ports;
         this.intervalMs = intervalMs;
-        this.topics = new TopicPublisher(ports.catalog, ports.writer);
-        this.offsets = new OffsetPublisher(ports.catalog);
+        this.descriptions = new TopicDescriptions(ports.catalog);
+        this.topics = new TopicPublisher(ports.catalog, ports.writer, descriptions);
+        this.offsets = new OffsetPublisher(ports.catalog, descriptions);
         this.deleted = new DeletedTopics(ports.catalog, ports.writer);
         this.settings = ports.images.settings();
     }
@@ -128,6 +130,7 @@ public final class CatalogJob {
         if (!deleted.isEmpty())
             ports.writer.verify();
         if (ports.writer.renewIfInUse()) {
+            descriptions.expire();
             if (isFirstBroker(image))
                 topics.publish(image, configs, ports.clock.wallMs(), intervalMs);
             offsets.publish(states, image, configs);

@@ -68,7 +68,7 @@ public record FolderRepair(TopicIdPartition partition, PartitionFolder listing) 
 
     /** Plans to replace a manifest that is lost or damaged, and to remove damaged claims; empty if nothing is. */
     public Optional<Plan> rebuild() throws IOException {
-        List<String> claims = hasDamagedOwner() ? claims() : List.of();
+        List<String> claims = hasDamagedClaim() ? claims() : List.of();
         try {
             RemoteLog intact = listing.log();
             return claims.isEmpty() ? Optional.empty() : Optional.of(new Plan(intact, () -> delete(claims)));
@@ -82,9 +82,14 @@ public record FolderRepair(TopicIdPartition partition, PartitionFolder listing) 
         }
     }
 
-    private boolean hasDamagedOwner() throws IOException {
+    private boolean hasDamagedClaim() throws IOException {
         try {
             PartitionClaim.ownerOf(listing.store(), listing.folder());
+            Optional<String> last = listing.last(LEADER);
+            if (last.isPresent())
+                PartitionClaim.claimantOf(listing.store(), listing.folder() + last.get());
+            return false;
+        } catch (NoSuchFileException replacedByASuccessor) {
             return false;
         } catch (DamagedObjectException damaged) {
             return true;

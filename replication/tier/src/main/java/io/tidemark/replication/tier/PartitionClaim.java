@@ -36,6 +36,13 @@ public record PartitionClaim(ObjectStore store, StoreWriter writer, String folde
         return JsonObject.find(store, folder + OWNER, MAX_BYTES, Owner.class);
     }
 
+    /** Reads the claim of an epoch; returns nothing for one of an earlier release. */
+    static Optional<Owner> claimantOf(ObjectStore store, String name) throws IOException {
+        ByteBuffer stored = store.read(name, 0, MAX_BYTES);
+        return stored.equals(WITHOUT_TOKEN) ? Optional.empty()
+                : Optional.of(JsonObject.decode(name, stored, Owner.class));
+    }
+
     /** Returns whether a later leader or another cluster owns the folder. */
     public boolean isSuperseded() throws IOException {
         Optional<Owner> owner = ownerOf(store, folder);
@@ -63,9 +70,9 @@ public record PartitionClaim(ObjectStore store, StoreWriter writer, String folde
             requireOwnTopic();
         String name = folder + ObjectNames.leader(leaderEpoch);
         store.putIfAbsent(name, Contents.of(JsonObject.encode(own)));
-        ByteBuffer stored = store.read(name, 0, MAX_BYTES);
-        if (!stored.equals(WITHOUT_TOKEN))
-            requireOwn(JsonObject.decode(name, stored, Owner.class));
+        Optional<Owner> claimant = claimantOf(store, name);
+        if (claimant.isPresent())
+            requireOwn(claimant.get());
         store.put(folder + OWNER, Contents.of(JsonObject.encode(own)));
         return list();
     }

@@ -97,15 +97,27 @@ public final class RemotePartition {
             RemoteLog log = usable.apply(found);
             if (!found.isEmpty() && log.endOffset() < found.endOffset())
                 keepDiverged(new RemoteLog(log.endOffset(), found.segmentsFrom(log.endOffset())));
-            save(log);
+            write(log);
             local = own;
             obsolete.clear();
             mayHaveOrphans = listing.names().size() > CLAIM_OBJECTS;
             return log;
         } catch (DamagedObjectException e) {
-            throw new DamagedObjectException(
-                    e.getMessage() + "; put the object back, or run 'tidemark tier repair "
-                            + partition.topic() + "'");
+            throw withRemedy(e);
+        }
+    }
+
+    private DamagedObjectException withRemedy(DamagedObjectException damage) {
+        return new DamagedObjectException(
+                damage.getMessage() + "; put the object back, or run 'tidemark tier repair "
+                        + partition.topic() + "'");
+    }
+
+    private void requireOwner() throws IOException {
+        try {
+            claim.requireOwner();
+        } catch (DamagedObjectException e) {
+            throw withRemedy(e);
         }
     }
 
@@ -142,7 +154,7 @@ public final class RemotePartition {
      * @param unique distinguishes it from other attempts
      */
     RemoteSegment upload(SegmentCopy segment, int unique) throws IOException {
-        claim.requireOwner();
+        requireOwner();
         try {
             return segment.upload(store, folder,
                     ObjectNames.segment(segment.baseOffset(), leaderEpoch, unique));
@@ -158,6 +170,15 @@ public final class RemotePartition {
      * @throws ReplacedLeaderException if a later leader has begun, which may not have read this
      */
     public RemoteLog save(RemoteLog log) throws IOException {
+        try {
+            write(log);
+            return log;
+        } catch (DamagedObjectException e) {
+            throw withRemedy(e);
+        }
+    }
+
+    private void write(RemoteLog log) throws IOException {
         String name = ObjectNames.numbered(MANIFEST, leaderEpoch, nextNumber++);
         try {
             Manifest.write(store, folder + name, partition, log);
@@ -171,7 +192,6 @@ public final class RemotePartition {
         obsolete.add(manifest);
         saved = log;
         manifest = name;
-        return log;
     }
 
     private static Set<String> objectsOf(RemoteLog log) {
@@ -197,7 +217,7 @@ public final class RemotePartition {
     }
 
     private List<String> findOrphans() throws IOException {
-        claim.requireOwner();
+        requireOwner();
         // A manifest whose upload seemed to fail may be there, and must not be the last one when its segments go.
         if (!manifest.equals(ObjectNames.numbered(MANIFEST, leaderEpoch, nextNumber - 1)))
             save(saved);

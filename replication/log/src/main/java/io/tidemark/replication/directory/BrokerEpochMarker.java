@@ -13,11 +13,17 @@ import org.slf4j.LoggerFactory;
  * {@code .tidemark_epoch}, {@code EPOCH BOOT} ({@link Disk#bootId}). A crash of the process loses nothing that it has
  * written while the machine keeps running. So if the boot id still matches at the next start, the broker has all
  * acknowledged records, as after a clean shutdown, and stays eligible to lead (KIP-966). After a power failure the boot
- * id differs, and the file is ignored. Stateless; blocks.
+ * id differs, and the epoch is ignored.
+ *
+ * <p>A broker puts the word {@code marks-deletions} between the two. Earlier releases skip it when they read the file,
+ * and drop it when they register; so it shows whether the last broker has written a {@code DeletionMarker} for each
+ * deletion. Stateless; blocks.
  */
 final class BrokerEpochMarker {
     static final String FILE_NAME = ".tidemark_epoch";
     static final int MAX_BYTES = 1024;
+
+    private static final String MARKS_DELETIONS = " marks-deletions ";
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerEpochMarker.class);
 
@@ -26,6 +32,21 @@ final class BrokerEpochMarker {
     /** Writes the file into a log directory. */
     static void write(Disk disk, Path logDirectory, long brokerEpoch) throws IOException {
         file(disk, logDirectory).write(brokerEpoch + " " + disk.bootId());
+    }
+
+    /** As {@link #write}, for a broker that has checkpointed the log start offsets of all logs in the directory. */
+    static void writeForBroker(Disk disk, Path logDirectory, long brokerEpoch) throws IOException {
+        file(disk, logDirectory).write(brokerEpoch + MARKS_DELETIONS + disk.bootId());
+    }
+
+    /** Returns whether the last broker that used the directory has marked its deletions of segments. */
+    static boolean areDeletionsMarked(Disk disk, Path logDirectory) throws IOException {
+        try {
+            String text = file(disk, logDirectory).readText(MAX_BYTES);
+            return text != null && text.contains(MARKS_DELETIONS);
+        } catch (CorruptStateFileException reportedByRead) {
+            return false;
+        }
     }
 
     /** Returns the epoch of the last process that used the directory if none of its writes are lost, otherwise -1. */

@@ -220,10 +220,11 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
-    /** Reads which logs a clean shutdown has checkpointed a log start offset for; none after a crash. Blocks. */
+    /** Reads for which logs it is known where their segments must begin. Blocks. */
     Set<TopicPartition> readExactStarts() throws IOException {
         Path file = path.resolve(OffsetCheckpoint.LOG_START_OFFSETS);
-        return cleanlyStopped ? readCheckpoint(disk, file).keySet() : Set.of();
+        boolean areExact = cleanlyStopped || BrokerEpochMarker.areDeletionsMarked(disk, path);
+        return areExact ? readCheckpoint(disk, file).keySet() : Set.of();
     }
 
     public Path path() {
@@ -254,7 +255,7 @@ public final class LogDirectory implements AutoCloseable {
 
     /** Records the current broker epoch, in case the process crashes. Blocks. */
     void recordBrokerEpoch(long brokerEpoch) throws IOException {
-        BrokerEpochMarker.write(disk, path, brokerEpoch);
+        BrokerEpochMarker.writeForBroker(disk, path, brokerEpoch);
     }
 
     /**

@@ -73,7 +73,7 @@ final class LogDirectoryLoader {
      */
     private final StopRequest stop;
 
-    /** The logs whose checkpointed log start offset cannot lag behind their files. Set before they are opened. */
+    /** The logs of which it is known where their segments must begin. Set before they are opened. */
     private Set<TopicPartition> exactStarts = Set.of();
 
     LogDirectoryLoader(LogStore.Setup setup, LogDirectory directory) {

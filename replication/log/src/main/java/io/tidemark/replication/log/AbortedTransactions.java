@@ -5,7 +5,9 @@ import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.producer.CompletedTransaction;
 import io.tidemark.replication.producer.ProducerStates;
 import io.tidemark.replication.producer.TransactionIndex;
+import io.tidemark.replication.producer.TransactionIndexCounts;
 import io.tidemark.replication.producer.TransactionIndexSummary;
+import io.tidemark.replication.record.DamagedLogException;
 import io.tidemark.replication.record.LogRegion;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads and writes the aborted transactions of a log, which are in the transaction indexes of its segments. A corrupt
- * index is rebuilt from its segment. Owned by the log's thread; blocks.
+ * Reads and writes the aborted transactions of a log, which are in the transaction indexes of its segments. An index
+ * that is corrupt, or has fewer entries than were counted ({@link TransactionIndexCounts}), is rebuilt from its segment
+ * when it is used. Owned by the log's thread; blocks.
  */
 final class AbortedTransactions {
     private static final Logger LOG = LoggerFactory.getLogger(AbortedTransactions.class);
@@ -29,6 +32,7 @@ final class AbortedTransactions {
 
     static void add(LogState state, Segment segment, CompletedTransaction completed) throws IOException {
         state.hasDirectoryChanged = true;
+        state.abortedCounts().set(segment.baseOffset(), expectedCount(state, segment) + 1);
         TransactionIndexSummary known = segment.transactionIndexSummary;
         try {
             index(segment).append(aborted(completed));
@@ -45,13 +49,47 @@ final class AbortedTransactions {
         segment.transactionIndexSummary = null;
         if (end <= segment.baseOffset()) {
             index.reset();
+            state.abortedCounts().set(segment.baseOffset(), 0);
             return;
         }
         try {
+            requireComplete(state, segment, index.entryCount());
             index.truncateTo(end);
+            state.abortedCounts().set(segment.baseOffset(), index.entryCount());
         } catch (CorruptStateFileException e) {
             rebuildCorrupt(state, segment, e);
         }
+    }
+
+    /** Rebuilds the indexes that lack entries, before they are read directly; returns whether all are complete. */
+    static boolean completeIndexes(LogState state) throws IOException {
+        for (int i = 0; i < state.segments.count(); i++) {
+            Segment segment = state.segments.get(i);
+            if (isComplete(state, segment))
+                continue;
+            segment.transactionIndexSummary = null;
+            known(state, segment);
+            if (!isComplete(state, segment))
+                return false;
+        }
+        return true;
+    }
+
+    private static boolean isComplete(LogState state, Segment segment) throws IOException {
+        int expected = expectedCount(state, segment);
+        return expected == 0 || index(segment).entryCount() >= expected;
+    }
+
+    private static void requireComplete(LogState state, Segment segment, int count)
+            throws IOException, CorruptStateFileException {
+        int expected = expectedCount(state, segment);
+        if (count < expected)
+            throw new CorruptStateFileException(index(segment).path(),
+                    count + " entries instead of " + expected);
+    }
+
+    private static int expectedCount(LogState state, Segment segment) throws IOException {
+        return state.abortedCounts().of(segment.baseOffset());
     }
 
     /** Syncs the index of a segment to disk. */
@@ -110,9 +148,13 @@ final class AbortedTransactions {
             return known;
         try {
             known = TransactionIndexSummary.of(index(segment));
+            requireComplete(state, segment, known.entryCount());
+            state.abortedCounts().set(segment.baseOffset(), known.entryCount());
         } catch (CorruptStateFileException e) {
             rebuildCorrupt(state, segment, e);
             known = reread(segment);
+            if (hasStagedBatches(segment))
+                return known;
         }
         segment.transactionIndexSummary = known;
         return known;
@@ -128,11 +170,22 @@ final class AbortedTransactions {
 
     private static void rebuildCorrupt(LogState state, Segment segment, CorruptStateFileException cause)
             throws IOException {
-        LOG.warn("A transaction index is made anew: {}", cause.getMessage());
-        rebuild(state, segment);
+        LOG.warn("Rebuilding a transaction index: {}", cause.getMessage());
+        try {
+            rebuild(state, segment);
+        } catch (DamagedLogException e) {
+            LOG.error("Failed to rebuild a transaction index before its log is repaired: {}", e.getMessage());
+        }
     }
 
-    /** Writes the index of a segment again from its batches. */
+    private static boolean hasStagedBatches(Segment segment) {
+        return segment.size() > segment.writtenSize();
+    }
+
+    /**
+     * Writes the index of a segment again from its batches. If some are damaged or not written yet, the count stays, so
+     * that the index is rebuilt once more if it lacks their markers.
+     */
     static void rebuild(LogState state, Segment segment) throws IOException {
         TransactionIndex index = index(segment);
         segment.transactionIndexSummary = null;
@@ -142,8 +195,11 @@ final class AbortedTransactions {
         ProducerReplay.replay(state.segments, producers, Math.max(from, state.segments.first().baseOffset()),
                 segment.baseOffset());
         List<CompletedTransaction> completed = new ArrayList<>();
-        ProducerReplay.replay(segment, producers, segment.baseOffset(), Long.MAX_VALUE, completed::add);
+        boolean isIntact = ProducerReplay.replay(segment, producers, segment.baseOffset(), Long.MAX_VALUE,
+                completed::add);
         for (CompletedTransaction transaction : completed) append(index, transaction);
+        if (isIntact && !hasStagedBatches(segment))
+            state.abortedCounts().set(segment.baseOffset(), index.entryCount());
         state.hasDirectoryChanged = true;
     }
 

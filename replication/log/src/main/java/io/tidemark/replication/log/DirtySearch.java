@@ -24,9 +24,17 @@ final class DirtySearch {
     /** Returns that part, or null if there is none or it is too small for the log's configuration. */
     @Nullable
     DirtyPart find() throws IOException {
+        DirtyPart part = search();
+        // Compaction would take a transaction that its index lacks for a committed one.
+        return part != null && AbortedTransactions.completeIndexes(state) ? part : null;
+    }
+
+    private @Nullable DirtyPart search() throws IOException {
         if (!config.isOn() || state.isCleaning || state.cleaningPausedUntilMs > nowMs || state.held)
             return null;
         appender.rollIfAged(nowMs);
+        if (state.hasLostStart())
+            return null; // a repair could bring back records whose tombstones compaction has removed
         int first = Math.max(0, state.segments.floor(state.cleanedUpTo));
         int end = end(first);
         if (end <= first)

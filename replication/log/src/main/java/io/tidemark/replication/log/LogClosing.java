@@ -2,8 +2,10 @@ package io.tidemark.replication.log;
 
 import io.tidemark.replication.producer.ProducerSnapshot;
 import io.tidemark.replication.producer.ProducerSnapshots;
+import io.tidemark.replication.producer.TransactionIndexCounts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import org.apache.kafka.common.TopicPartition;
 
 /** Closes a log cleanly: afterwards its directory has everything that the next start needs, without a recovery. */
@@ -57,6 +59,10 @@ public final class LogClosing {
         // Retention relies on the snapshots at the beginning of segments.
         for (LogState.PendingSnapshot each : state.pendingSnapshots)
             snapshots.file(each.offset()).writeUnsynced(each.content().duplicate());
+        String abortedCounts = state.unwrittenAbortedCounts();
+        if (abortedCounts != null)
+            TransactionIndexCounts.file(state.environment().disk(), state.files.directory())
+                    .writeUnsynced(StandardCharsets.UTF_8.encode(abortedCounts));
         ByteBuffer producers = ProducerSnapshot.encode(state.producers);
         boolean isSmall = producers.remaining() <= ClosedLogState.MAX_PRODUCER_BYTES;
         if (!isSmall) {
@@ -69,7 +75,8 @@ public final class LogClosing {
 
     private boolean hasToBeFlushed() throws IOException {
         appender.write();
-        if (!state.changedSinceOpen && !state.hasDirectoryChanged && !state.epochs.isDirty())
+        if (!state.changedSinceOpen && !state.hasDirectoryChanged && !state.epochs.isDirty()
+                && state.unwrittenAbortedCounts() == null)
             return false;
         state.segments.active().finish();
         return true;
@@ -86,7 +93,6 @@ public final class LogClosing {
     private boolean deleteObsoleteSnapshots() throws IOException {
         SegmentList segments = state.segments;
         return new ProducerSnapshots(state.environment().disk(), state.files.directory()).deleteObsolete(
-                offset -> segments.floor(offset) < 0
-                        || segments.get(segments.floor(offset)).baseOffset() == offset);
+                offset -> segments.floor(offset) < 0 || segments.hasBaseOffset(offset));
     }
 }

@@ -6,6 +6,7 @@ import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.log.LogState.PendingSnapshot;
 import io.tidemark.replication.producer.ProducerSnapshots;
+import io.tidemark.replication.producer.TransactionIndexCounts;
 import io.tidemark.replication.record.SharedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -30,6 +31,7 @@ public final class LogFlush {
     private final List<Path> closedFiles;
     private final List<PendingSnapshot> snapshots;
     private final @Nullable String epochs;
+    private final @Nullable String abortedCounts;
     private final SharedFile active;
     private final boolean syncDirectory;
     private final long upTo;
@@ -42,6 +44,9 @@ public final class LogFlush {
         this.closedFiles = closedFiles;
         this.snapshots = List.copyOf(state.pendingSnapshots);
         this.epochs = state.pendingEpochs;
+        // Recovery counts the active segment's aborted transactions again, so only a roll or a shutdown writes them.
+        this.abortedCounts = closedFiles.isEmpty() && snapshots.isEmpty() ? null
+                : state.unwrittenAbortedCounts();
         this.active = active;
         this.syncDirectory = state.hasDirectoryChanged;
         this.upTo = state.logEndOffset;
@@ -66,6 +71,11 @@ public final class LogFlush {
     @Nullable
     String epochs() {
         return epochs;
+    }
+
+    @Nullable
+    String abortedCounts() {
+        return abortedCounts;
     }
 
     List<PendingSnapshot> snapshots() {
@@ -97,6 +107,9 @@ public final class LogFlush {
                     snapshot.content().duplicate());
         if (epochs != null)
             contents.put(LeaderEpochs.file(disk, directory), StandardCharsets.UTF_8.encode(epochs));
+        if (abortedCounts != null)
+            contents.put(TransactionIndexCounts.file(disk, directory),
+                    StandardCharsets.UTF_8.encode(abortedCounts));
         return contents;
     }
 

@@ -109,6 +109,7 @@ public final class LogFlushing {
         state.isFlushing = false;
         if (Objects.equals(flush.epochs(), state.pendingEpochs))
             state.pendingEpochs = null;
+        state.abortedCountsWritten(flush.abortedCounts());
         state.pendingSnapshots.removeAll(flush.snapshots());
         if (flush.truncations() != state.truncations)
             return;

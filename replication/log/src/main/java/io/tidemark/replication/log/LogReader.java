@@ -98,7 +98,7 @@ final class LogReader {
         long foundOffset = firstBytes > 0 ? found.batch().baseOffset() : endOffset(index);
         if (offset >= segment.baseOffset() && offset < foundOffset) {
             verifyGap(index, offset, position);
-            if (state.isGapless())
+            if (state.isGapless() || (index == 0 && state.hasLostStart()))
                 throw new DamagedLogException(new Damage(segment.path(), position, offset,
                         "the records from here to offset " + foundOffset + " are missing"));
         }

@@ -3,6 +3,7 @@ package io.tidemark.replication.log;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.checkpoint.DeletionMarker;
 import io.tidemark.replication.checkpoint.GaplessMarker;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.checkpoint.OffsetFileName;
@@ -62,6 +63,7 @@ public final class LogRecovery {
     private final StopRequest stop;
     private final List<Damage> rot = new ArrayList<>(0);
     private long cutBytes;
+    private long deletedBelow;
     private boolean hasSnapshots;
     private boolean wasBeingTruncated;
     private boolean isMarkedGapless;
@@ -94,8 +96,8 @@ public final class LogRecovery {
     }
 
     /**
-     * Sets that a clean shutdown has checkpointed the log start offset, so that retention has deleted no segment above
-     * it. After a crash the checkpoint may lag behind the files.
+     * Sets that the log has deleted no segment above its checkpointed log start offset and its {@link DeletionMarker}.
+     * That is unknown after a crash of Kafka, or of a release without that marker.
      */
     public LogRecovery withExactStart() {
         isStartExact = true;
@@ -150,6 +152,8 @@ public final class LogRecovery {
         newestSnapshot = ProducerSnapshots.NONE;
         new GaplessMarker(disk, files.directory()).set();
         isMarkedGapless = true;
+        if (deletedBelow > first.baseOffset())
+            files.deletionMarker().resetTo(first.baseOffset());
         first.openLog(true);
         disk.syncDirectory(files.directory()); // otherwise a later segment could count as the first one
     }
@@ -164,7 +168,7 @@ public final class LogRecovery {
      * log would begin later, and its followers would delete their copies.
      */
     private void keepStart(LogState state) throws IOException {
-        long start = checkpointedOffsets.logStartOffset();
+        long start = Math.max(checkpointedOffsets.logStartOffset(), deletedBelow);
         long found = state.segments.first().baseOffset();
         if (start >= found)
             return;
@@ -179,8 +183,8 @@ public final class LogRecovery {
     }
 
     private void finish(LogState state, long end) throws IOException {
-        // With another end, these may be the files of another log, which somebody has put here.
-        if (isStartExact && end == checkpointedOffsets.recoveryPoint())
+        // With another end after a clean shutdown, these may be the files of another log, which were copied here.
+        if (isStartExact && (!checkpointedOffsets.clean() || end == checkpointedOffsets.recoveryPoint()))
             keepStart(state);
         if (newestSnapshot > end)
             new ProducerSnapshots(disk, files.directory()).deleteAbove(end);
@@ -249,6 +253,7 @@ public final class LogRecovery {
         }
         wasBeingTruncated = names.contains(TruncationMarker.FILE_NAME);
         isMarkedGapless = names.contains(GaplessMarker.FILE_NAME);
+        deletedBelow = DeletionMarker.offsetIn(names);
         for (String name : names) classify(name, logs);
         List<Segment> segments = new ArrayList<>(logs.size() + 1);
         for (long base : logs) {

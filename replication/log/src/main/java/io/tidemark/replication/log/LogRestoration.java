@@ -23,11 +23,12 @@ public final class LogRestoration {
      *
      * @param epochs the leader epochs of the log
      * @param isGapless whether each offset must have a record
+     * @param isLost whether the segment is empty, and stands in for missing ones
      * @param isClosed whether the segment does not grow, and all of it is flushed
      * @param logStartOffset the offset below which records are deleted
      */
     public record Expected(SourceSegment segment, Path file, Disk disk, LeaderEpochs epochs,
-            boolean isGapless, boolean isClosed, long logStartOffset) {
+            boolean isGapless, boolean isLost, boolean isClosed, long logStartOffset) {
 
         /** Returns the first offset from {@code next} on that is not deleted: other replicas have no more than that. */
         public long firstNeeded(long next) {
@@ -74,6 +75,13 @@ public final class LogRestoration {
         return found;
     }
 
+    /** Returns the damage of a log whose first segments are missing, or null. */
+    public @Nullable Damage lostStart() {
+        Segment first = state.segments.first();
+        return state.hasLostStart()
+                ? new Damage(first.path(), 0, first.baseOffset(), "its records are missing") : null;
+    }
+
     // ---- segments
 
     /** Whether the log has a segment that a scrub reads: one that is closed. */
@@ -117,7 +125,7 @@ public final class LogRestoration {
         epochs.copyFrom(state.epochs);
         return new Expected(new SourceSegment(segment.baseOffset(), end, segment.writtenSize()),
                 segment.path(),
-                state.environment().disk(), epochs, state.isGapless(),
+                state.environment().disk(), epochs, state.isGapless(), index == 0 && state.hasLostStart(),
                 !isActive && end <= state.recoveryPoint,
                 state.logStartOffset);
     }
@@ -154,7 +162,9 @@ public final class LogRestoration {
      *     again, since another replica may not have compacted them yet
      */
     public void restored(Expected expected, long fromOffset) {
-        state.doOnDisk(() -> find(expected.segment().baseOffset()).closeFiles());
+        Segment segment = find(expected.segment().baseOffset());
+        state.doOnDisk(segment::closeFiles);
+        segment.transactionIndexSummary = null; // the damage may have prevented a rebuild
         if (fromOffset < state.cleanedUpTo)
             state.cleanedUpTo = Math.max(1, fromOffset);
         state.cleaningPausedUntilMs = 0;
@@ -188,6 +198,7 @@ public final class LogRestoration {
     /** Accepts that offsets are missing: no replica has records there. */
     public void acceptGaps() {
         state.hasGaps = true;
+        new LogRetention(state, log.appender()).skipLostStart();
     }
 
     /** Writes the transaction index of the segment with an offset again. Blocks while it reads the batches' headers. */

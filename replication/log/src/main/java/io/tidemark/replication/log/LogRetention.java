@@ -87,8 +87,13 @@ final class LogRetention {
         return Math.min(n, beyondLocalRetention(nowMs));
     }
 
-    /** Lets the log begin after first segments that have lost all their batches. */
+    /**
+     * Lets a log with remote storage begin after lost first segments, once no replica is found to have them. Reads
+     * below the log start offset go to the remote storage, while those in a gap would skip its records.
+     */
     void skipLostStart() {
+        if (!state.hasGaps || !state.config.tiering().isOn())
+            return;
         long start = Math.min(state.segments.get(firstWithBatches(0)).baseOffset(), state.highWatermark);
         if (start > state.logStartOffset)
             state.logStartOffset = start;

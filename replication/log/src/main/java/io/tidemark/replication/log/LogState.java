@@ -5,6 +5,7 @@ import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.producer.CompletedTransaction;
 import io.tidemark.replication.producer.ProducerSnapshot;
 import io.tidemark.replication.producer.ProducerStates;
+import io.tidemark.replication.producer.TransactionIndexCounts;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.DamagedLogException;
 import io.tidemark.replication.record.RecordBatch;
@@ -118,6 +119,7 @@ public final class LogState {
     /** When the oldest unflushed record was written, by the monotonic clock. */
     long unflushedSinceNanos;
 
+    private @Nullable TransactionIndexCounts abortedCounts;
     private @Nullable IOException failure;
     private boolean retired;
 
@@ -157,6 +159,24 @@ public final class LogState {
         }
     }
 
+    /** The sizes that the transaction indexes must have. They are read on first use, so that a clean start does not. */
+    TransactionIndexCounts abortedCounts() throws IOException {
+        if (abortedCounts == null)
+            abortedCounts = TransactionIndexCounts.read(environment().disk(), files.directory());
+        return abortedCounts;
+    }
+
+    /** Returns the next content of the file of the {@link #abortedCounts}; null if it is up to date. */
+    @Nullable
+    String unwrittenAbortedCounts() {
+        return abortedCounts == null ? null : abortedCounts.encodeIfChanged(segments::hasBaseOffset);
+    }
+
+    void abortedCountsWritten(@Nullable String content) {
+        if (abortedCounts != null && content != null)
+            abortedCounts.written(content);
+    }
+
     /** Whether the leader epoch file is up to date. */
     boolean areEpochsOnDisk() {
         return !epochs.isDirty() && pendingEpochs == null;
@@ -175,6 +195,12 @@ public final class LogState {
         return !hasGaps && !config.compaction().isOn() && cleanedUpTo == 0;
     }
 
+    /** Whether an empty segment stands in for missing first ones, which another replica may still have. */
+    boolean hasLostStart() {
+        return segments.first().size() == 0 && segments.count() > 1 && !hasGaps
+                && logStartOffset < segments.get(1).baseOffset();
+    }
+
     /** Records on disk that the log may have gaps; the next flush makes that durable. */
     void allowGaps() throws IOException {
         if (mayHaveGaps)
@@ -189,9 +215,9 @@ public final class LogState {
         pendingSnapshots.add(new PendingSnapshot(offset, ProducerSnapshot.encode(producers)));
     }
 
-    /** Creates and tracks the deletion of segments that were removed from the log. */
+    /** Creates and tracks the deletion of segments that were removed from the start of the log. */
     SegmentDeletion deletionOf(List<Segment> removed) {
-        SegmentDeletion deletion = new SegmentDeletion(files, removed);
+        SegmentDeletion deletion = new SegmentDeletion(files, removed, segments.first().baseOffset());
         deletions.removeIf(SegmentDeletion::isDone);
         if (!deletion.isEmpty()) {
             deletions.add(deletion);

@@ -37,6 +37,7 @@ final class LogTruncation {
         int index = state.segments.floor(end);
         if (end < state.logEndOffset && index >= 0)
             end = endIn(state.segments.get(index), end).offset();
+        keepFirstOffsetAbove(end);
         boolean isBack = end < state.recoveryPoint || end < state.highWatermark || end < state.logStartOffset
                 || end < state.cleanedUpTo;
         state.recoveryPoint = Math.min(state.recoveryPoint, end);
@@ -49,10 +50,18 @@ final class LogTruncation {
     /** As {@link PartitionLog#prepareFullTruncation}. */
     void prepareFullTruncation(long offset) throws IOException {
         appender.write();
+        keepFirstOffsetAbove(offset);
         state.recoveryPoint = 0;
         state.cleanedUpTo = 0;
         state.highWatermark = Math.min(state.highWatermark, offset);
         lowerLogStart(offset);
+    }
+
+    /** Records where the segments begin before the checkpoint goes below that, which would look like a loss. */
+    private void keepFirstOffsetAbove(long newLogStart) throws IOException {
+        long first = state.segments.first().baseOffset();
+        if (newLogStart < first)
+            state.files.deletionMarker().advanceTo(first);
     }
 
     private void lowerLogStart(long end) {
@@ -112,6 +121,7 @@ final class LogTruncation {
         begin();
         deleteAll(state.segments.removeFrom(1));
         deleteAll(List.of(state.segments.first()));
+        state.files.deletionMarker().resetTo(offset);
         state.pendingSnapshots.clear();
         snapshots().deleteAll();
         state.epochs.clear();
@@ -181,6 +191,7 @@ final class LogTruncation {
         state.epochs.truncateFromEnd(end);
         state.epochs.write(state.environment().disk(), state.files.directory());
         state.pendingEpochs = null;
+        state.abortedCounts().removeFrom(state.segments.active().baseOffset() + 1);
         AbortedTransactions.truncateTo(state, state.segments.active(), end);
         appender.restart();
     }

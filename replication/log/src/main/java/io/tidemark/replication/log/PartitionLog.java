@@ -175,9 +175,7 @@ public final class PartitionLog {
 
     public void reconfigure(LogConfig config) {
         state.config = config;
-        // Reads below the log start offset go to the remote storage, while those in a gap would skip its records.
-        if (config.tiering().isOn())
-            new LogRetention(state, appender).skipLostStart();
+        new LogRetention(state, appender).skipLostStart();
     }
 
     // ---- appending

@@ -75,21 +75,23 @@ final class ProducerReplay {
     /**
      * As {@link #replay(SegmentList, ProducerStates, long, long)}, for one segment; passes the transactions that end in
      * it to {@code onCompleted}.
+     *
+     * @return false if damage has ended it early
      */
-    static void replay(Segment segment, ProducerStates into, long from, long end,
+    static boolean replay(Segment segment, ProducerStates into, long from, long end,
             Consumer<CompletedTransaction> onCompleted) throws IOException {
         int start;
         try {
             start = from <= segment.baseOffset() ? 0 : segment.positionOf(from);
         } catch (DamagedLogException e) {
             LOG.error("Producer states may be incomplete: {}", e.getMessage());
-            return;
+            return false;
         }
         BatchScanner scanner = segment.headers().seek(start);
         while (scanner.peek() == Found.BATCH) {
             RecordBatch batch = scanner.batch();
             if (batch.baseOffset() >= end)
-                return;
+                return true;
             if (batch.hasProducerId()) {
                 if (batch.isControl() && scanner.loadWhole() == Found.DAMAGE)
                     break;
@@ -99,7 +101,9 @@ final class ProducerReplay {
         }
         if (scanner.position() < segment.writtenSize()) {
             LOG.error("Producer states may be incomplete: {}", segment.damaged(scanner, from).getMessage());
+            return false;
         }
+        return true;
     }
 
     private static void append(RecordBatch batch, Segment segment, ProducerStates into,

@@ -23,11 +23,19 @@ public final class SegmentDeletion {
     private final Disk disk;
     private final SegmentFiles files;
     private final List<Long> baseOffsets;
+    private final long deletedBelow;
     private final List<Path> marked = new ArrayList<>();
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile boolean done;
 
+    /** Prepares the deletion of a log's last segments, or of all. */
     SegmentDeletion(SegmentFiles files, List<Segment> segments) {
+        this(files, segments, 0);
+    }
+
+    /** @param deletedBelow for a log's first segments, the base offset of the first one that stays */
+    SegmentDeletion(SegmentFiles files, List<Segment> segments, long deletedBelow) {
+        this.deletedBelow = deletedBelow;
         this.disk = files.environment().disk();
         this.files = files;
         this.baseOffsets = segments.stream().map(Segment::baseOffset).toList();
@@ -51,6 +59,8 @@ public final class SegmentDeletion {
     public void mark() throws IOException {
         if (!started.compareAndSet(false, true))
             return;
+        if (deletedBelow > 0 && !isEmpty())
+            files.deletionMarker().advanceTo(deletedBelow);
         for (long baseOffset : baseOffsets) {
             mark(files.path(baseOffset, SegmentFiles.LOG));
             disk.syncDirectory(files.directory());

@@ -1,5 +1,6 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.checkpoint.DeletionMarker;
 import io.tidemark.replication.checkpoint.OffsetFileName;
 import io.tidemark.replication.producer.TransactionIndex;
 import java.io.IOException;
@@ -100,6 +101,10 @@ public final class SegmentFiles {
 
     Path path(long offset, String suffix) {
         return directory.resolve(OffsetFileName.of(offset, suffix + extraSuffix));
+    }
+
+    DeletionMarker deletionMarker() {
+        return new DeletionMarker(environment.disk(), directory);
     }
 
     /** The transaction index of a segment. */

@@ -113,4 +113,10 @@ public final class SegmentList {
         baseOffsets = new long[] {segment.baseOffset()};
         count = 1;
     }
+
+    /** Whether a segment begins at an offset. */
+    boolean hasBaseOffset(long offset) {
+        int index = floor(offset);
+        return index >= 0 && get(index).baseOffset() == offset;
+    }
 }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,9 @@ public final class SegmentReplacement implements AutoCloseable {
 
     /** The new segment in the log's list; belongs to the log's thread. */
     private @Nullable Segment listed;
+
+    /** The number of entries in the new transaction index; empty if the old one stays. */
+    private OptionalInt abortedCount = OptionalInt.empty();
 
     /**
      * @param sources the segments to replace, ascending and without gaps between them
@@ -101,6 +105,7 @@ public final class SegmentReplacement implements AutoCloseable {
     public void commit(List<AbortedTransaction> aborted) throws IOException {
         force();
         writeTransactions(aborted);
+        abortedCount = OptionalInt.of(aborted.size());
         close();
         swap.commit();
     }
@@ -157,6 +162,7 @@ public final class SegmentReplacement implements AutoCloseable {
      */
     public void replaceIn(LogState state) {
         state.checkOnline();
+        abortedCount.ifPresent(count -> state.doOnDisk(() -> state.abortedCounts().set(baseOffset(), count)));
         Segment segment = new Segment(state.files.named(SegmentFiles.SWAP, state.environment()), baseOffset(),
                 size());
         listed = segment;

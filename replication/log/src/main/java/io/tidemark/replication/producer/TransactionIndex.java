@@ -68,6 +68,15 @@ public record TransactionIndex(Disk disk, Path path, long baseOffset) {
         }
     }
 
+    /** The number of whole entries; 0 if there is no file. */
+    public int entryCount() throws IOException {
+        try {
+            return Math.toIntExact(disk.size(path()) / ENTRY_BYTES);
+        } catch (NoSuchFileException nothingAborted) {
+            return 0;
+        }
+    }
+
     /** Syncs the file to disk; does nothing if there is none. */
     public void force() throws IOException {
         try (DiskFile file = disk.open(path(), Disk.Mode.READ)) {

@@ -46,6 +46,10 @@ public final class TransactionIndexSummary {
         return count == 0;
     }
 
+    public int entryCount() {
+        return count;
+    }
+
     /** Adds a transaction that was appended to the index; returns the summary to use from now on. */
     public TransactionIndexSummary with(AbortedTransaction added) {
         TransactionIndexSummary known = isEmpty() ? new TransactionIndexSummary() : this;
@@ -104,7 +108,10 @@ public final class TransactionIndexSummary {
     private List<AbortedTransaction> block(TransactionIndex index, int number)
             throws IOException, CorruptStateFileException {
         if (number != blockNumber) {
-            block = index.read(number * ENTRIES_PER_BLOCK, ENTRIES_PER_BLOCK);
+            List<AbortedTransaction> read = index.read(number * ENTRIES_PER_BLOCK, ENTRIES_PER_BLOCK);
+            if (read.isEmpty() || read.getLast().lastOffset() != lastOffsets[number])
+                throw new CorruptStateFileException(index.path(), "it has changed since it was first read");
+            block = read;
             blockNumber = number;
         }
         return block;

@@ -2,8 +2,11 @@ package io.tidemark.replication.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.DiskFile;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.producer.AbortedTransaction;
+import io.tidemark.replication.producer.TransactionIndex;
 import io.tidemark.replication.producer.TransactionIndexSummary;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.LogRead.Records;
@@ -15,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.compress.Compression;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The aborted transactions that a reader of committed records gets. */
 class AbortedTransactionsTest {
@@ -110,5 +115,97 @@ class AbortedTransactionsTest {
         it.disk.flipBit(it.log.directory().resolve("00000000000000000000.txnindex"), 3);
         assertThat(abortedFirstOffsets(0, 1 << 20)).hasSize(10);
         assertThat(it.log.abortedTransactions(0, 4)).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "true, 2", "false, 0", "false, 2"})
+    void theIndexOfAClosedSegmentIsRebuiltIfItLacksEntries(boolean isCleanStop, int left) throws Exception {
+        for (int i = 0; i < 40; i++) abort();
+        List<AbortedTransaction> before = all();
+        it.log.flush();
+        it.store.checkpoint();
+        if (isCleanStop)
+            it.store.closeCleanly(1);
+        cutFirstIndexTo(left);
+
+        it.restart();
+
+        assertThat(all()).isEqualTo(before).hasSize(40);
+    }
+
+    @Test
+    void soIsThatOfTheActiveSegmentAfterACleanStopThoughItHasGrownAgain() throws Exception {
+        for (int i = 0; i < 3; i++) abort();
+        it.store.closeCleanly(1);
+        cutFirstIndexTo(0);
+        it.restart();
+
+        for (int i = 0; i < 4; i++) abort();
+
+        assertThat(it.log.segmentCount()).isOne();
+        assertThat(all()).hasSize(7);
+    }
+
+    @Test
+    void aTruncationDoesNotHideMissingEntries() throws Exception {
+        for (int i = 0; i < 5; i++) abort();
+        cutFirstIndexTo(1);
+
+        it.store.directories().getFirst().truncate(Map.of(it.log, 8L));
+
+        assertThat(all()).hasSize(4);
+    }
+
+    @Test
+    void anIndexThatIsDeletedWhileAPartOfItIsCachedIsRebuilt() throws Exception {
+        it.log.reconfigure(LogConfig.DEFAULT);
+        for (int i = 0; i < TRANSACTIONS; i++) abort();
+        List<AbortedTransaction> before = all();
+
+        cutFirstIndexTo(0);
+
+        assertThat(all()).isEqualTo(before);
+    }
+
+    @Test
+    void aRebuildDoesNotLoseAMarkerThatIsStaged() throws Exception {
+        abort();
+        cutFirstIndexTo(0);
+        write(PRODUCER, sequence++);
+        it.log.append(Batches.marker(PRODUCER, (short) 0, it.clock.wallMs(), false), 0,
+                AppendOrigin.COORDINATOR);
+        assertThat(all()).isNotEmpty();
+
+        it.log.write();
+
+        assertThat(all()).hasSize(2);
+    }
+
+    @Test
+    void compactionDoesNotTakeAbortedRecordsForCommittedOnesWithoutTheIndex() throws Exception {
+        it.put("a=committed");
+        abort();
+        it.roll();
+        cutFirstIndexTo(0);
+
+        it.compact();
+
+        assertThat(it.records()).containsExactly("0:a=committed");
+    }
+
+    private List<AbortedTransaction> all() {
+        return it.log.abortedTransactions(0, Long.MAX_VALUE);
+    }
+
+    /** Truncates the first segment's index like another program; deletes it if no entry is left. */
+    private void cutFirstIndexTo(int entries) throws IOException {
+        Path index = it.log.directory().resolve("00000000000000000000.txnindex");
+        try (DiskFile file = it.disk.open(index, Disk.Mode.APPEND)) {
+            file.truncate((long) entries * TransactionIndex.ENTRY_BYTES);
+            file.force();
+        }
+        if (entries == 0)
+            it.disk.delete(index);
+        it.disk.syncDirectory(it.log.directory());
     }
 }

@@ -54,8 +54,12 @@ public final class ReplicaRepair {
     /** Begins with the damage that recovery has found. */
     public void begin(RepairedReplica replica) {
         host = replica;
-        for (Damage each : new LogRestoration(replica.log()).takeRecoveredDamage())
+        LogRestoration restoration = new LogRestoration(replica.log());
+        for (Damage each : restoration.takeRecoveredDamage())
             add(new DamagedPlace(each, true));
+        Damage lostStart = restoration.lostStart();
+        if (lostStart != null)
+            add(new DamagedPlace(lostStart, false));
         if (!places.isEmpty()) {
             report(replica);
             step();

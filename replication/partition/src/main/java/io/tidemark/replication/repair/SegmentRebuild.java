@@ -54,6 +54,9 @@ public final class SegmentRebuild implements AutoCloseable {
         }
     }
 
+    /** Replaces {@code maxBytes} in a compacted log, where a missing rest would look like a gap. */
+    private static final int MAX_BYTES_WITH_GAPS = 1 << 30;
+
     private final Expected expected;
     private final boolean isInserted;
     private final int maxBytes;
@@ -78,7 +81,7 @@ public final class SegmentRebuild implements AutoCloseable {
             ByteBuffer window, int indexIntervalBytes, int maxBytes) throws IOException {
         this.expected = expected;
         this.isInserted = missingEnd != null;
-        this.maxBytes = maxBytes;
+        this.maxBytes = expected.isGapless() ? maxBytes : MAX_BYTES_WITH_GAPS;
         this.range = missingEnd;
         this.next = missingEnd == null ? expected.segment().baseOffset() : missingEnd.firstOffset();
         this.stage = missingEnd == null ? Stage.COPYING : Stage.REQUESTING;

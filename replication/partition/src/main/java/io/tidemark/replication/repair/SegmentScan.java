@@ -104,7 +104,8 @@ public final class SegmentScan implements AutoCloseable {
     }
 
     private @Nullable DamagedRange missingAtEnd() {
-        if (expected.isGapless() && expected.firstNeeded(next) < expected.segment().endOffset())
+        if ((expected.isGapless() || expected.isLost())
+                && expected.firstNeeded(next) < expected.segment().endOffset())
             return toEnd("the records from here to the next segment are missing");
         next = expected.segment().endOffset();
         return null;

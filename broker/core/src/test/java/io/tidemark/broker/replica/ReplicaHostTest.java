@@ -20,9 +20,11 @@ import io.tidemark.sim.SimulatedProcess;
 import io.tidemark.sim.SimulatedScheduler;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -85,6 +87,26 @@ class ReplicaHostTest {
                 partition(other));
         apply(Events.topicDeleted(FOUND));
         assertThat(logs()).containsExactly("orders-0");
+    }
+
+    /** A coordinator deletes the share states of topics that its image lacks, so an outdated image must not start one. */
+    @Test
+    void anImageFromBeforeTheRegistrationStartsNoShareCoordinator() {
+        List<Boolean> leaderships = new ArrayList<>();
+        host.shards().getFirst().addLeadershipListener(Topic.SHARE_GROUP_STATE_TOPIC_NAME,
+                partition -> leaderships.add(partition.isLeader()));
+        Uuid states = new Uuid(1, 3);
+        host.onRegistered(EPOCH);
+
+        apply(Events.registered(SELF, EPOCH - 1), Events.unfenced(SELF, EPOCH - 1),
+                Events.topic(states, Topic.SHARE_GROUP_STATE_TOPIC_NAME),
+                Events.created(Events.partition(states, 0, SELF)));
+        assertThat(leaderships).as("led by the previous process").isEmpty();
+
+        apply(Events.topicDeleted(states), Events.fenced(SELF, EPOCH - 1), Events.registered(SELF, EPOCH),
+                Events.unfenced(SELF, EPOCH), Events.topic(FOUND, Topic.SHARE_GROUP_STATE_TOPIC_NAME),
+                Events.created(Events.partition(FOUND, 0, SELF)));
+        assertThat(leaderships).containsExactly(true);
     }
 
     @Test

@@ -11,10 +11,15 @@ import static io.tidemark.broker.group.share.ShareGroupsFixture.staying;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.coordinator.SteppedMachine.Log;
+import io.tidemark.broker.group.member.TestTopics;
 import io.tidemark.broker.group.state.PartitionSet;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
+import io.tidemark.common.metadata.image.BrokerIds;
+import io.tidemark.common.metadata.image.PartitionChangeBuilder;
+import io.tidemark.common.metadata.image.PartitionImage;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;
@@ -119,6 +124,20 @@ class ShareGroupsTest {
 
         assertThat(fixture.states.partitions()).containsExactly(new SharePartitionId(GROUP, id("b"), 0));
         assertThat(assigned(fixture.send(staying("one", 5)))).isEqualTo(PartitionSet.of(id("b"), 0));
+    }
+
+    @Test
+    void theStatesOfATopicStayWhileTheImageHasItsIdThoughItHasNoLeaderAndNoSubscriber() {
+        begin(1);
+        fixture.topic("b", 1);
+        fixture.send(joining("one", "b"));
+        PartitionImage was = Objects.requireNonNull(fixture.metadata.get().topics().partition(id("a"), 0));
+        TestTopics.replay(fixture.metadata, List.of(new PartitionChangeBuilder(id("a"), 0, was)
+                .leader(PartitionImage.NO_LEADER).isr(BrokerIds.NONE).toRecord().orElseThrow()));
+
+        fixture.cleanUp();
+
+        assertThat(fixture.states.partitions()).contains(new SharePartitionId(GROUP, id("a"), 0));
     }
 
     @Test

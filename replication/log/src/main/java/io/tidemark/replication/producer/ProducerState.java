@@ -142,7 +142,7 @@ public final class ProducerState {
      * before them.
      */
     int forgottenSequences() {
-        if (batchCount == 0)
+        if (batchCount < RETAINED_BATCHES)
             return 0;
         long retained = sequencesSince(batchLastSequence(0)) + batchOffsetDelta(0) + 1;
         return (int) Math.clamp(passed - retained, 0, batchLastOffset(0) - batchOffsetDelta(0));

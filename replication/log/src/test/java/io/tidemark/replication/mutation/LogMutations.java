@@ -12,16 +12,16 @@ final class LogMutations {
 
     private static final List<Mutation> OF_RECOVERY = List.of(
             new Mutation("a flush omits a segment that was closed at the recovery point",
-                    LogSeedRunners.Crashes.class, 47, LOG + "LogFlushing",
+                    LogSeedRunners.Crashes.class, 123, LOG + "LogFlushing",
                     "if (segments.get(i + 1).baseOffset() < state.recoveryPoint)",
                     "if (segments.get(i + 1).baseOffset() <= state.recoveryPoint)"),
             new Mutation("recovery begins after the segment that ends at the recovery point",
-                    LogSeedRunners.Crashes.class, 62, LOG + "LogRecovery",
+                    LogSeedRunners.Crashes.class, 216, LOG + "LogRecovery",
                     "checkpointedOffsets.recoveryPoint() - 1", "checkpointedOffsets.recoveryPoint()"),
             new Mutation("recovery takes a follower's first gap for damage",
                     LogSeedRunners.CompactedFollower.class, 3,
                     LOG + "LogAppender", "if (batch.baseOffset() > nextOffset)", "if (false)"),
-            new Mutation("a truncation is not synced", LogSeedRunners.Crashes.class, 29,
+            new Mutation("a truncation is not synced", LogSeedRunners.Crashes.class, 37,
                     LOG + "LogTruncation",
                     "        segment.openLog(true).file().force();\n", ""),
             new Mutation("the recovery point covers what was appended during the flush",
@@ -40,7 +40,7 @@ final class LogMutations {
                     15,
                     LOG + "LogRetention", "Math.min(state.highWatermark, durableUpTo())", "durableUpTo()"),
             new Mutation("a removed segment's file is renamed without a sync before the next one",
-                    LogSeedRunners.Crashes.class, 147, LOG + "SegmentDeletion",
+                    LogSeedRunners.Crashes.class, 176, LOG + "SegmentDeletion",
                     "            disk.syncDirectory(files.directory());\n", ""));
 
     private static final List<Mutation> OF_COMPACTION = List.of(

@@ -52,7 +52,7 @@
     <!-- Tests on the distribution, by their names: only these run then. -->
     <it.test></it.test>
     <skipUnitTests>false</skipUnitTests>
-    <!-- Longer campaigns are asked for with -Dcampaign=NAME; see docs/testing.md. -->
+    <!-- Longer campaigns are asked for with -Dcampaign=NAME; see docs/internals/testing.md. -->
     <campaign></campaign>
 
     <netty.version>4.2.18.Final</netty.version>

@@ -1,5 +1,5 @@
 # A node of Tidemark. Built from this directory once scripts/build has made the distribution in target/tidemark:
-# "scripts/compose up -d" does both. docs/containers.md says how to configure it.
+# "scripts/compose up -d" does both. docs/getting-started/containers.md says how to configure it.
 FROM eclipse-temurin:25-jre
 
 # A number that no base image has given away, so that volumes belong to the same user on every host.

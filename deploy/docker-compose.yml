@@ -1,5 +1,5 @@
 # Three nodes, each a broker and a controller, each with a volume of its own. "scripts/compose up -d" at the project's
-# root makes what is needed and brings them up; docs/containers.md tells more.
+# root makes what is needed and brings them up; docs/getting-started/containers.md tells more.
 #
 #   clients on this machine    127.0.0.1:19092,127.0.0.1:29092,127.0.0.1:39092
 #   clients in containers      tidemark-1:9092,tidemark-2:9092,tidemark-3:9092, in the network tidemark

@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <!--
-    SOFAJRaft, repackaged; docs/dependencies.md says why. No code of ours is in it. Its jar is unpacked rather
+    SOFAJRaft, repackaged; docs/internals/dependencies.md says why. No code of ours is in it. Its jar is unpacked rather
     than depended on, for two reasons: its generated protobuf classes are too old for our protobuf-java, and
     which of two classes of one name counts must not hang on the order of a class path; and its POM has a
     parent that was never published.

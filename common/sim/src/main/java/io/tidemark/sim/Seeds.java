@@ -3,7 +3,7 @@ package io.tidemark.sim;
 /**
  * Runs tests with many seeds, and names the seed of a failure. A test with a campaign runs a few seeds in a run of all
  * tests and many in its campaign; the system properties {@code seed}, {@code seeds} and {@code firstSeed} select others
- * (docs/testing.md).
+ * (docs/internals/testing.md).
  */
 public final class Seeds {
     /** A test of one seed. */

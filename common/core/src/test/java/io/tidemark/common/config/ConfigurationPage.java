@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Renders docs/configuration.md from the definitions. */
+/** Renders docs/reference/configuration.md from the definitions. */
 final class ConfigurationPage {
     private static final String INTRODUCTION = """
             # Configuration
@@ -33,7 +33,7 @@ final class ConfigurationPage {
 
             **How the file is read.** Java's properties syntax, in UTF-8, or in UTF-16 as Windows saves it. Blanks \
             around a value do not count, quotes do, and a comment needs a line of its own. Placeholders of \
-            [config providers](security.md#secrets-from-files-and-variables) such as `${env:NAME}` are replaced; `~` and \
+            [config providers](../operations/security.md#secrets-from-files-and-variables) such as `${env:NAME}` are replaced; `~` and \
             `${NAME}` are not. Of several lines with one key the last counts, with a warning. Lists have commas between their items. A \
             number counts in the unit of its key, as in Kafka; where that is a size or a time, a unit may stand beside \
             the number instead: `B`, `KiB`, `MiB`, `GiB`, `TiB` (steps of 1024), `ms`, `s`, `m` (minutes), `h`, `d`. \
@@ -43,7 +43,7 @@ final class ConfigurationPage {
             **What stops the start.** A value that is not allowed, or that does not fit another one. A directory \
             that does not exist and is written for a shell or another kind of file (in quotes, with a comment behind it, \
             with `~`, a variable, or `;` between two). A placeholder without a value. A \
-            [security setting that would have no effect](security.md#settings-that-stop-the-start). Everything that \
+            [security setting that would have no effect](../operations/security.md#settings-that-stop-the-start). Everything that \
             is wrong is said at once, one sentence each, with the key, the value, what is allowed, and the way out. \
             Secrets are never repeated.
 

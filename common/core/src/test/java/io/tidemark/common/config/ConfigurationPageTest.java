@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ConfigurationPageTest {
     private static final Path PAGE = Path.of(System.getProperty("tidemark.root", "../.."), "docs",
-            "configuration.md");
+            "reference", "configuration.md");
 
     @Test
     void theReferencePageSaysWhatTheDefinitionsSay() throws IOException {

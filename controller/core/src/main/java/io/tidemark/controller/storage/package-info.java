@@ -12,8 +12,8 @@
  * chunk at a time.
  *
  * <p><b>Failures.</b> A failed disk or an unreadable entry stops the raft node: a voter that has lost its vote or
- * acknowledged entries is worse than one that is down. {@code docs/quorum.md} has the file formats and the possible
- * states after a crash.
+ * acknowledged entries is worse than one that is down. {@code docs/internals/quorum.md} has the file formats and the
+ * possible states after a crash.
  */
 @NullMarked
 package io.tidemark.controller.storage;

@@ -23,7 +23,7 @@ record NodeProperties(QuorumLine quorum, String firstUsers, int nodeCount) {
         boolean isController = quorum.isController(node);
         return """
                 # Node %1$d of a cluster with TLS on all paths. 'tidemark security init' wrote this file, and never
-                # writes it again: change what you like. docs/security.md explains it.
+                # writes it again: change what you like. docs/operations/security.md explains it.
                 process.roles=%2$s
                 node.id=%1$d
                 log.dirs=%3$s
@@ -56,7 +56,7 @@ record NodeProperties(QuorumLine quorum, String firstUsers, int nodeCount) {
                 # Answers bin/tidemark-health, and nothing else.
                 health.listener=127.0.0.1:%7$d
                 # Metrics for Prometheus (/metrics) and health checks (/health/live, /health/ready), without a login;
-                # docs/metrics.md describes them.
+                # docs/reference/metrics.md describes them.
                 metrics.listener=127.0.0.1:%8$d
                 """
                 .formatted(node.binding(node.port()), node.binding(node.brokerPort()),

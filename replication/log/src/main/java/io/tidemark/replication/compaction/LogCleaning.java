@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One compaction of a log, in steps: finds the newest record of each key, then rewrites segment after segment without
- * the records that have a newer one. docs/log.md shows it with a diagram.
+ * the records that have a newer one. docs/internals/log.md shows it with a diagram.
  *
  * <p>Some steps block and run on an I/O thread ({@link #onIo}); the others run on the log's thread ({@link #onShard}).
  * {@link #stage} determines which of the two is next; they never run at the same time. Between the start and

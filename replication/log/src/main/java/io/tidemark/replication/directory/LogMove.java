@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Moves a partition's log to another log directory of the node (KIP-113). Copies the log's batches as a follower would,
- * and replaces the log when the copy is complete. docs/log.md describes the order of the steps, and the state that a
- * crash between them leaves.
+ * and replaces the log when the copy is complete. docs/internals/log.md describes the order of the steps, and the state
+ * that a crash between them leaves.
  *
  * <p>Used by one thread at a time; all methods block and run on an I/O thread unless they say otherwise. Only
  * {@link #logEndOffset} and {@link #target} are thread-safe.

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replaces adjacent closed segments of a log by one, or inserts one for records that are missing. The caller appends
  * the batches, and then calls {@link #commit}, {@link #replaceIn}, {@link #deleteReplaced}, {@link #renameIn} and
- * {@link #sync} in this order; docs/log.md describes what a crash between them leaves. {@link #replaceIn} and {@link
- * #renameIn} run on the log's thread; everything else blocks and runs on an I/O thread.
+ * {@link #sync} in this order; docs/internals/log.md describes what a crash between them leaves. {@link #replaceIn} and
+ * {@link #renameIn} run on the log's thread; everything else blocks and runs on an I/O thread.
  */
 public final class SegmentReplacement implements AutoCloseable {
     private static final int BUFFER_BYTES = 256 << 10;

@@ -16,9 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Replaces segments by a compacted one. docs/log.md describes the steps, and the state that a crash between them
- * leaves; {@link #recover} completes or reverts it. All methods block, but {@link #renameFiles} no longer than rolling
- * a segment does.
+ * Replaces segments by a compacted one. docs/internals/log.md describes the steps, and the state that a crash between
+ * them leaves; {@link #recover} completes or reverts it. All methods block, but {@link #renameFiles} no longer than
+ * rolling a segment does.
  */
 final class SegmentSwap {
     /** The other files of a segment. Its log is always renamed last: it shows that the others have been renamed. */

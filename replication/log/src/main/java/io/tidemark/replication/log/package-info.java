@@ -1,6 +1,6 @@
 /**
  * The log of a partition: appends, reads, flushes, truncation, retention and recovery, with the segments and indexes
- * that it consists of. docs/log.md describes it with the layouts of the files.
+ * that it consists of. docs/internals/log.md describes it with the layouts of the files.
  *
  * <p><b>Structure.</b> A {@link io.tidemark.replication.log.PartitionLog} consists of one {@code LogState} and a few
  * small classes that work on it: {@code LogAppender} validates, stages and writes batches, {@code LogReader} finds the

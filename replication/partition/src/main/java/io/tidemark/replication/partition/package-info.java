@@ -1,6 +1,6 @@
 /**
- * One partition on one broker: the replica that leads or follows, on top of its log. docs/replication.md explains the
- * protocol with examples.
+ * One partition on one broker: the replica that leads or follows, on top of its log. docs/internals/replication.md
+ * explains the protocol with examples.
  *
  * <pre>
  *                    assign: leads                        assign: another leads

@@ -1,6 +1,6 @@
 /**
- * Finds damage in a replica's log, and repairs it with batches of the partition's other replicas. docs/log.md describes
- * what counts as damage, and what a crash in between leaves.
+ * Finds damage in a replica's log, and repairs it with batches of the partition's other replicas. docs/internals/log.md
+ * describes what counts as damage, and what a crash in between leaves.
  *
  * <pre>
  *   reader, scrub, recovery --damage--> ReplicaRepair --one place--> RepairAttempt --request--> RepairSource

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Sends one node of the distribution the requests that were recorded with Apache Kafka 4.3.1, edge cases and malformed
- * frames included, and compares the responses; docs/differences.txt lists the deliberate differences. The scenarios are
- * in a project beside this one; {@code -Ddiffer=DIRECTORY} sets another path.
+ * frames included, and compares the responses; docs/reference/differences.txt lists the deliberate differences. The
+ * scenarios are in a project beside this one; {@code -Ddiffer=DIRECTORY} sets another path.
  */
 class KafkaResponsesIT {
     private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "../.."));
@@ -52,7 +52,7 @@ class KafkaResponsesIT {
             List<String> different = new ArrayList<>();
             for (Map.Entry<List<String>, Integer> chosen : LEAST_SCENARIOS.entrySet()) {
                 DifferReport report = differ.check(cluster.bootstrapServers(), chosen.getKey(),
-                        ROOT.resolve("docs/differences.txt"));
+                        ROOT.resolve("docs/reference/differences.txt"));
                 different.addAll(report.different());
                 assertThat(report.same() + report.different().size()).isGreaterThan(chosen.getValue());
             }

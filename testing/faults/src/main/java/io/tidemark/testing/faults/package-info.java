@@ -1,7 +1,7 @@
 /**
  * Runs a cluster under faults while clients of the product's workload write down everything that they do, and judges
- * the result. {@code scripts/faults} starts {@link io.tidemark.testing.faults.FaultsMain}; {@code docs/testing.md} says
- * how to use it, and how a fault is added.
+ * the result. {@code scripts/faults} starts {@link io.tidemark.testing.faults.FaultsMain}; {@code
+ * docs/internals/testing.md} says how to use it, and how a fault is added.
  *
  * <p>A {@link io.tidemark.testing.faults.RoundSchedule} makes rounds of faults from a seed, and
  * {@link io.tidemark.testing.faults.FaultRun} goes through them: the faults of a round overlap, each in a thread of its

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the status of each key in docs/configuration.md, which comes from the key's definition, with the code that
- * reads the key.
+ * Compares the status of each key in docs/reference/configuration.md, which comes from the key's definition, with the
+ * code that reads the key.
  */
 class ConfigurationStatusTest {
     /** Classes that only validate values; a key that nothing else reads has no effect. */

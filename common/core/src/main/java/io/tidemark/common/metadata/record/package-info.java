@@ -1,7 +1,7 @@
 /**
  * The events of a cluster, which the log {@code __cluster_metadata} and the snapshots consist of and which brokers
  * fetch. The messages are generated from {@code metadata.proto}, which documents each kind and each field and since
- * when it exists; docs/metadata-records.md has the rules for extending them.
+ * when it exists; docs/internals/metadata-records.md has the rules for extending them.
  * {@link io.tidemark.common.metadata.record.MetadataRecord} is one event, a
  * {@link io.tidemark.common.metadata.record.MetadataBatch} is decided and applied atomically.
  *

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Renders docs/metadata-records.md from the comments in metadata.proto. */
+/** Renders docs/internals/metadata-records.md from the comments in metadata.proto. */
 final class RecordsPage {
     private static final Pattern TYPE = Pattern.compile("(message|enum) (\\w+) \\{(\\})?");
     private static final Pattern FIELD = Pattern

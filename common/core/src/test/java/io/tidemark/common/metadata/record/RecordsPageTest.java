@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class RecordsPageTest {
     private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "../.."));
-    private static final Path PAGE = ROOT.resolve("docs/metadata-records.md");
+    private static final Path PAGE = ROOT.resolve("docs/internals/metadata-records.md");
     private static final Path PROTO = ROOT.resolve("common/core/src/main/protobuf/metadata.proto");
 
     @Test

@@ -26,7 +26,7 @@ import org.apache.kafka.common.protocol.MessageUtil;
 
 /** Sends invalid data to a controller's port, on one connection each, and waits until the controller closes it. */
 final class HostileCaller {
-    /** Type codes of the frames; see docs/quorum.md. */
+    /** Type codes of the frames; see docs/internals/quorum.md. */
     private static final int INSTALL_SNAPSHOT = 3;
     private static final int TIMEOUT_NOW = 5;
     private static final int REQUEST_VOTE = 7;

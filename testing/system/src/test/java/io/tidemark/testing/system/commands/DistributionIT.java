@@ -74,8 +74,9 @@ class DistributionIT {
 
     @Test
     void itHoldsWhatItsReadersNeed() {
-        assertThat(List.of("LICENSE", "README.md", "docs/architecture.md", "config/server.properties",
-                "config/logback.xml", "lib/tidemark.jar"))
+        assertThat(
+                List.of("LICENSE", "README.md", "docs/internals/architecture.md", "config/server.properties",
+                        "config/logback.xml", "lib/tidemark.jar"))
                 .allSatisfy(name -> assertThat(HOME.resolve(name)).exists());
     }
 

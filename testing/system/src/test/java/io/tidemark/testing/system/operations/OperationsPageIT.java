@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows {@code docs/operations.md} from the archive in an empty folder: everything that the page shows as a command
- * is run as written, in a network namespace of its own, so that the page's ports are free. The page itself keeps a
- * client writing meanwhile, and compares at its end what was acknowledged with what can be read.
+ * Follows {@code docs/operations/operations.md} from the archive in an empty folder: everything that the page shows as
+ * a command is run as written, in a network namespace of its own, so that the page's ports are free. The page itself
+ * keeps a client writing meanwhile, and compares at its end what was acknowledged with what can be read.
  */
 class OperationsPageIT {
     private static final Path HOME = Path.of(System.getProperty("tidemark.home", ""));
@@ -31,7 +31,7 @@ class OperationsPageIT {
         assumeTrue(run("true").waitFor() == 0, "needs root, unshare and ip for a network namespace");
         assertThat(run("tar --create --gzip --file tidemark-1.tar.gz --directory '" + HOME.getParent()
                 + "' --transform s,^tidemark,tidemark-1, tidemark").waitFor()).as(output()).isZero();
-        Process shell = run(PageCommands.read(HOME.resolve("docs/operations.md")).script());
+        Process shell = run(PageCommands.read(HOME.resolve("docs/operations/operations.md")).script());
         try {
             assertThat(shell.waitFor(PATIENCE_S, TimeUnit.SECONDS)).as(output()).isTrue();
             assertThat(shell.exitValue()).as(output()).isZero();

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Moves three nodes from plaintext to SASL_SSL in the steps of {@code docs/security.md}, and then exchanges their
- * certificates, while a producer writes that has the timeouts and retries of Kafka's client. No send may fail.
+ * Moves three nodes from plaintext to SASL_SSL in the steps of {@code docs/operations/security.md}, and then exchanges
+ * their certificates, while a producer writes that has the timeouts and retries of Kafka's client. No send may fail.
  */
 @EnabledIfSystemProperty(named = "campaign", matches = "secure-move", disabledReason = "restarts nodes nine times")
 class SecureMoveIT {

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the migration from Apache Kafka: its MirrorMaker 2, which is a Kafka Connect cluster, copies topics with their
- * configs and the offsets of groups. Its settings are those in docs/getting-started/clients.md.
+ * configs and the offsets of groups. Its settings are those in docs/getting-started/migration.md.
  */
 class MirrorMakerIT {
     private static final String TOPIC = "orders";
@@ -57,7 +57,7 @@ class MirrorMakerIT {
     private static final String RETENTION_MS = "123456789";
 
     private static final Path MANUAL = Path.of(System.getProperty("tidemark.root", ""), "docs",
-            "getting-started", "clients.md");
+            "getting-started", "migration.md");
     private static final Pattern RECIPE = Pattern.compile("(?s)```properties\n(clusters = .*?)```");
 
     /** Settings for a cluster of a single Apache Kafka node. */

@@ -56,7 +56,7 @@ record NodeProperties(QuorumLine quorum, String firstUsers, int nodeCount) {
                 # Answers bin/tidemark-health, and nothing else.
                 health.listener=127.0.0.1:%7$d
                 # Metrics for Prometheus (/metrics) and health checks (/health/live, /health/ready), without a login;
-                # docs/reference/metrics.md describes them.
+                # docs/operations/monitoring.md describes them.
                 metrics.listener=127.0.0.1:%8$d
                 """
                 .formatted(node.binding(node.port()), node.binding(node.brokerPort()),

@@ -22,6 +22,12 @@
     <file>
       <source>../../README.md</source>
     </file>
+    <file>
+      <source>../../CONTRIBUTING.md</source>
+    </file>
+    <file>
+      <source>../../SECURITY.md</source>
+    </file>
   </files>
   <fileSets>
     <fileSet>

@@ -119,7 +119,8 @@ record S3Failure(S3Connection connection, String bucket) {
         return Stream.of(message.split(NEXT_SOURCE, -1)).map(FAILED_ROLE::matcher).filter(Matcher::matches)
                 .findFirst().map(role -> ofRole(role.group(1)))
                 .orElse("the node has no credentials for " + store()
-                        + ": set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in its environment, or give its machine a role.");
+                        + ": set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in its environment,"
+                        + " check that AWS_PROFILE names an existing profile, or give its machine a role.");
     }
 
     private String ofRole(String reason) {

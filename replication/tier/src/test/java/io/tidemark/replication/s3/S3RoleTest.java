@@ -124,6 +124,6 @@ class S3RoleTest {
     @Test
     void withoutARoleTheLackOfCredentialsIsReported() {
         assertThatThrownBy(() -> signatureWith(granted("AssumeRole"))).isInstanceOf(IOException.class)
-                .hasMessageStartingWith("The node has no credentials");
+                .hasMessageStartingWith("The node has no credentials").hasMessageContaining("AWS_PROFILE");
     }
 }

@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -174,7 +175,7 @@ final class BrokerNode {
                 network::limit, network.addressQuotas(), () -> isStopping);
         services = created;
         created.begin();
-        shard().execute(() -> start(started, new LogStoreStatus(opened, created.damaged(), io), created));
+        shard().execute(() -> start(started, opened, io, created));
         await(registration.registered());
         ApiRouter router = created.router();
         shard().execute(started::ready);
@@ -184,8 +185,8 @@ final class BrokerNode {
         StaticConfigMismatch.warn(config, images.get());
     }
 
-    private void start(ControllerClient created, LogStoreStatus directories, BrokerServices reporting) {
-        created.watch(directories);
+    private void start(ControllerClient created, LogStore logs, Executor pool, BrokerServices reporting) {
+        created.watch(new LogStoreStatus(logs, reporting.damaged(), reporting.logEnds(), pool));
         created.compare(environment.clock(), environment.clock()::onCompared);
         created.balance(reporting.loadReporter());
         created.start();

@@ -14,6 +14,7 @@ import io.tidemark.broker.fetch.FetchSessionSlots;
 import io.tidemark.broker.net.AddressQuotas;
 import io.tidemark.broker.net.ConnectionLimits;
 import io.tidemark.broker.repair.DamagedReplicas;
+import io.tidemark.broker.replica.LogEndReporter;
 import io.tidemark.broker.status.ThrottleStatus;
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.config.DynamicBrokerConfig;
@@ -104,6 +105,11 @@ final class BrokerServices {
     /** Returns which replicas are damaged. */
     DamagedReplicas damaged() {
         return replicas.damaged();
+    }
+
+    /** Returns what reports the ends of this broker's logs to the controllers. */
+    LogEndReporter logEnds() {
+        return replicas.logEnds();
     }
 
     /** Returns what reports this broker's load to the controllers. */

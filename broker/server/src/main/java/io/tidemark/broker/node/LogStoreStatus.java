@@ -1,7 +1,9 @@
 package io.tidemark.broker.node;
 
 import io.tidemark.broker.repair.DamagedReplicas;
+import io.tidemark.broker.replica.LogEndReporter;
 import io.tidemark.common.metadata.image.ReplicaDirectories;
+import io.tidemark.controller.call.LogEndReport;
 import io.tidemark.controller.client.LogDirectoryStatus;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
@@ -25,6 +27,7 @@ import org.apache.kafka.common.Uuid;
 final class LogStoreStatus implements LogDirectoryStatus {
     private final LogStore store;
     private final DamagedReplicas damage;
+    private final LogEndReporter logEnds;
     private final Executor io;
 
     private final FullDisks fullDisks;
@@ -36,7 +39,8 @@ final class LogStoreStatus implements LogDirectoryStatus {
     private long changes;
 
     /** @param io threads that may block */
-    LogStoreStatus(LogStore store, DamagedReplicas damage, Executor io) {
+    LogStoreStatus(LogStore store, DamagedReplicas damage, LogEndReporter logEnds, Executor io) {
+        this.logEnds = logEnds;
         this.io = io;
         this.store = store;
         this.damage = damage;
@@ -122,5 +126,10 @@ final class LogStoreStatus implements LogDirectoryStatus {
         } catch (RejectedExecutionException busy) {
             // The periodic checkpoint stores it.
         }
+    }
+
+    @Override
+    public LogEndReport logEnds() {
+        return logEnds.report();
     }
 }

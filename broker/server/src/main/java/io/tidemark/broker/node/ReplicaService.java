@@ -15,6 +15,7 @@ import io.tidemark.broker.peer.BrokerCalls;
 import io.tidemark.broker.repair.DamageRecheck;
 import io.tidemark.broker.repair.DamagedReplicas;
 import io.tidemark.broker.repair.ReplicaCopies;
+import io.tidemark.broker.replica.LogEndReporter;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -60,6 +61,7 @@ final class ReplicaService implements BrokerService {
     private final ReplicaReadings readings;
     private final Optional<RemoteStorage> remoteStorage;
     private final LoadReporter loadReporter;
+    private final LogEndReporter logEnds;
 
     ReplicaService(BrokerContext context) {
         this.context = context;
@@ -82,6 +84,7 @@ final class ReplicaService implements BrokerService {
                 context.store(), context.io(), context.environment().clock(), context.environment().faults(),
                 context.images(), fetchers::get, this::propose, this::copies, damaged, this::extend));
         recheck = new DamageRecheck(context.config().nodeId(), host, damaged);
+        logEnds = new LogEndReporter(context.config().nodeId(), context.firstShard(), host);
         readings = new ReplicaReadings(host.shards(), context.images());
         loadReporter = LoadReporter.of(context.firstShard(), context.environment().clock(),
                 context.config().nodeId(), context.images(), host, context.io(), context.store(),
@@ -117,6 +120,10 @@ final class ReplicaService implements BrokerService {
     /** Returns what reports the load of the replicas to the controllers. */
     LoadReporter loadReporter() {
         return loadReporter;
+    }
+
+    LogEndReporter logEnds() {
+        return logEnds;
     }
 
     Optional<RemoteStorage> remoteStorage() {
@@ -169,6 +176,7 @@ final class ReplicaService implements BrokerService {
     public void onDelta(ClusterDelta delta) {
         host.onDelta(delta);
         loadReporter.onDelta(delta);
+        logEnds.onDelta(delta);
         damaged.retain(each -> isHere(delta.after(), each));
         recheck.onImage(delta.after());
     }

@@ -5,6 +5,7 @@ import io.tidemark.broker.follow.ShardFetchers;
 import io.tidemark.broker.follow.SimulatedFetchers;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.replica.ControllerContact;
+import io.tidemark.broker.replica.LogEndReporter;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
@@ -17,6 +18,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.port.Outcome;
+import io.tidemark.controller.call.LogEndReport;
 import io.tidemark.controller.decision.partition.AlterPartition;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
@@ -32,6 +34,8 @@ import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedHost;
 import io.tidemark.sim.SimulatedProcess;
 import io.tidemark.sim.SimulatedShard;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,6 +101,7 @@ final class ClusterBroker {
         final FetchSessionFactory fetchSessionFactory;
         final LogStore store;
         private final ControllerContact contact;
+        private final LogEndReporter logEnds;
         private final SimulatedController.BrokerProcess brokerProcess;
         private ClusterImage image = ClusterImage.EMPTY;
         private long epoch = -1;
@@ -117,6 +122,7 @@ final class ClusterBroker {
             replicas = new ReplicaHost(new ReplicaHost.Dependencies(world.configOf(id), shards, store, io,
                     world.scheduler.clock(), world.faults, images, place -> fetchers(shards.get(place)),
                     this::propose, _ -> RepairSource.NONE, DamageListener.NONE, this::extend));
+            logEnds = new LogEndReporter(id, first(), replicas);
             fetchSessionFactory = new FetchSessionFactory(images, replicas);
             LogDirectory directory = store.directories().getFirst();
             brokerProcess = new SimulatedController.BrokerProcess(id, lives, host.name(),
@@ -235,9 +241,10 @@ final class ClusterBroker {
                 return;
             long endOffset = image.endOffset();
             boolean stops = wantsToStop;
+            LogEndReport report = logEnds.report();
             long askedNanos = world.scheduler.clock().monotonicNanos();
             sendToController(() -> {
-                world.controller.heartbeat(id, epoch, endOffset, stops, () -> reply(this::stop));
+                world.controller.heartbeat(id, epoch, endOffset, report, stops, () -> reply(this::stop));
                 reply(() -> contact.onResponse(askedNanos));
             });
         }
@@ -259,6 +266,7 @@ final class ClusterBroker {
                 ClusterDelta delta = image.replay(each, image.endOffset() + 1);
                 image = delta.after();
                 replicas.onDelta(delta);
+                logEnds.onDelta(delta);
             }
         }
 
@@ -398,6 +406,16 @@ final class ClusterBroker {
         disk.faults().heal();
         if (ended != null)
             world.died(this, ended);
+    }
+
+    /** Writes the page cache to the disk, as the operating system does from time to time. */
+    void syncDisk() {
+        try {
+            if (!disk.syncFileSystem(DATA))
+                throw new AssertionError("the disk of broker " + id + " cannot be synced");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     void healDisk() {

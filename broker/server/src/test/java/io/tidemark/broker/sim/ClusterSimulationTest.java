@@ -28,6 +28,11 @@ class ClusterSimulationTest {
     }
 
     @Test
+    void aPowerFailureOfAllBrokersLosesNothingThatOneOfThemHasOnItsDisk() {
+        Seeds.forEach("cluster", 30, 1_000, seed -> new ClusterWorld(seed, 3).runWithPowerFailure());
+    }
+
+    @Test
     void sameSeedGivesSameHistory() {
         ClusterWorld one = new ClusterWorld(1, 3);
         one.run();

@@ -173,16 +173,32 @@ final class ClusterWorld {
     // ---- the run
 
     void run() {
-        for (ClusterBroker broker : brokers)
-            broker.start();
-        converge("all brokers take part", this::allTakePart);
-        createTopics();
-        runFor(500);
+        run(this::injectFaults);
+    }
+
+    /** Runs with one fault: all machines lose power, and only one has written everything to its disk by then. */
+    void runWithPowerFailure() {
+        run(() -> {
+            converge("all are in sync", invariants::areAllInSync);
+            faultInjector.failPowerOfAll();
+        });
+    }
+
+    private void injectFaults() {
         long until = nowMs() + seed.chaosMs();
         while (nowMs() < until) {
             faultInjector.next();
             runFor(20 + random.nextInt(400));
         }
+    }
+
+    private void run(Runnable withFaults) {
+        for (ClusterBroker broker : brokers)
+            broker.start();
+        converge("all brokers take part", this::allTakePart);
+        createTopics();
+        runFor(500);
+        withFaults.run();
         network.datagrams(NEVER, NEVER);
         faultInjector.end();
         if (remoteStorage != null)

@@ -30,6 +30,7 @@ final class FaultInjector {
     private static final int LIFE_LINE_MS = 50;
     private static final int MAX_IDLE_ROUNDS = 4;
     private static final int MAX_IDLE_PAUSE_MS = 500;
+    private static final int MAX_BOOT_MS = 3_000;
 
     private final ClusterWorld world;
     private final SeededRandomness random;
@@ -298,6 +299,17 @@ final class FaultInjector {
         if (!random.oneIn(3) || !mayCrash(all, false))
             return;
         world.brokers().forEach(each -> kill(each, kind));
+    }
+
+    /** Fails the power of all machines, one of which has just synced its disk. They return in any order. */
+    void failPowerOfAll() {
+        any().syncDisk();
+        List<ClusterBroker> down = new ArrayList<>(world.brokers());
+        down.forEach(each -> each.crash(CrashKind.POWER, false));
+        while (!down.isEmpty()) {
+            world.runFor(random.nextInt(MAX_BOOT_MS));
+            start(down.remove(/* index */ random.nextInt(down.size())));
+        }
     }
 
     // ---- the end

@@ -9,7 +9,15 @@ public final class SeedRunner implements LongConsumer {
         new ClusterWorld(seed, new ClusterProducers()).run();
     }
 
-    /** The same, with consumers that commit offsets. */
+    /** Three brokers that lose power together. */
+    public static final class OfPowerFailure implements LongConsumer {
+        @Override
+        public void accept(long seed) {
+            new ClusterWorld(seed, 3).runWithPowerFailure();
+        }
+    }
+
+    /** As {@link SeedRunner}, with consumers that commit offsets. */
     public static final class OfOffsets implements LongConsumer {
         @Override
         public void accept(long seed) {

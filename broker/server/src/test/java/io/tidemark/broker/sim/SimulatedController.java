@@ -7,6 +7,7 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.controller.call.LogEndReport;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.Decision;
 import io.tidemark.controller.decision.DecisionContext;
@@ -15,7 +16,9 @@ import io.tidemark.controller.decision.Sweep;
 import io.tidemark.controller.decision.partition.ControlledShutdownSweep;
 import io.tidemark.controller.decision.partition.FenceBrokerSweep;
 import io.tidemark.controller.decision.partition.RegisterBrokerSweep;
+import io.tidemark.controller.decision.partition.UncleanElectionSweep;
 import io.tidemark.controller.decision.partition.UnfenceSweep;
+import io.tidemark.controller.lifecycle.LogEndReports;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedShard;
 import java.util.ArrayList;
@@ -37,7 +40,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 final class SimulatedController {
     /** The kinds of sweeps for a broker; a later one takes precedence. */
     private enum Kind {
-        UNFENCE, HAND_OVER, FENCE, REGISTER
+        ELECT, UNFENCE, HAND_OVER, FENCE, REGISTER
     }
 
     /**
@@ -58,6 +61,7 @@ final class SimulatedController {
     private static final long CHECK_MS = 50;
     private static final long HAND_OVER_MS = 2_000;
     private static final int MAX_STEP_MS = 6;
+    private static final int NO_BROKER = -1;
 
     private final SimulatedShard shard;
     private final SeededRandomness random;
@@ -72,6 +76,7 @@ final class SimulatedController {
     /** The start of each controlled shutdown, by broker epoch. */
     private final Map<Long, Long> stoppingSinceMs = new HashMap<>();
     private final ClusterWorld world;
+    private final LogEndReports logEnds;
     private ClusterImage image = ClusterImage.EMPTY;
 
     SimulatedController(ClusterWorld world, SimulatedShard shard, SeededRandomness random,
@@ -80,6 +85,8 @@ final class SimulatedController {
         this.shard = shard;
         this.random = random;
         this.config = config;
+        logEnds = new LogEndReports(shard, world.scheduler.clock(), this::image,
+                () -> begin(Kind.ELECT, NO_BROKER, UncleanElectionSweep.ofAllTopics(), () -> {}));
         shard.schedule(CHECK_MS, this::checkSessions);
     }
 
@@ -122,7 +129,8 @@ final class SimulatedController {
         Set<Integer> leaving = sweeps.entrySet().stream()
                 .filter(each -> each.getValue().kind.compareTo(Kind.FENCE) >= 0)
                 .map(Map.Entry::getKey).collect(Collectors.toSet());
-        return new DecisionContext(0, random, config, leaving, new StepSize(1 + random.nextInt(2), 3));
+        return new DecisionContext(0, random, config, leaving, new StepSize(1 + random.nextInt(2), 3))
+                .with(logEnds);
     }
 
     /** Starts a sweep, unless another one of the same or higher precedence is in progress for that broker. */
@@ -186,11 +194,13 @@ final class SimulatedController {
      * @param wantsToStop whether it requests a controlled shutdown
      * @param mayStop is called if it leads no partition any more
      */
-    void heartbeat(int brokerId, long epoch, long endOffset, boolean wantsToStop, Runnable mayStop) {
+    void heartbeat(int brokerId, long epoch, long endOffset, LogEndReport report, boolean wantsToStop,
+            Runnable mayStop) {
         BrokerImage known = image.brokers().broker(brokerId);
         if (known == null || known.epoch() != epoch)
             return;
         lastHeardMs.put(brokerId, world.nowMs());
+        logEnds.onHeartbeat(known, report);
         if (wantsToStop)
             handOver(known, mayStop);
         else if (known.isFenced() && endOffset >= registeredAt.getOrDefault(brokerId, 0L))

@@ -19,6 +19,7 @@ import io.tidemark.controller.active.RunningSweeps.Running;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Refusal;
+import io.tidemark.controller.decision.ReportedLogEnds;
 import io.tidemark.controller.decision.Sweep;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,7 @@ public final class QuorumController implements QuorumListener {
     private final CommandQueue queue;
     private final RunningSweeps sweeps;
     private ClusterImage committed = ClusterImage.EMPTY;
+    private ReportedLogEnds logEnds = ReportedLogEnds.NONE;
     private Role role = new Standby();
     /** The last term in which this node proposed something. */
     private int lastClaimed;
@@ -82,6 +84,12 @@ public final class QuorumController implements QuorumListener {
     public void addActivationListener(ControllerActivationListener listener) {
         shard.requireOwner(this);
         activationListeners.add(listener);
+    }
+
+    /** Sets the reports that elections use from now on. */
+    public void use(ReportedLogEnds reported) {
+        shard.requireOwner(this);
+        logEnds = reported;
     }
 
     /** Returns the image of all committed records that this node has replayed. */
@@ -407,6 +415,6 @@ public final class QuorumController implements QuorumListener {
 
     private DecisionContext context() {
         return new DecisionContext(clock.wallMs(), randomness, config, sweeps.leaving(),
-                controllerLimits.stepSize());
+                controllerLimits.stepSize()).with(logEnds);
     }
 }

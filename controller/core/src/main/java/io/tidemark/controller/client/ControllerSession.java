@@ -12,6 +12,7 @@ import io.tidemark.common.wire.MalformedFrame;
 import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
+import io.tidemark.controller.call.LogEndField;
 import io.tidemark.controller.client.SessionState.Registered;
 import io.tidemark.controller.client.SessionState.Registering;
 import io.tidemark.controller.client.SessionState.Running;
@@ -376,6 +377,7 @@ final class ControllerSession {
                 .setWantFence(!ready || reporter.mustStayFenced())
                 .setWantShutDown(wantShutDown)
                 .setOfflineLogDirs(List.copyOf(offline));
+        LogEndField.add(request, logDirectoryStatus.logEnds());
         call.send(KafkaCall.HEARTBEAT.request(request), HEARTBEAT_TIMEOUT_MS, outcome -> {
             heartbeatLost = !(outcome instanceof Outcome.Answered);
             if (outcome instanceof Outcome.Answered<Message>(ForwardResponse response))

@@ -1,11 +1,13 @@
 package io.tidemark.controller.client;
 
 import io.tidemark.common.metadata.image.ReplicaDirectories;
+import io.tidemark.controller.call.LogEndReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /** The state of a broker's own log directories. Called on the broker's shard; must not block. */
 public interface LogDirectoryStatus {
@@ -79,4 +81,9 @@ public interface LogDirectoryStatus {
 
     /** Called when the controllers no longer rely on this broker's replica of a partition. */
     void forgetLostLog(TopicPartition partition);
+
+    /** The log ends for the next heartbeat; null if this broker never reports any. */
+    default @Nullable LogEndReport logEnds() {
+        return null;
+    }
 }

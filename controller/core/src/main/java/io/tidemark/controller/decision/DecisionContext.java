@@ -17,9 +17,10 @@ import java.util.Set;
  * @param stepSize the size of a sweep's steps
  * @param quota of the client that made the request
  * @param principal that the request is made for, such as User:alice; empty for the cluster itself
+ * @param logEnds for elections among replicas that may all lack records
  */
 public record DecisionContext(long nowMs, Randomness randomness, NodeConfig config, Set<Integer> leaving,
-        StepSize stepSize, PartitionQuota quota, String principal) {
+        StepSize stepSize, PartitionQuota quota, String principal, ReportedLogEnds logEnds) {
     public DecisionContext {
         leaving = Set.copyOf(leaving);
     }
@@ -27,7 +28,8 @@ public record DecisionContext(long nowMs, Randomness randomness, NodeConfig conf
     /** Creates a context of the cluster itself, without a quota. */
     public DecisionContext(long nowMs, Randomness randomness, NodeConfig config, Set<Integer> leaving,
             StepSize stepSize) {
-        this(nowMs, randomness, config, leaving, stepSize, PartitionQuota.UNLIMITED, "");
+        this(nowMs, randomness, config, leaving, stepSize, PartitionQuota.UNLIMITED, "",
+                ReportedLogEnds.NONE);
     }
 
     /** Creates a context with the default step size. */
@@ -37,12 +39,18 @@ public record DecisionContext(long nowMs, Randomness randomness, NodeConfig conf
 
     /** Returns the same context with the quota of a client. */
     public DecisionContext with(PartitionQuota ofClient) {
-        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, ofClient, principal);
+        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, ofClient, principal,
+                logEnds);
     }
 
     /** Returns the same context for a request of a principal. */
     public DecisionContext forPrincipal(String client) {
-        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, client);
+        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, client, logEnds);
+    }
+
+    /** Returns the same context with the reports of brokers. */
+    public DecisionContext with(ReportedLogEnds reported) {
+        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, reported);
     }
 
     /** Returns whether a broker can be elected, or added to an ISR by a leader. */

@@ -41,6 +41,8 @@ public final class BrokerLifecycle implements ControllerActivationListener {
     private final Registrations registrations;
     private final Heartbeats heartbeats;
     private final LeaderRebalance rebalance;
+    private final LogEndReports logEnds;
+    private boolean isElecting;
 
     /**
      * Creates the service of one controller; the caller adds it to the controller's activation listeners.
@@ -62,7 +64,8 @@ public final class BrokerLifecycle implements ControllerActivationListener {
                 new PortProbeQueue(port, config.listeners().interBroker()), former);
         registrations = new Registrations(clock, controller, tracker, sweeps, fencing,
                 new RegistrationRefusals(clock));
-        heartbeats = new Heartbeats(clock, controller, tracker, sweeps, fencing, registrations);
+        logEnds = new LogEndReports(shard, clock, controller::newest, this::electLeaders);
+        heartbeats = new Heartbeats(clock, controller, tracker, sweeps, fencing, registrations, logEnds);
         rebalance = new LeaderRebalance(shard, config, controller);
     }
 
@@ -72,9 +75,17 @@ public final class BrokerLifecycle implements ControllerActivationListener {
      */
     @Override
     public void onActive(int epoch, ClusterImage image) {
+        controller.use(logEnds);
         fencing.begin(image);
         controller.start(UncleanElectionSweep.ofAllTopics(), Set.of(), _ -> {});
         rebalance.begin();
+    }
+
+    private void electLeaders() {
+        if (isElecting)
+            return;
+        isElecting = true;
+        controller.start(UncleanElectionSweep.ofAllTopics(), Set.of(), _ -> isElecting = false);
     }
 
     @Override
@@ -82,6 +93,7 @@ public final class BrokerLifecycle implements ControllerActivationListener {
         rebalance.end();
         fencing.end();
         heartbeats.forget();
+        logEnds.forget();
         registrations.forget();
         sweeps.forget();
         tracker.endAll();

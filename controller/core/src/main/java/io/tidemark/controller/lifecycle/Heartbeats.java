@@ -7,6 +7,7 @@ import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Outcome.Answered;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.call.CallerConnection;
+import io.tidemark.controller.call.LogEndField;
 import io.tidemark.controller.decision.partition.ControlledShutdownSweep;
 import io.tidemark.controller.decision.partition.UnfenceSweep;
 import io.tidemark.controller.lifecycle.BrokerSweeps.Kind;
@@ -31,11 +32,13 @@ final class Heartbeats {
     private final BrokerSweeps sweeps;
     private final Fencing fencing;
     private final Registrations registrations;
+    private final LogEndReports logEnds;
     private final OfflineLogDirectories offlineLogDirectories;
     private final Map<Integer, Stopping> stopping = new HashMap<>();
 
     Heartbeats(Clock clock, QuorumController controller, BrokerHeartbeatTracker tracker, BrokerSweeps sweeps,
-            Fencing fencing, Registrations registrations) {
+            Fencing fencing, Registrations registrations, LogEndReports logEnds) {
+        this.logEnds = logEnds;
         this.clock = clock;
         this.controller = controller;
         this.tracker = tracker;
@@ -56,6 +59,7 @@ final class Heartbeats {
             response.setErrorCode(Errors.STALE_BROKER_EPOCH.code());
         } else {
             HeartbeatAction action = onContact(connection, broker, request, response);
+            logEnds.onHeartbeat(broker, LogEndField.read(request));
             startChange(broker, action);
             offlineLogDirectories.onHeartbeat(broker, request.offlineLogDirs());
             response.setIsFenced(broker.isFenced()).setShouldShutDown(action == HeartbeatAction.SHUT_DOWN);

@@ -85,6 +85,11 @@ public final class Partition {
         return role.registration();
     }
 
+    /** Whether a job truncates or replaces the log now, so that the registration is not applied yet. */
+    public boolean isLogHeld() {
+        return jobs.isLogHeld();
+    }
+
     /** The counts of its topic on this shard. */
     public TopicTraffic traffic() {
         return local.traffic;

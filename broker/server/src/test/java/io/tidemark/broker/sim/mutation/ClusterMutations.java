@@ -25,6 +25,11 @@ public final class ClusterMutations {
             "LAST_EPOCH = Short.MAX_VALUE - 1;", "LAST_EPOCH = 3;");
 
     private static final List<Mutation> OF_REPLICATION = List.of(
+            new Mutation("the last known leader leads although another replica has a longer log",
+                    SeedRunner.OfPowerFailure.class, 2,
+                    "io.tidemark.controller.decision.partition.LongestLogElection",
+                    "LogEnd own = endOf(last);",
+                    "LogEnd own = LogEnd.newBuilder().setFlushesEveryRecord(true).build();"),
             new Mutation("the high watermark goes one too far", SeedRunner.class, 0,
                     PARTITION + "HighWatermark", "local.log.advanceHighWatermark(replicated);",
                     "local.log.advanceHighWatermark(Math.min(replicated + 1, local.log.logEndOffset()));"),
@@ -64,7 +69,7 @@ public final class ClusterMutations {
                     SeedRunner.class, 15, PARTITION + "HighWatermark",
                     "committedIsr.size() < minInsync ||", ""),
             new Mutation("a follower does not report that its later log start offset is durable",
-                    SeedRunner.class, 14, PARTITION + "LogTrimming", "        onDurable.run();\n", ""),
+                    SeedRunner.class, 25, PARTITION + "LogTrimming", "        onDurable.run();\n", ""),
             new Mutation("a follower that has nothing to fetch never joins the ISR", SeedRunner.class, 12,
                     PARTITION + "Leader", "left = policy.withIdleJoiners(isr);", "left = isr;"));
 

@@ -5,11 +5,14 @@ import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.decision.DecisionContext;
+import io.tidemark.controller.decision.ReportedLogEnds;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the rules to the partitions of one image, for one decision or one step. Not thread-safe. */
 final class PartitionDecisions {
+    private final ClusterImage image;
+    private final ReportedLogEnds logEnds;
     private final ReplicaEligibility eligibility;
     private final TopicReplicationConfig.ByTopic configs;
 
@@ -18,6 +21,8 @@ final class PartitionDecisions {
     }
 
     PartitionDecisions(ClusterImage image, DecisionContext context, ReplicaEligibility eligibility) {
+        this.image = image;
+        this.logEnds = context.logEnds();
         this.eligibility = eligibility;
         configs = new TopicReplicationConfig.ByTopic(image, context.config());
     }
@@ -40,7 +45,10 @@ final class PartitionDecisions {
 
     /** Returns the change of that partition. */
     Change decide(TopicImage topic, int partition, PartitionImage was, RequestedChange requested) {
-        PartitionState state = new PartitionRules(eligibility, configs.of(topic)).apply(was, requested);
+        LongestLogElection longestLog = new LongestLogElection(image, eligibility, logEnds,
+                new ReportedLogEnds.Election(topic.id(), partition, was.leaderEpoch()));
+        PartitionState state = new PartitionRules(eligibility, configs.of(topic), longestLog).apply(was,
+                requested);
         int emptied = requested.lostLog() ? requested.uncleanReplica() : PartitionImage.NO_LEADER;
         return new Change(state, state.toRecord(was, topic.id(), partition, emptied));
     }

@@ -6,13 +6,15 @@ import io.tidemark.common.metadata.image.ReplicaDirectories;
 import io.tidemark.common.metadata.image.ReplicaFitness;
 
 /**
- * Computes the next state of one topic's partitions: the rules in the table of this package. Applying them to their own
+ * Computes the next state of a partition: the rules in the table of this package. Applying them to their own
  * result changes nothing more. Immutable.
  *
  * @param eligibility the brokers that may lead and be in sync
  * @param config the topic's replication configuration
+ * @param longestLog the election for the partition if no replica is known to have all records
  */
-record PartitionRules(ReplicaEligibility eligibility, TopicReplicationConfig config) {
+record PartitionRules(ReplicaEligibility eligibility, TopicReplicationConfig config,
+        LongestLogElection longestLog) {
     private static final int NO_LEADER = PartitionImage.NO_LEADER;
 
     /** Returns the next state. */
@@ -28,7 +30,7 @@ record PartitionRules(ReplicaEligibility eligibility, TopicReplicationConfig con
     }
 
     /**
-     * No member of the ISR may lead: an eligible leader replica is elected, or the last known leader, or any replica if
+     * No member of the ISR may lead: an eligible leader replica is elected, or the last known leader or a replica that continues its log, or any replica if
      * that is allowed.
      */
     private PartitionState withoutLeaderInSync(PartitionImage was, RequestedChange requested,
@@ -42,7 +44,8 @@ record PartitionRules(ReplicaEligibility eligibility, TopicReplicationConfig con
         }
         int last = lastKnownLeader(was, requested, assignment);
         if (isr.isEmpty() && elr.isEmpty() && last != NO_LEADER && eligibility.mayLead(was, last))
-            leader = last;
+            leader = longestLog.leader(was, assignment.replicas(), last,
+                    !requested.electUnclean() && !config.allowUncleanElection());
         else if (requested.electUnclean() || (isr.isEmpty() && config.allowUncleanElection()))
             leader = leaderAtAnyPrice(was, requested, assignment.replicas());
         return leader == NO_LEADER ? new PartitionState(assignment, isr, elr, NO_LEADER, last)

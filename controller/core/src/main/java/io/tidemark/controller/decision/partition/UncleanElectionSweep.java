@@ -10,7 +10,8 @@ import org.apache.kafka.common.Uuid;
 
 /**
  * Elects a leader for each partition that has none, after unclean.leader.election.enable was set for a topic, or for
- * all: where the configuration now allows it, a replica that may lack acknowledged records.
+ * all: where the configuration now allows it, a replica that may lack acknowledged records. It also ends
+ * the elections that have waited for reports of log ends.
  */
 public final class UncleanElectionSweep implements Sweep {
     private final Optional<Uuid> onlyTopic;

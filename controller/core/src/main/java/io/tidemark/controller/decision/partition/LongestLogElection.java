@@ -1,0 +1,96 @@
+package io.tidemark.controller.decision.partition;
+
+import io.tidemark.common.metadata.image.BrokerIds;
+import io.tidemark.common.metadata.image.BrokerImage;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.image.ReplicaDirectories;
+import io.tidemark.controller.call.EpochEnd;
+import io.tidemark.controller.call.LogEnd;
+import io.tidemark.controller.decision.ReportedLogEnds;
+import io.tidemark.controller.decision.ReportedLogEnds.Election;
+import java.util.Comparator;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the leader of a partition whose replicas may all have lost their last records: the last known leader, or the
+ * replica with the longest log among those that continue its log. A log that has diverged from it is never chosen,
+ * whatever its length, since the last known leader may have committed other records at the same offsets.
+ */
+record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, ReportedLogEnds reports,
+        Election election) {
+    private static final int NO_LEADER = PartitionImage.NO_LEADER;
+    private static final Comparator<LogEnd> BY_LENGTH = Comparator.comparingInt(LongestLogElection::lastEpoch)
+            .thenComparingLong(LogEnd::getEndOffset);
+
+    /**
+     * Returns the leader, or {@link PartitionImage#NO_LEADER} to wait for other replicas.
+     *
+     * @param last the last known leader, which may lead
+     * @param mayWait whether the partition may stay without a leader for a while
+     */
+    int leader(PartitionImage was, BrokerIds replicas, int last, boolean mayWait) {
+        LogEnd own = endOf(last);
+        if (replicas.size() == 1 || (own != null && own.getFlushesEveryRecord()))
+            return last;
+        if (own == null)
+            return mayWait && mayReport(last) && reports.await(election) ? NO_LEADER : last;
+        int longest = longest(was, replicas, last, own);
+        LogEnd best = Objects.requireNonNull(endOf(longest));
+        boolean mayImprove = replicas.stream().anyMatch(id -> mayBeLonger(was, id, own, best));
+        return mayImprove && mayWait && reports.await(election) ? NO_LEADER : longest;
+    }
+
+    /** Returns the replica with the longest log among those that may lead now. */
+    private int longest(PartitionImage was, BrokerIds replicas, int last, LogEnd own) {
+        int found = last;
+        LogEnd best = own;
+        for (int id : replicas.toArray()) {
+            LogEnd end = endOf(id);
+            if (end != null && !isLost(was, id) && eligibility.mayLead(was, id) && continues(end, own)
+                    && BY_LENGTH.compare(end, best) > 0) {
+                found = id;
+                best = end;
+            }
+        }
+        return found;
+    }
+
+    /** Returns whether a replica has not reported yet, or has a longer log and may not lead yet. */
+    private boolean mayBeLonger(PartitionImage was, int id, LogEnd own, LogEnd best) {
+        if (isLost(was, id))
+            return false;
+        LogEnd end = endOf(id);
+        return end == null ? mayReport(id) : continues(end, own) && BY_LENGTH.compare(end, best) > 0;
+    }
+
+    /** Returns whether a log has all records of another, and more: equal epochs and offsets imply equal records. */
+    private static boolean continues(LogEnd log, LogEnd other) {
+        if (log.getEndOffset() <= other.getEndOffset())
+            return false;
+        for (EpochEnd each : log.getEpochsList()) {
+            if (each.getLeaderEpoch() == lastEpoch(other))
+                return each.getEndOffset() >= other.getEndOffset();
+        }
+        return other.getEndOffset() == 0;
+    }
+
+    private static int lastEpoch(LogEnd log) {
+        return log.getEpochsCount() == 0 ? -1 : log.getEpochs(0).getLeaderEpoch();
+    }
+
+    private static boolean isLost(PartitionImage was, int id) {
+        return was.directory(id).equals(ReplicaDirectories.LOST);
+    }
+
+    private @Nullable LogEnd endOf(int id) {
+        BrokerImage broker = image.brokers().broker(id);
+        return broker == null ? null : reports.of(election, broker);
+    }
+
+    private boolean mayReport(int id) {
+        BrokerImage broker = image.brokers().broker(id);
+        return broker != null && reports.mayReport(broker);
+    }
+}

@@ -43,18 +43,13 @@ record AclList(List<AclBinding> acls) {
     }
 
     void printJson(JsonLines lines) {
+        record Line(String principal, String permission, String operation, String resourceType,
+                String resource, String pattern, String host) {}
         for (AclBinding each : acls)
-            lines.line(json -> {
-                json.writeStringField("principal", each.entry().principal());
-                json.writeStringField("permission", permission(each));
-                json.writeStringField("operation", AclNames.of(each.entry().operation()));
-                json.writeStringField("resourceType",
-                        AclNames.of(each.pattern().resourceType()));
-                json.writeStringField("resource", each.pattern().name());
-                json.writeStringField("pattern",
-                        each.pattern().patternType().name().toLowerCase(Locale.ROOT));
-                json.writeStringField("host", each.entry().host());
-            });
+            lines.write(new Line(each.entry().principal(), permission(each),
+                    AclNames.of(each.entry().operation()), AclNames.of(each.pattern().resourceType()),
+                    each.pattern().name(), each.pattern().patternType().name().toLowerCase(Locale.ROOT),
+                    each.entry().host()));
     }
 
     /** Returns the number of ACLs, such as "2 ACLs". */

@@ -1,6 +1,5 @@
 package io.tidemark.cli.balance;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.reassign.PlanView;
 import io.tidemark.cli.show.BrokerIdList;
 import io.tidemark.cli.show.ConsoleText;
@@ -10,10 +9,10 @@ import io.tidemark.cli.show.Table;
 import io.tidemark.common.balance.BalanceMove;
 import io.tidemark.common.balance.BalancePlan;
 import io.tidemark.common.balance.BrokerShare;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -90,37 +89,21 @@ final class BalanceView implements PlanView {
     /** Writes a line for each partition that moves, one for each broker, and one for the whole. */
     @Override
     public void printJson(JsonLines lines) {
+        record Move(String topic, int partition, long bytes, List<Integer> replicas,
+                List<Integer> newReplicas, String goal, String reason) {}
+        record Broker(int broker, int replicas, int newReplicas, int leaders, int newLeaders, long bytes,
+                long newBytes, long load, long newLoad) {}
+        record Total(long bytesToCopy, long estimatedMs) {}
         for (BalanceMove each : plan.moves())
-            lines.line(json -> {
-                json.writeStringField("topic", each.partition().topic());
-                json.writeNumberField("partition", each.partition().number());
-                json.writeNumberField("bytes", each.partition().bytes());
-                BrokerIdList.write(json, "replicas", each.partition().replicas());
-                BrokerIdList.write(json, "newReplicas", each.replicas());
-                json.writeStringField("goal", each.reason().goal().name().toLowerCase(Locale.ROOT));
-                json.writeStringField("reason", each.reason().text());
-            });
+            lines.write(new Move(each.partition().topic(), each.partition().number(),
+                    each.partition().bytes(), each.partition().replicas(), each.replicas(),
+                    each.reason().goal().name().toLowerCase(Locale.ROOT), each.reason().text()));
         for (int i = 0; i < plan.before().size(); i++) {
             BrokerShare before = plan.before().get(i);
             BrokerShare after = plan.after().get(i);
-            lines.line(json -> writeBroker(json, before, after));
+            lines.write(new Broker(before.broker(), before.replicas(), after.replicas(), before.leaders(),
+                    after.leaders(), before.bytes(), after.bytes(), before.load(), after.load()));
         }
-        lines.line(json -> {
-            json.writeNumberField("bytesToCopy", plan.bytesToCopy());
-            json.writeNumberField("estimatedMs", estimate().toMillis());
-        });
-    }
-
-    private static void writeBroker(JsonGenerator json, BrokerShare before, BrokerShare after)
-            throws IOException {
-        json.writeNumberField("broker", before.broker());
-        json.writeNumberField("replicas", before.replicas());
-        json.writeNumberField("newReplicas", after.replicas());
-        json.writeNumberField("leaders", before.leaders());
-        json.writeNumberField("newLeaders", after.leaders());
-        json.writeNumberField("bytes", before.bytes());
-        json.writeNumberField("newBytes", after.bytes());
-        json.writeNumberField("load", before.load());
-        json.writeNumberField("newLoad", after.load());
+        lines.write(new Total(plan.bytesToCopy(), estimate().toMillis()));
     }
 }

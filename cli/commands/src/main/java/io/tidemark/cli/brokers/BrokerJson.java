@@ -1,53 +1,38 @@
 package io.tidemark.cli.brokers;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.layout.BrokerStorage;
-import java.io.IOException;
+import io.tidemark.cli.show.JsonLines.Inline;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.OptionalLong;
-import org.apache.kafka.clients.admin.LogDirDescription;
+import org.jspecify.annotations.Nullable;
 
-/** Writes a broker as JSON. What a broker that does not answer would have said is null. */
-final class BrokerJson {
-    private BrokerJson() {}
+/** A broker in JSON. The sizes are null if it does not respond. */
+record BrokerJson(int broker, String state, @Nullable String rack, @Nullable String address, int leaders,
+        int replicas, int outOfSync, @Nullable Long bytes, OptionalLong usableBytes) {
+    record Directory(String path, boolean failed, int replicas, long bytes, OptionalLong totalBytes,
+            OptionalLong usableBytes) {}
 
-    static void write(BrokerSummary broker, JsonGenerator json) throws IOException {
-        json.writeNumberField("broker", broker.id());
-        json.writeStringField("state", broker.state().name().toLowerCase(Locale.ROOT));
-        json.writeStringField("rack", broker.rack());
-        json.writeStringField("address", broker.address());
-        json.writeNumberField("leaders", broker.leaders());
-        json.writeNumberField("replicas", broker.replicas());
-        json.writeNumberField("outOfSync", broker.outOfSync().size());
+    record WithDirectories(@Inline BrokerJson broker, List<Directory> directories) {}
+
+    static BrokerJson of(BrokerSummary broker) {
         BrokerStorage storage = broker.storage();
-        writeNumber(json, "bytes", storage == null ? OptionalLong.empty() : OptionalLong.of(storage.bytes()));
-        writeNumber(json, "usableBytes", storage == null ? OptionalLong.empty() : storage.usableBytes());
+        return new BrokerJson(broker.id(), broker.state().name().toLowerCase(Locale.ROOT), broker.rack(),
+                broker.address(), broker.leaders(), broker.replicas(), broker.outOfSync().size(),
+                storage == null ? null : (Long) storage.bytes(),
+                storage == null ? OptionalLong.empty() : storage.usableBytes());
     }
 
-    /** Writes the log directories as an array. */
-    static void writeDirectories(BrokerSummary broker, JsonGenerator json) throws IOException {
-        json.writeArrayFieldStart("directories");
+    static WithDirectories withDirectories(BrokerSummary broker) {
+        List<Directory> directories = new ArrayList<>();
         BrokerStorage storage = broker.storage();
-        if (storage != null) {
-            for (Map.Entry<String, LogDirDescription> each : storage.directories().entrySet()) {
-                json.writeStartObject();
-                json.writeStringField("path", each.getKey());
-                json.writeBooleanField("failed", each.getValue().error() != null);
-                json.writeNumberField("replicas", each.getValue().replicaInfos().size());
-                json.writeNumberField("bytes", BrokerStorage.bytes(each.getValue()));
-                writeNumber(json, "totalBytes", each.getValue().totalBytes());
-                writeNumber(json, "usableBytes", each.getValue().usableBytes());
-                json.writeEndObject();
-            }
-        }
-        json.writeEndArray();
-    }
-
-    private static void writeNumber(JsonGenerator json, String name, OptionalLong number) throws IOException {
-        if (number.isPresent())
-            json.writeNumberField(name, number.getAsLong());
-        else
-            json.writeNullField(name);
+        if (storage != null)
+            storage.directories()
+                    .forEach((path,
+                            each) -> directories.add(new Directory(path, each.error() != null,
+                                    each.replicaInfos().size(), BrokerStorage.bytes(each), each.totalBytes(),
+                                    each.usableBytes())));
+        return new WithDirectories(of(broker), directories);
     }
 }

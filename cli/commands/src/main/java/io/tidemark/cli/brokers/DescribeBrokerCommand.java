@@ -52,10 +52,7 @@ final class DescribeBrokerCommand implements Callable<Integer> {
         }
         PrintWriter out = spec.commandLine().getOut();
         if (json)
-            new JsonLines(out).line(fields -> {
-                BrokerJson.write(broker, fields);
-                BrokerJson.writeDirectories(broker, fields);
-            });
+            new JsonLines(out).write(BrokerJson.withDirectories(broker));
         else
             print(broker, out);
         return 0;

@@ -39,8 +39,7 @@ final class ListBrokersCommand implements Callable<Integer> {
         }
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            JsonLines lines = new JsonLines(out);
-            brokers.forEach(each -> lines.line(fields -> BrokerJson.write(each, fields)));
+            brokers.stream().map(BrokerJson::of).forEach(new JsonLines(out)::write);
             return 0;
         }
         Table table = new Table("BROKER", "STATE", "ADDRESS", "RACK", "LEADS", "REPLICAS", "OUT OF SYNC",

@@ -60,7 +60,7 @@ final class DescribeConfigsCommand implements Callable<Integer>, OptionHints {
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             JsonLines lines = new JsonLines(out);
-            shown.forEach(each -> lines.line(line -> ResourceConfigs.writeJson(line, chosen, each)));
+            shown.forEach(each -> lines.write(ResourceConfigs.json(chosen, each)));
         } else {
             print(chosen, shown, out);
         }

@@ -88,7 +88,6 @@ final class ListConfigsCommand implements Callable<Integer> {
 
     private void printJson(List<Setting> settings) {
         JsonLines lines = new JsonLines(spec.commandLine().getOut());
-        settings.forEach(
-                each -> lines.line(line -> ResourceConfigs.writeJson(line, each.resource(), each.entry())));
+        settings.forEach(each -> lines.write(ResourceConfigs.json(each.resource(), each.entry())));
     }
 }

@@ -1,10 +1,9 @@
 package io.tidemark.cli.configs;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.show.ConsoleText;
-import java.io.IOException;
+import io.tidemark.cli.show.JsonLines.Key;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -110,16 +109,11 @@ final class ResourceConfigs {
                         .findFirst().map(ConfigSynonym::value);
     }
 
-    /** Writes the fields of a setting. */
-    static void writeJson(JsonGenerator json, ConfigResource resource, ConfigEntry entry)
-            throws IOException {
-        json.writeStringField("type", resource.type().name());
-        json.writeStringField("resource", resource.name());
-        json.writeStringField("config", entry.name());
-        json.writeStringField("value", entry.isSensitive() ? null : entry.value());
-        json.writeStringField("source", entry.source().name());
-        json.writeStringField("default", ResourceConfigs.defaultValue(entry).orElse(null));
-        json.writeBooleanField("sensitive", entry.isSensitive());
-        json.writeBooleanField("needsRestart", entry.isReadOnly());
+    static Record json(ConfigResource resource, ConfigEntry entry) {
+        record Line(String type, String resource, String config, @Nullable String value, String source,
+                @Key("default") Optional<String> defaultValue, boolean sensitive, boolean needsRestart) {}
+        return new Line(resource.type().name(), resource.name(), entry.name(),
+                entry.isSensitive() ? null : entry.value(), entry.source().name(), defaultValue(entry),
+                entry.isSensitive(), entry.isReadOnly());
     }
 }

@@ -26,7 +26,7 @@ public interface RecordPrinter {
     /** Prints each record as a JSON object on a line. */
     static RecordPrinter json(PrintWriter out) {
         JsonLines lines = new JsonLines(out);
-        return record -> lines.line(json -> RecordJson.write(json, record));
+        return record -> lines.write(RecordJson.of(record));
     }
 
     private static String text(byte @Nullable [] bytes) {

@@ -6,6 +6,8 @@ import io.tidemark.cli.cluster.ClusterOptions;
 import io.tidemark.cli.elect.Election.Outcome;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.cli.show.PartitionJson;
 import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
 import java.util.List;
@@ -80,15 +82,11 @@ final class ElectPreferredCommand implements Callable<Integer> {
     }
 
     private void printJson(List<Outcome> outcomes) {
+        record Line(@Inline PartitionJson partition, int leaderBefore, int preferredLeader, boolean elected,
+                Optional<String> problem, boolean dryRun) {}
         JsonLines lines = new JsonLines(spec.commandLine().getOut());
-        outcomes.forEach(each -> lines.line(line -> {
-            line.writeStringField("topic", each.candidate().partition().topic());
-            line.writeNumberField("partition", each.candidate().partition().partition());
-            line.writeNumberField("leaderBefore", each.candidate().leader());
-            line.writeNumberField("preferredLeader", each.candidate().preferred());
-            line.writeBooleanField("elected", each.isElected());
-            line.writeStringField("problem", each.problem().orElse(null));
-            line.writeBooleanField("dryRun", dryRun);
-        }));
+        for (Outcome each : outcomes)
+            lines.write(new Line(PartitionJson.of(each.candidate().partition()), each.candidate().leader(),
+                    each.candidate().preferred(), each.isElected(), each.problem(), dryRun));
     }
 }

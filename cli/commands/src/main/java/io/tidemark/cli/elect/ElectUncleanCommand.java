@@ -4,13 +4,15 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ClusterOptions;
 import io.tidemark.cli.elect.Election.Outcome;
+import io.tidemark.cli.show.BrokerIdList;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.cli.show.PartitionJson;
 import io.tidemark.cli.show.Table;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
@@ -65,22 +67,16 @@ final class ElectUncleanCommand implements Callable<Integer> {
 
     private void print(List<Candidate> candidates) {
         if (json) {
+            record Line(@Inline PartitionJson partition, List<Integer> replicas,
+                    Collection<Integer> haveAllRecords) {}
             JsonLines lines = new JsonLines(spec.commandLine().getOut());
-            candidates.forEach(each -> lines.line(line -> {
-                line.writeStringField("topic", each.partition().topic());
-                line.writeNumberField("partition", each.partition().partition());
-                line.writeFieldName("replicas");
-                line.writeArray(ids(each).stream().mapToInt(Integer::intValue).toArray(), 0,
-                        ids(each).size());
-                line.writeFieldName("haveAllRecords");
-                line.writeArray(each.complete().stream().mapToInt(Integer::intValue).toArray(), 0,
-                        each.complete().size());
-            }));
+            candidates.forEach(each -> lines
+                    .write(new Line(PartitionJson.of(each.partition()), ids(each), each.complete())));
             return;
         }
         Table table = new Table("TOPIC", "PARTITION", "REPLICAS", "HAVE ALL RECORDS");
         candidates.forEach(each -> table.row(each.partition().topic(), each.partition().partition(),
-                list(ids(each)), list(each.complete())));
+                BrokerIdList.text(ids(each)), BrokerIdList.text(each.complete())));
         table.print(spec.commandLine().getOut(), "");
         if (candidates.isEmpty())
             spec.commandLine().getOut().println("Every partition has a leader");
@@ -88,10 +84,6 @@ final class ElectUncleanCommand implements Callable<Integer> {
 
     private static List<Integer> ids(Candidate candidate) {
         return candidate.info().replicas().stream().map(Node::id).toList();
-    }
-
-    private static String list(Collection<Integer> ids) {
-        return ids.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
     private void conclude(List<Outcome> outcomes) throws CommandException {

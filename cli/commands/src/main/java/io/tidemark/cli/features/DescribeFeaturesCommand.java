@@ -8,6 +8,7 @@ import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -54,11 +55,8 @@ final class DescribeFeaturesCommand implements Callable<Integer> {
     }
 
     private static void printJson(FeatureLevels features, JsonLines lines) {
-        features.level().forEach((name, level) -> lines.line(line -> {
-            line.writeStringField("feature", name);
-            line.writeNumberField("level", level);
-            line.writeObjectField("lowest", features.lowest().get(name));
-            line.writeObjectField("highest", features.highest().get(name));
-        }));
+        record Line(String feature, int level, @Nullable Integer lowest, @Nullable Integer highest) {}
+        features.level().forEach((name, level) -> lines
+                .write(new Line(name, level, features.lowest().get(name), features.highest().get(name))));
     }
 }

@@ -54,7 +54,7 @@ final class DescribeGroupCommand implements Callable<Integer> {
         }
         PrintWriter out = spec.commandLine().getOut();
         if (json)
-            printJson(group, agesMs, out);
+            new JsonLines(out).write(group.json(agesMs));
         else
             group.print(out, agesMs);
         String problem = group.problem();
@@ -73,9 +73,5 @@ final class DescribeGroupCommand implements Callable<Integer> {
             case Share(var group) -> DescribedShareGroup.read(clusterClient, group);
             case Streams(var group) -> DescribedStreamsGroup.read(clusterClient, group);
         };
-    }
-
-    private static void printJson(GroupView group, Map<TopicPartition, Long> agesMs, PrintWriter out) {
-        new JsonLines(out).line(json -> group.writeJson(json, agesMs));
     }
 }

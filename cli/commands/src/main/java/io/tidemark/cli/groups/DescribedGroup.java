@@ -1,6 +1,5 @@
 package io.tidemark.cli.groups;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.AvailableOffsets;
 import io.tidemark.cli.cluster.ClusterClient;
@@ -8,14 +7,17 @@ import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.groups.TimeLag.NextRecord;
 import io.tidemark.cli.groups.kind.KnownGroup;
 import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.cli.show.JsonLines.OmitNull;
+import io.tidemark.cli.show.PartitionJson;
 import io.tidemark.cli.show.Table;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.MemberDescription;
@@ -68,7 +70,7 @@ public record DescribedGroup(ConsumerGroupDescription group,
         return assignees;
     }
 
-    private static @Nullable Long offset(@Nullable OffsetAndMetadata committed) {
+    static @Nullable Long offset(@Nullable OffsetAndMetadata committed) {
         return committed == null ? null : (Long) committed.offset();
     }
 
@@ -120,53 +122,31 @@ public record DescribedGroup(ConsumerGroupDescription group,
     }
 
     @Override
-    public void writeJson(JsonGenerator json, Map<TopicPartition, Long> agesMs) throws IOException {
-        writeFields(json, agesMs);
-        json.writeArrayFieldStart("members");
-        for (MemberDescription each : group.members())
-            writeMember(json, each);
-        json.writeEndArray();
+    public Record json(Map<TopicPartition, Long> agesMs) {
+        record Member(String member, Optional<String> instance, String client, String host,
+                @OmitNull Optional<Integer> epoch) {}
+        record Group(@Inline Record summary, List<Member> members) {}
+        return new Group(
+                summaryJson(agesMs), group
+                        .members().stream().map(each -> new Member(each.consumerId(), each.groupInstanceId(),
+                                each.clientId(), GroupView.address(each.host()), each.memberEpoch()))
+                        .toList());
     }
 
-    /** Writes all fields but the members. */
-    void writeFields(JsonGenerator json, Map<TopicPartition, Long> agesMs) throws IOException {
-        json.writeStringField("group", group.groupId());
-        json.writeStringField("state", group.groupState().toString());
-        json.writeStringField("type", group.type().toString());
-        json.writeStringField("assignor", group.partitionAssignor());
-        if (group.groupEpoch().isPresent())
-            json.writeNumberField("epoch", group.groupEpoch().get());
-        if (group.targetAssignmentEpoch().isPresent())
-            json.writeNumberField("assignmentEpoch", group.targetAssignmentEpoch().get());
-        json.writeNumberField("lag", totalLag());
-        json.writeArrayFieldStart("partitions");
-        for (PartitionLag each : partitions)
-            writePartition(json, each, agesMs.get(each.partition()));
-        json.writeEndArray();
-    }
-
-    private static void writePartition(JsonGenerator json, PartitionLag partition, @Nullable Long ageMs)
-            throws IOException {
-        json.writeStartObject();
-        json.writeStringField("topic", partition.partition().topic());
-        json.writeNumberField("partition", partition.partition().partition());
-        GroupView.writeNumber(json, "committed", partition.committed());
-        GroupView.writeNumber(json, "end", partition.end());
-        GroupView.writeNumber(json, "lag", partition.lag());
-        GroupView.writeNumber(json, "behindMs", ageMs);
-        MemberDescription member = partition.member();
-        json.writeStringField("member", member == null ? null : member.consumerId());
-        json.writeEndObject();
-    }
-
-    private static void writeMember(JsonGenerator json, MemberDescription member) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("member", member.consumerId());
-        json.writeStringField("instance", member.groupInstanceId().orElse(null));
-        json.writeStringField("client", member.clientId());
-        json.writeStringField("host", GroupView.address(member.host()));
-        if (member.memberEpoch().isPresent())
-            json.writeNumberField("epoch", member.memberEpoch().get());
-        json.writeEndObject();
+    /** Returns all fields but the members. */
+    Record summaryJson(Map<TopicPartition, Long> agesMs) {
+        record Partition(@Inline PartitionJson partition, @Nullable Long committed, @Nullable Long end,
+                @Nullable Long lag, @Nullable Long behindMs, Optional<String> member) {}
+        record Summary(String group, String state, String type, String assignor,
+                @OmitNull Optional<Integer> epoch, @OmitNull Optional<Integer> assignmentEpoch, long lag,
+                List<Partition> partitions) {}
+        List<Partition> lags = partitions.stream()
+                .map(each -> new Partition(PartitionJson.of(each.partition()), each.committed(), each.end(),
+                        each.lag(), agesMs.get(each.partition()),
+                        Optional.ofNullable(each.member()).map(MemberDescription::consumerId)))
+                .toList();
+        return new Summary(group.groupId(), group.groupState().toString(), group.type().toString(),
+                group.partitionAssignor(), group.groupEpoch(), group.targetAssignmentEpoch(), totalLag(),
+                lags);
     }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.cli.groups;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.AvailableOffsets;
 import io.tidemark.cli.cluster.ClusterClient;
@@ -9,9 +8,10 @@ import io.tidemark.cli.groups.TimeLag.NextRecord;
 import io.tidemark.cli.groups.kind.RecordsInFlight;
 import io.tidemark.cli.groups.kind.ShareGroupOffsets;
 import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.cli.show.PartitionJson;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.status.SharePartitionStatus;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -142,67 +142,33 @@ record DescribedShareGroup(ShareGroupDescription group, List<SharedPartition> pa
     }
 
     @Override
-    public void writeJson(JsonGenerator json, Map<TopicPartition, Long> agesMs) throws IOException {
-        json.writeStringField("group", group.groupId());
-        json.writeStringField("state", group.groupState().toString());
-        json.writeStringField("type", "Share");
-        json.writeNumberField("epoch", group.groupEpoch());
-        json.writeNumberField("assignmentEpoch", group.targetAssignmentEpoch());
-        json.writeNumberField("lag", totalLag());
-        json.writeArrayFieldStart("partitions");
-        for (SharedPartition each : partitions)
-            writePartition(json, each, agesMs.get(each.partition()));
-        json.writeEndArray();
-        json.writeArrayFieldStart("members");
-        for (ShareMemberDescription each : group.members())
-            writeMember(json, each);
-        json.writeEndArray();
+    public Record json(Map<TopicPartition, Long> agesMs) {
+        record Partition(@Inline PartitionJson partition, @Nullable Long start, @Nullable Long end,
+                @Nullable Long lag, @Nullable Long behindMs, @Inline @Nullable Record inFlight) {}
+        record Member(String member, String client, String host, int epoch, List<PartitionJson> partitions) {}
+        record Group(String group, String state, String type, int epoch, int assignmentEpoch, long lag,
+                List<Partition> partitions, List<Member> members) {}
+        List<Partition> lags = partitions
+                .stream().map(each -> new Partition(PartitionJson.of(each.partition()), each.start(),
+                        each.end(), each.lag(), agesMs.get(each.partition()), inFlightJson(each.inFlight())))
+                .toList();
+        List<Member> members = group.members().stream()
+                .map(each -> new Member(each.consumerId(), each.clientId(), GroupView.address(each.host()),
+                        each.memberEpoch(),
+                        each.assignment().topicPartitions().stream().map(PartitionJson::of).toList()))
+                .toList();
+        return new Group(group.groupId(), group.groupState().toString(), "Share", group.groupEpoch(),
+                group.targetAssignmentEpoch(), totalLag(), lags, members);
     }
 
-    private static void writePartition(JsonGenerator json, SharedPartition partition, @Nullable Long ageMs)
-            throws IOException {
-        json.writeStartObject();
-        json.writeStringField("topic", partition.partition().topic());
-        json.writeNumberField("partition", partition.partition().partition());
-        GroupView.writeNumber(json, "start", partition.start());
-        GroupView.writeNumber(json, "end", partition.end());
-        GroupView.writeNumber(json, "lag", partition.lag());
-        GroupView.writeNumber(json, "behindMs", ageMs);
-        SharePartitionStatus status = partition.inFlight();
-        if (status != null)
-            writeInFlight(json, status);
-        json.writeEndObject();
-    }
-
-    private static void writeInFlight(JsonGenerator json, SharePartitionStatus status) throws IOException {
-        json.writeNumberField("acquired", status.getAcquired());
-        GroupView.writeNumber(json, "oldestAcquisitionMs",
-                status.hasOldestAcquisitionMs() ? (Long) status.getOldestAcquisitionMs() : null);
-        json.writeNumberField("available", status.getAvailable());
-        json.writeNumberField("backingOff", status.getBackingOff());
-        json.writeNumberField("acknowledged", status.getAcknowledged());
-        json.writeNumberField("archiving", status.getArchiving());
-        json.writeNumberField("archived", status.getArchived());
-        json.writeArrayFieldStart("deliveries");
-        for (long each : status.getDeliveriesList())
-            json.writeNumber(each);
-        json.writeEndArray();
-    }
-
-    private static void writeMember(JsonGenerator json, ShareMemberDescription member) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("member", member.consumerId());
-        json.writeStringField("client", member.clientId());
-        json.writeStringField("host", GroupView.address(member.host()));
-        json.writeNumberField("epoch", member.memberEpoch());
-        json.writeArrayFieldStart("partitions");
-        for (TopicPartition each : member.assignment().topicPartitions()) {
-            json.writeStartObject();
-            json.writeStringField("topic", each.topic());
-            json.writeNumberField("partition", each.partition());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+    private static @Nullable Record inFlightJson(@Nullable SharePartitionStatus status) {
+        record InFlight(long acquired, @Nullable Long oldestAcquisitionMs, long available, long backingOff,
+                long acknowledged, long archiving, long archived, List<? extends Number> deliveries) {}
+        if (status == null)
+            return null;
+        return new InFlight(status.getAcquired(),
+                status.hasOldestAcquisitionMs() ? (Long) status.getOldestAcquisitionMs() : null,
+                status.getAvailable(), status.getBackingOff(), status.getAcknowledged(),
+                status.getArchiving(), status.getArchived(), status.getDeliveriesList());
     }
 }

@@ -1,19 +1,19 @@
 package io.tidemark.cli.groups;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.groups.TimeLag.NextRecord;
 import io.tidemark.cli.groups.kind.StreamsTopics;
 import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Table;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -111,60 +111,36 @@ record DescribedStreamsGroup(StreamsGroupDescription group, StreamsTopics topics
     }
 
     @Override
-    public void writeJson(JsonGenerator json, Map<TopicPartition, Long> agesMs) throws IOException {
-        consumers.writeFields(json, agesMs);
-        json.writeNumberField("topologyEpoch", group.topologyEpoch());
-        writeNames(json, "missingTopics", topics.missing());
-        json.writeArrayFieldStart("subtopologies");
-        for (StreamsGroupSubtopologyDescription each : group.subtopologies()) {
-            json.writeStartObject();
-            json.writeStringField("subtopology", each.subtopologyId());
-            writeNames(json, "sourceTopics", each.sourceTopics());
-            writeNames(json, "repartitionSourceTopics", each.repartitionSourceTopics().keySet());
-            writeNames(json, "repartitionSinkTopics", each.repartitionSinkTopics());
-            writeNames(json, "changelogTopics", each.stateChangelogTopics().keySet());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeArrayFieldStart("members");
-        for (StreamsGroupMemberDescription each : group.members())
-            writeMember(json, each);
-        json.writeEndArray();
+    public Record json(Map<TopicPartition, Long> agesMs) {
+        record Subtopology(String subtopology, List<String> sourceTopics, Set<String> repartitionSourceTopics,
+                List<String> repartitionSinkTopics, Set<String> changelogTopics) {}
+        record Group(@Inline Record summary, int topologyEpoch, Collection<String> missingTopics,
+                List<Subtopology> subtopologies, List<Record> members) {}
+        List<Subtopology> subtopologies = group.subtopologies().stream()
+                .map(each -> new Subtopology(each.subtopologyId(), each.sourceTopics(),
+                        each.repartitionSourceTopics().keySet(), each.repartitionSinkTopics(),
+                        each.stateChangelogTopics().keySet()))
+                .toList();
+        return new Group(consumers.summaryJson(agesMs), group.topologyEpoch(), topics.missing(),
+                subtopologies, group.members().stream().map(DescribedStreamsGroup::json).toList());
     }
 
-    private static void writeNames(JsonGenerator json, String field, Collection<String> names)
-            throws IOException {
-        json.writeArrayFieldStart(field);
-        for (String each : names)
-            json.writeString(each);
-        json.writeEndArray();
+    private static Record json(StreamsGroupMemberDescription member) {
+        record Member(String member, Optional<String> instance, String client, String host, String process,
+                int epoch, int topologyEpoch, List<String> activeTasks, List<String> standbyTasks,
+                List<String> warmupTasks, List<String> activeTasksToCome) {}
+        StreamsGroupMemberAssignment tasks = member.assignment();
+        return new Member(member.memberId(), member.instanceId(), member.clientId(),
+                GroupView.address(member.clientHost()), member.processId(), member.memberEpoch(),
+                member.topologyEpoch(), taskIds(tasksByName(tasks.activeTasks())),
+                taskIds(tasksByName(tasks.standbyTasks())), taskIds(tasksByName(tasks.warmupTasks())),
+                taskIds(toCome(member)));
     }
 
-    private static void writeMember(JsonGenerator json, StreamsGroupMemberDescription member)
-            throws IOException {
-        json.writeStartObject();
-        json.writeStringField("member", member.memberId());
-        json.writeStringField("instance", member.instanceId().orElse(null));
-        json.writeStringField("client", member.clientId());
-        json.writeStringField("host", GroupView.address(member.clientHost()));
-        json.writeStringField("process", member.processId());
-        json.writeNumberField("epoch", member.memberEpoch());
-        json.writeNumberField("topologyEpoch", member.topologyEpoch());
-        writeTasks(json, "activeTasks", tasksByName(member.assignment().activeTasks()));
-        writeTasks(json, "standbyTasks", tasksByName(member.assignment().standbyTasks()));
-        writeTasks(json, "warmupTasks", tasksByName(member.assignment().warmupTasks()));
-        writeTasks(json, "activeTasksToCome", toCome(member));
-        json.writeEndObject();
-    }
-
-    /** Writes tasks by their ids, as Kafka Streams logs them: {@code 1_0} is task 0 of subtopology 1. */
-    private static void writeTasks(JsonGenerator json, String field, Map<String, Set<Integer>> tasks)
-            throws IOException {
-        json.writeArrayFieldStart(field);
-        for (Map.Entry<String, Set<Integer>> each : tasks.entrySet()) {
-            for (int partition : each.getValue())
-                json.writeString(each.getKey() + "_" + partition);
-        }
-        json.writeEndArray();
+    /** Returns the ids of tasks as Kafka Streams logs them: {@code 1_0} is task 0 of subtopology 1. */
+    private static List<String> taskIds(Map<String, Set<Integer>> tasks) {
+        List<String> ids = new ArrayList<>();
+        tasks.forEach((name, partitions) -> partitions.forEach(each -> ids.add(name + "_" + each)));
+        return ids;
     }
 }

@@ -1,9 +1,7 @@
 package io.tidemark.cli.groups;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.groups.TimeLag.NextRecord;
 import io.tidemark.cli.show.ConsoleText;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +20,8 @@ interface GroupView {
      */
     void print(PrintWriter out, Map<TopicPartition, Long> agesMs);
 
-    /** Writes the fields of a JSON object, with the same ages as {@link #print}. */
-    void writeJson(JsonGenerator json, Map<TopicPartition, Long> agesMs) throws IOException;
+    /** Returns the group for {@code --json}, with the same ages as {@link #print}. */
+    Record json(Map<TopicPartition, Long> agesMs);
 
     /** A sentence about what is missing in the output; null if it is complete. */
     default @Nullable String problem() {
@@ -42,13 +40,5 @@ interface GroupView {
     /** Removes the slash that Kafka puts before an address. */
     static String address(String host) {
         return host.startsWith("/") ? host.substring(1) : host;
-    }
-
-    /** Writes a number, or null if it is unknown. */
-    static void writeNumber(JsonGenerator json, String name, @Nullable Long number) throws IOException {
-        if (number == null)
-            json.writeNullField(name);
-        else
-            json.writeNumberField(name, number);
     }
 }

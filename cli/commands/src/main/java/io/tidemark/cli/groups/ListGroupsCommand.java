@@ -72,12 +72,9 @@ final class ListGroupsCommand implements Callable<Integer> {
     }
 
     private static void printJson(List<GroupListing> groups, JsonLines lines) {
-        groups.forEach(group -> lines.line(json -> {
-            json.writeStringField("group", group.groupId());
-            json.writeStringField("state", state(group));
-            json.writeStringField("type", type(group));
-            json.writeStringField("protocol", group.protocol());
-        }));
+        record Line(String group, String state, String type, String protocol) {}
+        groups.forEach(
+                each -> lines.write(new Line(each.groupId(), state(each), type(each), each.protocol())));
     }
 
     /** Unknown if an old broker does not report it. */

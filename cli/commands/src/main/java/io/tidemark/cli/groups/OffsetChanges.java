@@ -1,6 +1,8 @@
 package io.tidemark.cli.groups;
 
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.cli.show.PartitionJson;
 import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
 import java.util.Comparator;
@@ -47,16 +49,11 @@ record OffsetChanges(String group, List<TopicPartition> partitions,
 
     /** Prints a line for each partition; {@code dryRun} says whether anything has changed. */
     void printJson(PrintWriter out, boolean dryRun) {
+        record Line(String group, @Inline PartitionJson partition, @Nullable Long before,
+                @Nullable Long after, boolean dryRun) {}
         JsonLines lines = new JsonLines(out);
-        for (TopicPartition each : partitions) {
-            lines.line(json -> {
-                json.writeStringField("group", group);
-                json.writeStringField("topic", each.topic());
-                json.writeNumberField("partition", each.partition());
-                OffsetLines.writeOffset(json, "before", before.get(each));
-                OffsetLines.writeOffset(json, "after", after.get(each));
-                json.writeBooleanField("dryRun", dryRun);
-            });
-        }
+        for (TopicPartition each : partitions)
+            lines.write(new Line(group, PartitionJson.of(each), DescribedGroup.offset(before.get(each)),
+                    DescribedGroup.offset(after.get(each)), dryRun));
     }
 }

@@ -1,11 +1,12 @@
 package io.tidemark.cli.groups;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.cli.show.PartitionJson;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -31,23 +32,13 @@ final class OffsetLines {
     private OffsetLines() {}
 
     static void write(Map<TopicPartition, OffsetAndMetadata> offsets, PrintWriter out) {
+        record Line(@Inline PartitionJson partition, @Nullable Long offset) {}
         JsonLines lines = new JsonLines(out);
         offsets.entrySet().stream()
                 .sorted(Comparator.comparing((Map.Entry<TopicPartition, ?> each) -> each.getKey().topic())
                         .thenComparingInt(each -> each.getKey().partition()))
-                .forEach(each -> lines.line(json -> {
-                    json.writeStringField("topic", each.getKey().topic());
-                    json.writeNumberField("partition", each.getKey().partition());
-                    writeOffset(json, "offset", each.getValue());
-                }));
-    }
-
-    static void writeOffset(JsonGenerator json, String name, @Nullable OffsetAndMetadata offset)
-            throws IOException {
-        if (offset == null)
-            json.writeNullField(name);
-        else
-            json.writeNumberField(name, offset.offset());
+                .forEach(each -> lines.write(
+                        new Line(PartitionJson.of(each.getKey()), DescribedGroup.offset(each.getValue()))));
     }
 
     static Map<TopicPartition, Long> read(Path file) throws CommandException {

@@ -1,7 +1,7 @@
 package io.tidemark.cli.layout;
 
 /**
- * What a plan changes on one broker.
+ * What a plan changes on one broker; a line of {@code reassign plan --json}.
  *
  * @param replicas how many replicas it has before
  * @param gained how many it gets

@@ -1,12 +1,15 @@
 package io.tidemark.cli.layout;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.cli.show.PartitionJson;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,23 +45,13 @@ public final class PlanFile {
     }
 
     static void write(Writer writer, ReassignmentPlan plan) throws IOException {
-        try (JsonGenerator json = FACTORY.createGenerator(writer)) {
-            json.writeStartObject();
-            json.writeNumberField("version", VERSION);
-            json.writeArrayFieldStart("partitions");
-            for (PlannedMove move : plan.moves()) {
-                json.writeStartObject();
-                json.writeStringField("topic", move.partition().topic());
-                json.writeNumberField("partition", move.partition().partition());
-                json.writeArrayFieldStart("replicas");
-                for (int broker : move.to())
-                    json.writeNumber(broker);
-                json.writeEndArray();
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-            json.writeRaw('\n');
+        record Partition(@Inline PartitionJson partition, List<Integer> replicas) {}
+        record Plan(int version, List<Partition> partitions) {}
+        try {
+            new JsonLines(writer).write(new Plan(VERSION, plan.moves().stream()
+                    .map(each -> new Partition(PartitionJson.of(each.partition()), each.to())).toList()));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 

@@ -8,6 +8,7 @@ import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.perf.LoadGenerator.Load;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.SystemClock;
@@ -146,11 +147,9 @@ final class PerfConsumeCommand implements Callable<Integer> {
     private void print(MeasuredTopic topic, ReadMeasurement measurement) {
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            new JsonLines(out).line(fields -> {
-                fields.writeStringField("topic", topic.name());
-                measurement.total().writeJson(fields);
-                measurement.waits().writeJson(fields, "fetchWaitMs");
-            });
+            record Line(String topic, @Inline Record throughput, @Nullable Record fetchWaitMs) {}
+            new JsonLines(out)
+                    .write(new Line(topic.name(), measurement.total().json(), measurement.waits().json()));
         } else {
             out.println("Read " + measurement.total());
             Table table = Quantiles.table();

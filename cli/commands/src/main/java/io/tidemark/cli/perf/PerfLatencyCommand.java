@@ -7,6 +7,7 @@ import io.tidemark.cli.cluster.ClusterOptions;
 import io.tidemark.cli.perf.LoadGenerator.Load;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.SystemClock;
@@ -22,6 +23,7 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -138,12 +140,10 @@ final class PerfLatencyCommand implements Callable<Integer> {
     private void print(MeasuredTopic topic, Latencies latencies) {
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            new JsonLines(out).line(fields -> {
-                fields.writeStringField("topic", topic.name());
-                latencies.sent().writeJson(fields);
-                latencies.acknowledged().writeJson(fields, "acknowledgedMs");
-                latencies.read().writeJson(fields, "readMs");
-            });
+            record Line(String topic, @Inline Record throughput, @Nullable Record acknowledgedMs,
+                    @Nullable Record readMs) {}
+            new JsonLines(out).write(new Line(topic.name(), latencies.sent().json(),
+                    latencies.acknowledged().json(), latencies.read().json()));
         } else {
             out.println("Sent " + latencies.sent());
             Table table = Quantiles.table();

@@ -8,6 +8,7 @@ import io.tidemark.cli.perf.LoadGenerator.Load;
 import io.tidemark.cli.perf.LoadGenerator.Source;
 import io.tidemark.cli.produce.ProduceCommand.Codec;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.SystemClock;
@@ -151,11 +152,9 @@ final class PerfProduceCommand implements Callable<Integer> {
     private void print(MeasuredTopic topic, Written written) {
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            new JsonLines(out).line(fields -> {
-                fields.writeStringField("topic", topic.name());
-                written.throughput().writeJson(fields);
-                written.latency().writeJson(fields, "acknowledgedMs");
-            });
+            record Line(String topic, @Inline Record throughput, @Nullable Record acknowledgedMs) {}
+            new JsonLines(out)
+                    .write(new Line(topic.name(), written.throughput().json(), written.latency().json()));
         } else {
             out.println("Wrote " + written.throughput());
             Table table = Quantiles.table();

@@ -1,11 +1,10 @@
 package io.tidemark.cli.perf;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.show.Table;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 
 /** The number of latencies, and their quantiles in milliseconds. */
 record Quantiles(long count, double p50Ms, double p95Ms, double p99Ms, double p999Ms, double maxMs) {
@@ -33,18 +32,10 @@ record Quantiles(long count, double p50Ms, double p95Ms, double p99Ms, double p9
         return BigDecimal.valueOf(ms).setScale(ms < 100 ? 2 : 0, RoundingMode.HALF_UP);
     }
 
-    /** Writes an object with a field for each quantile; null if nothing was measured. */
-    void writeJson(JsonGenerator json, String name) throws IOException {
-        if (count == 0) {
-            json.writeNullField(name);
-            return;
-        }
-        json.writeObjectFieldStart(name);
-        json.writeNumberField("p50", p50Ms);
-        json.writeNumberField("p95", p95Ms);
-        json.writeNumberField("p99", p99Ms);
-        json.writeNumberField("p999", p999Ms);
-        json.writeNumberField("max", maxMs);
-        json.writeEndObject();
+    /** Returns the quantiles for {@code --json}; null if nothing was measured. */
+    @Nullable
+    Record json() {
+        record Milliseconds(double p50, double p95, double p99, double p999, double max) {}
+        return count == 0 ? null : new Milliseconds(p50Ms, p95Ms, p99Ms, p999Ms, maxMs);
     }
 }

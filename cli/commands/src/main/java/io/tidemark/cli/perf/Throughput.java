@@ -1,8 +1,6 @@
 package io.tidemark.cli.perf;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.show.ConsoleText;
-import java.io.IOException;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
@@ -45,11 +43,10 @@ record Throughput(long records, long bytes, long elapsedNanos) {
                 + rates();
     }
 
-    void writeJson(JsonGenerator json) throws IOException {
-        json.writeNumberField("records", records);
-        json.writeNumberField("bytes", bytes);
-        json.writeNumberField("elapsedMs", TimeUnit.NANOSECONDS.toMillis(elapsedNanos));
-        json.writeNumberField("recordsPerSecond", Math.round(recordsPerSecond()));
-        json.writeNumberField("megabytesPerSecond", Math.round(megabytesPerSecond() * 1_000) / 1_000.0);
+    Record json() {
+        record Rates(long records, long bytes, long elapsedMs, long recordsPerSecond,
+                double megabytesPerSecond) {}
+        return new Rates(records, bytes, TimeUnit.NANOSECONDS.toMillis(elapsedNanos),
+                Math.round(recordsPerSecond()), Math.round(megabytesPerSecond() * 1_000) / 1_000.0);
     }
 }

@@ -1,14 +1,14 @@
 package io.tidemark.cli.quorum;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ClusterOptions;
 import io.tidemark.cli.quorum.QuorumState.Member;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Table;
-import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ final class DescribeQuorumCommand implements Callable<Integer> {
         }
         PrintWriter out = spec.commandLine().getOut();
         if (json)
-            new JsonLines(out).line(fields -> write(quorum, fields));
+            new JsonLines(out).write(json(quorum));
         else
             print(quorum, out);
         return 0;
@@ -73,27 +73,16 @@ final class DescribeQuorumCommand implements Callable<Integer> {
         return member.directoryId().equals(Uuid.ZERO_UUID) ? null : member.directoryId().toString();
     }
 
-    private static void write(QuorumState quorum, JsonGenerator json) throws IOException {
-        json.writeNumberField("leader", quorum.leader());
-        json.writeNumberField("epoch", quorum.epoch());
-        json.writeNumberField("highWatermark", quorum.highWatermark());
-        json.writeNumberField("majority", QuorumState.majority(quorum.voters().size()));
-        json.writeNumberField("inContact", quorum.inContact());
-        json.writeNumberField("mayFail", quorum.mayFail());
-        json.writeArrayFieldStart("nodes");
-        for (Member each : quorum.members()) {
-            json.writeStartObject();
-            json.writeNumberField("node", each.id());
-            json.writeStringField("role", role(quorum, each));
-            json.writeNumberField("lag", each.lag());
-            if (each.silentMs().isPresent())
-                json.writeNumberField("silentMs", each.silentMs().getAsLong());
-            else
-                json.writeNullField("silentMs");
-            json.writeStringField("address", each.address().isEmpty() ? null : each.address());
-            json.writeStringField("directoryId", directory(each));
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+    private static Record json(QuorumState quorum) {
+        record Replica(int node, String role, long lag, OptionalLong silentMs, @Nullable String address,
+                @Nullable String directoryId) {}
+        record Quorum(int leader, long epoch, long highWatermark, int majority, long inContact, long mayFail,
+                List<Replica> nodes) {}
+        List<Replica> nodes = quorum
+                .members().stream().map(each -> new Replica(each.id(), role(quorum, each), each.lag(),
+                        each.silentMs(), each.address().isEmpty() ? null : each.address(), directory(each)))
+                .toList();
+        return new Quorum(quorum.leader(), quorum.epoch(), quorum.highWatermark(),
+                QuorumState.majority(quorum.voters().size()), quorum.inContact(), quorum.mayFail(), nodes);
     }
 }

@@ -5,6 +5,7 @@ import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ClusterOptions;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -87,11 +89,9 @@ final class ListQuotasCommand implements Callable<Integer> {
     }
 
     private static void printJson(List<Quota> quotas, PrintWriter out) {
+        record Line(@Inline Map<String, @Nullable String> entity, String quota, double value) {}
         JsonLines lines = new JsonLines(out);
-        quotas.forEach(each -> lines.line(line -> {
-            QuotaEntities.write(each.entity(), line);
-            line.writeStringField("quota", each.key());
-            line.writeNumberField("value", each.value());
-        }));
+        quotas.forEach(
+                each -> lines.write(new Line(QuotaEntities.json(each.entity()), each.key(), each.value())));
     }
 }

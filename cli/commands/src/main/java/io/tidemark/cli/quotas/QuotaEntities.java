@@ -1,15 +1,15 @@
 package io.tidemark.cli.quotas;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
+import org.jspecify.annotations.Nullable;
 
 /** Reads quotas, and describes whom they are for. */
 final class QuotaEntities {
@@ -58,11 +58,13 @@ final class QuotaEntities {
         return String.join(", ", parts);
     }
 
-    /** Writes the fields of an entity; null stands for the default of its type. */
-    static void write(ClientQuotaEntity entity, JsonGenerator line) throws IOException {
+    /** Returns the fields of an entity; null stands for the default of its type. */
+    static Map<String, @Nullable String> json(ClientQuotaEntity entity) {
+        Map<String, @Nullable String> fields = new LinkedHashMap<>();
         for (EntityKind kind : KINDS) {
             if (entity.entries().containsKey(kind.name()))
-                line.writeStringField(kind.field(), entity.entries().get(kind.name()));
+                fields.put(kind.field(), entity.entries().get(kind.name()));
         }
+        return fields;
     }
 }

@@ -1,16 +1,15 @@
 package io.tidemark.cli.quotas;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.NodeStatusResult;
 import io.tidemark.cli.health.Wording;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.OmitNull;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.ThrottledClient;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.Node;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The clients that exceed their quotas, by broker.
@@ -86,25 +86,18 @@ record ThrottledClients(Map<Integer, List<ThrottledClient>> clients, List<String
 
     void printJson(PrintWriter out) {
         JsonLines lines = new JsonLines(out);
-        clients.forEach((broker, ofBroker) -> ofBroker.forEach(each -> lines.line(line -> {
-            line.writeNumberField("broker", broker);
-            write(each, line);
-        })));
+        clients.forEach((broker, ofBroker) -> ofBroker.forEach(each -> lines.write(json(broker, each))));
     }
 
-    private static void write(ThrottledClient client, JsonGenerator line) throws IOException {
-        if (client.hasUser())
-            line.writeStringField("user", client.getUser());
-        if (client.hasClientId())
-            line.writeStringField("clientId", client.getClientId());
-        if (client.hasAddress())
-            line.writeStringField("address", client.getAddress());
-        line.writeStringField("quota", client.getQuota());
-        line.writeNumberField("limit", client.getLimit());
-        if (client.hasUsage())
-            line.writeNumberField("usage", client.getUsage());
-        line.writeNumberField("delayMs", client.getDelayMs());
-        line.writeNumberField("sinceMs", client.getSinceMs());
+    private static Record json(int broker, ThrottledClient client) {
+        record Line(int broker, @OmitNull @Nullable String user, @OmitNull @Nullable String clientId,
+                @OmitNull @Nullable String address, String quota, double limit,
+                @OmitNull @Nullable Double usage, long delayMs, long sinceMs) {}
+        return new Line(broker, client.hasUser() ? client.getUser() : null,
+                client.hasClientId() ? client.getClientId() : null,
+                client.hasAddress() ? client.getAddress() : null, client.getQuota(), client.getLimit(),
+                client.hasUsage() ? (Double) client.getUsage() : null, client.getDelayMs(),
+                client.getSinceMs());
     }
 
     /** Prints which brokers are missing; returns the exit code. */

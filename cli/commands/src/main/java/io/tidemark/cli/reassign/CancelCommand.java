@@ -5,6 +5,8 @@ import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ClusterOptions;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.cli.show.PartitionJson;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
@@ -60,12 +62,9 @@ final class CancelCommand implements Callable<Integer> {
 
     private void print(List<TopicPartition> partitions, PrintWriter out) {
         if (json) {
+            record Line(@Inline PartitionJson partition, boolean dryRun) {}
             JsonLines lines = new JsonLines(out);
-            partitions.forEach(each -> lines.line(fields -> {
-                fields.writeStringField("topic", each.topic());
-                fields.writeNumberField("partition", each.partition());
-                fields.writeBooleanField("dryRun", isDryRun);
-            }));
+            partitions.forEach(each -> lines.write(new Line(PartitionJson.of(each), isDryRun)));
         } else if (partitions.isEmpty()) {
             out.println("No partition is being moved");
         } else {

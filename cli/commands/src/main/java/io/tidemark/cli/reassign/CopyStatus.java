@@ -1,10 +1,7 @@
 package io.tidemark.cli.reassign;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.tidemark.cli.show.BrokerIdList;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.DataSize;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -58,19 +55,10 @@ record CopyStatus(int partitions, long bytesCopied, long bytesToGo, long bytesPe
         return time.toMinutes() > 0 ? time.toMinutes() + " min" : time.toSeconds() + " s";
     }
 
-    void writeJson(JsonGenerator json) throws IOException {
-        json.writeNumberField("partitions", partitions);
-        json.writeNumberField("bytesCopied", bytesCopied);
-        json.writeNumberField("bytesToGo", bytesToGo);
-        json.writeNumberField("bytesPerSecond", bytesPerSecond);
-        if (timeLeft.isPresent())
-            json.writeNumberField("timeLeftMs", timeLeft.get().toMillis());
-        else
-            json.writeNullField("timeLeftMs");
-        BrokerIdList.write(json, "absentBrokers", absentBrokers);
-        json.writeArrayFieldStart("leaderless");
-        for (String partition : leaderless)
-            json.writeString(partition);
-        json.writeEndArray();
+    Record json() {
+        record Line(int partitions, long bytesCopied, long bytesToGo, long bytesPerSecond,
+                Optional<Long> timeLeftMs, Set<Integer> absentBrokers, List<String> leaderless) {}
+        return new Line(partitions, bytesCopied, bytesToGo, bytesPerSecond, timeLeft.map(Duration::toMillis),
+                absentBrokers, leaderless);
     }
 }

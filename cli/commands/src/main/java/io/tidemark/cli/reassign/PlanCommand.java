@@ -52,7 +52,7 @@ final class PlanCommand implements Callable<Integer> {
         if (json) {
             JsonLines lines = new JsonLines(out);
             report.printJson(lines);
-            report.printBrokers(lines);
+            planned.changes(observed.layout()).forEach(lines::write);
         } else if (planned.isEmpty()) {
             out.println("Nothing has to move");
         } else {

@@ -292,13 +292,10 @@ public final class PlanExecution {
     }
 
     private boolean finish(String sentence, int partitions, int cancelled) {
+        record Outcome(int partitions, int cancelled, boolean dryRun, boolean detached) {}
         if (options.isJson())
-            new JsonLines(out).line(json -> {
-                json.writeNumberField("partitions", partitions);
-                json.writeNumberField("cancelled", cancelled);
-                json.writeBooleanField("dryRun", options.isDryRun());
-                json.writeBooleanField("detached", options.isDetached());
-            });
+            new JsonLines(out)
+                    .write(new Outcome(partitions, cancelled, options.isDryRun(), options.isDetached()));
         else
             out.println(sentence);
         return cancelled == 0;

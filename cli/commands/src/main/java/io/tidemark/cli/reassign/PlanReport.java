@@ -8,8 +8,11 @@ import io.tidemark.cli.show.BrokerIdList;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.DataSize;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.cli.show.PartitionJson;
 import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
+import java.util.List;
 
 /** Shows a plan: what each broker gains and loses, and the partitions that move. */
 final class PlanReport implements PlanView {
@@ -49,31 +52,12 @@ final class PlanReport implements PlanView {
                 DataSize.format(plan.bytesToCopy()));
     }
 
-    /** Writes a line for each broker. */
-    void printBrokers(JsonLines lines) {
-        for (BrokerChange each : plan.changes(layout))
-            lines.line(json -> {
-                json.writeNumberField("broker", each.broker());
-                json.writeNumberField("replicas", each.replicas());
-                json.writeNumberField("gained", each.gained());
-                json.writeNumberField("lost", each.lost());
-                json.writeNumberField("bytesIn", each.bytesIn());
-                json.writeNumberField("bytesOut", each.bytesOut());
-                json.writeNumberField("leaders", each.leaders());
-                json.writeNumberField("newLeaders", each.newLeaders());
-            });
-    }
-
     /** Writes a line for each partition that moves. */
     @Override
     public void printJson(JsonLines lines) {
+        record Line(@Inline PartitionJson partition, long bytes, List<Integer> replicas,
+                List<Integer> newReplicas) {}
         for (PlannedMove each : plan.moves())
-            lines.line(json -> {
-                json.writeStringField("topic", each.partition().topic());
-                json.writeNumberField("partition", each.partition().partition());
-                json.writeNumberField("bytes", each.bytes());
-                BrokerIdList.write(json, "replicas", each.from());
-                BrokerIdList.write(json, "newReplicas", each.to());
-            });
+            lines.write(new Line(PartitionJson.of(each.partition()), each.bytes(), each.from(), each.to()));
     }
 }

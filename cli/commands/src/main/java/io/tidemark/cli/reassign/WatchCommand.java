@@ -86,7 +86,7 @@ final class WatchCommand implements Callable<Integer> {
     }
 
     private static void print(CopyStatus status, PrintWriter out) {
-        new JsonLines(out).line(status::writeJson);
+        new JsonLines(out).write(status.json());
         out.flush();
     }
 }

@@ -1,56 +1,33 @@
 package io.tidemark.cli.record;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes records as JSON, with the fields {@code partition}, {@code offset}, {@code timestamp} (ms), {@code key},
- * {@code value}, and {@code headers}, an array of {@code name} and {@code value}. Bytes that are not valid UTF-8 are in
- * base64, in a field whose name ends in {@code Base64}.
+ * A record in JSON, as {@code consume} prints it and {@code produce} reads it.
+ *
+ * @param timestamp in milliseconds; null if the record has none
  */
-public final class RecordJson {
-    static final String BASE64 = "Base64";
+public record RecordJson(int partition, long offset, @Nullable Long timestamp, @Nullable ByteBuffer key,
+        @Nullable ByteBuffer value, List<HeaderJson> headers) {
+    public record HeaderJson(String name, @Nullable ByteBuffer value) {}
 
-    private RecordJson() {}
-
-    /** Writes the fields of a record. */
-    public static void write(JsonGenerator json, ConsumerRecord<byte[], byte[]> record) throws IOException {
-        json.writeNumberField("partition", record.partition());
-        json.writeNumberField("offset", record.offset());
-        if (record.timestampType() == TimestampType.NO_TIMESTAMP_TYPE || record.timestamp() < 0)
-            json.writeNullField("timestamp");
-        else
-            json.writeNumberField("timestamp", record.timestamp());
-        writeBytes(json, "key", record.key());
-        writeBytes(json, "value", record.value());
-        json.writeArrayFieldStart("headers");
-        for (Header header : record.headers()) {
-            json.writeStartObject();
-            json.writeStringField("name", header.key());
-            writeBytes(json, "value", header.value());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+    public static RecordJson of(ConsumerRecord<byte[], byte[]> record) {
+        List<HeaderJson> headers = new ArrayList<>();
+        for (Header each : record.headers()) headers.add(new HeaderJson(each.key(), wrap(each.value())));
+        boolean hasTimestamp = record.timestampType() != TimestampType.NO_TIMESTAMP_TYPE
+                && record.timestamp() >= 0;
+        return new RecordJson(record.partition(), record.offset(),
+                hasTimestamp ? (Long) record.timestamp() : null, wrap(record.key()), wrap(record.value()),
+                headers);
     }
 
-    private static void writeBytes(JsonGenerator json, String name, byte @Nullable [] bytes)
-            throws IOException {
-        if (bytes == null) {
-            json.writeNullField(name);
-            return;
-        }
-        try {
-            json.writeStringField(name,
-                    StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
-        } catch (CharacterCodingException noText) {
-            json.writeBinaryField(name + BASE64, bytes);
-        }
+    private static @Nullable ByteBuffer wrap(byte @Nullable [] bytes) {
+        return bytes == null ? null : ByteBuffer.wrap(bytes);
     }
 }

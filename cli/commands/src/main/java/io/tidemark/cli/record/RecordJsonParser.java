@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonEOFException;
+import io.tidemark.cli.show.JsonLines;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -69,8 +70,8 @@ public final class RecordJsonParser {
 
     private void readField(String name, JsonToken token) throws IOException, MalformedLine {
         switch (name) {
-            case "key", "key" + RecordJson.BASE64 -> key = bytes(name);
-            case "value", "value" + RecordJson.BASE64 -> value = bytes(name);
+            case "key", "key" + JsonLines.BASE64 -> key = bytes(name);
+            case "value", "value" + JsonLines.BASE64 -> value = bytes(name);
             case "partition" ->
                 partition = token == JsonToken.VALUE_NULL ? null : (Integer) json.getIntValue();
             case "timestamp" -> timestamp = token == JsonToken.VALUE_NULL ? null : (Long) json.getLongValue();
@@ -124,7 +125,7 @@ public final class RecordJsonParser {
             return null;
         if (token != JsonToken.VALUE_STRING)
             return jsonText();
-        return name.endsWith(RecordJson.BASE64) ? json.getBinaryValue()
+        return name.endsWith(JsonLines.BASE64) ? json.getBinaryValue()
                 : json.getText().getBytes(StandardCharsets.UTF_8);
     }
 

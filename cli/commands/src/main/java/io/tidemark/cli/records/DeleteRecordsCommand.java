@@ -133,15 +133,12 @@ final class DeleteRecordsCommand implements Callable<Integer> {
     private void print(List<Deletion> deletions) {
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
+            record Line(String topic, int partition, long firstOffsetBefore, long firstOffsetAfter,
+                    long records, boolean dryRun) {}
             JsonLines lines = new JsonLines(out);
-            deletions.forEach(each -> lines.line(line -> {
-                line.writeStringField("topic", topic);
-                line.writeNumberField("partition", each.partition());
-                line.writeNumberField("firstOffsetBefore", each.first());
-                line.writeNumberField("firstOffsetAfter", Math.max(each.first(), each.before()));
-                line.writeNumberField("records", each.records());
-                line.writeBooleanField("dryRun", dryRun);
-            }));
+            for (Deletion each : deletions)
+                lines.write(new Line(topic, each.partition(), each.first(),
+                        Math.max(each.first(), each.before()), each.records(), dryRun));
             return;
         }
         out.println("%s %s of '%s':".formatted(dryRun ? "This would delete" : "Deleted", total(deletions),

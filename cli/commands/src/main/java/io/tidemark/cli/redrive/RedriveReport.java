@@ -3,6 +3,8 @@ package io.tidemark.cli.redrive;
 import io.tidemark.cli.health.Wording;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.cli.show.PartitionJson;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.Clock;
@@ -104,21 +106,15 @@ final class RedriveReport {
 
     private void print(ConsumerRecord<byte[], byte[]> record, @Nullable DeadLetter letter,
             @Nullable String problem) {
+        record Origin(@Inline PartitionJson partition, long offset, long deliveries, String reason) {}
+        record Line(String deadLetter, long timestamp, @Inline @Nullable Origin origin,
+                @Nullable String problem, boolean sent) {}
         if (json == null)
             return;
-        json.line(line -> {
-            line.writeStringField("deadLetter", place(record).toString());
-            line.writeNumberField("timestamp", record.timestamp());
-            if (letter != null) {
-                line.writeStringField("topic", letter.origin().partition().topic());
-                line.writeNumberField("partition", letter.origin().partition().partition());
-                line.writeNumberField("offset", letter.origin().offset());
-                line.writeNumberField("deliveries", letter.deliveries());
-                line.writeStringField("reason", letter.reason());
-            }
-            line.writeStringField("problem", problem);
-            line.writeBooleanField("sent", !dryRun && problem == null);
-        });
+        Origin origin = letter == null ? null : new Origin(PartitionJson.of(letter.origin().partition()),
+                letter.origin().offset(), letter.deliveries(), letter.reason());
+        json.write(new Line(place(record).toString(), record.timestamp(), origin, problem,
+                !dryRun && problem == null));
     }
 
     /** Prints the counts for people. */

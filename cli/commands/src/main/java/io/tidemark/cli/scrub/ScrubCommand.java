@@ -65,7 +65,7 @@ public final class ScrubCommand implements Callable<Integer> {
         }
         ScrubReport report = new ScrubReport(scrub);
         if (json)
-            new JsonLines(spec.commandLine().getOut()).line(report::write);
+            new JsonLines(spec.commandLine().getOut()).write(report.json());
         else
             report.print(spec.commandLine().getOut());
         return report.exitCode();

@@ -1,13 +1,13 @@
 package io.tidemark.cli.scrub;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.DataSize;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.status.DamagedReplica;
 import io.tidemark.common.status.ScrubStatus;
-import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Shows the result of a scrub. */
 final class ScrubReport {
@@ -64,35 +64,20 @@ final class ScrubReport {
                         + "'tidemark records delete' removes everything up to there.");
     }
 
-    void write(JsonGenerator json) throws IOException {
-        json.writeBooleanField("ok", exitCode() == HEALED);
-        json.writeArrayFieldStart("brokers");
-        for (NodeScrub each : scrub.nodes())
-            write(json, each);
-        json.writeEndArray();
+    Record json() {
+        record Scrub(boolean ok, List<Record> brokers) {}
+        return new Scrub(exitCode() == HEALED, scrub.nodes().stream().map(ScrubReport::json).toList());
     }
 
-    private static void write(JsonGenerator json, NodeScrub node) throws IOException {
+    private static Record json(NodeScrub node) {
+        record Damage(String topic, int partition, long sinceMs) {}
+        record Broker(int broker, boolean done, @Nullable String problem, long logs, long logsRead,
+                long bytesRead, long found, long repaired, int damagedCount, List<Damage> damaged) {}
         ScrubStatus status = node.status() == null ? ScrubStatus.getDefaultInstance() : node.status();
-        json.writeStartObject();
-        json.writeNumberField("broker", node.brokerId());
-        json.writeBooleanField("done", node.isDone());
-        json.writeStringField("problem", node.problem());
-        json.writeNumberField("logs", status.getLogs());
-        json.writeNumberField("logsRead", status.getLogsRead());
-        json.writeNumberField("bytesRead", status.getBytesRead());
-        json.writeNumberField("found", status.getFound());
-        json.writeNumberField("repaired", status.getHealed());
-        json.writeNumberField("damagedCount", node.damagedCount());
-        json.writeArrayFieldStart("damaged");
-        for (DamagedReplica each : node.damaged()) {
-            json.writeStartObject();
-            json.writeStringField("topic", each.getTopic());
-            json.writeNumberField("partition", each.getPartition());
-            json.writeNumberField("sinceMs", each.getSinceMs());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+        List<Damage> damaged = node.damaged().stream()
+                .map(each -> new Damage(each.getTopic(), each.getPartition(), each.getSinceMs())).toList();
+        return new Broker(node.brokerId(), node.isDone(), node.problem(), status.getLogs(),
+                status.getLogsRead(), status.getBytesRead(), status.getFound(), status.getHealed(),
+                node.damagedCount(), damaged);
     }
 }

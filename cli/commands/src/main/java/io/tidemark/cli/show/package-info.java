@@ -1,5 +1,5 @@
 /**
- * Formats the output of commands: tables for people, one JSON object per line for programs. Text from a cluster is
+ * Formats the output of commands: tables for people, records as JSON lines for programs. Text from a cluster is
  * untrusted, so tables replace control characters. Owned by a command's main thread.
  */
 @NullMarked

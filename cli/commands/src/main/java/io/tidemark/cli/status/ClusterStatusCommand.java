@@ -53,7 +53,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
         List<HealthFinding> findings = diagnosis.findings();
         PrintWriter out = spec.commandLine().getOut();
         if (json)
-            new JsonLines(out).line(new StatusJson(cluster, diagnosis, findings)::write);
+            new JsonLines(out).write(StatusJson.of(cluster, diagnosis, findings));
         else
             new StatusText(cluster, diagnosis, findings).print(out);
         return HealthFinding.isWell(findings) ? 0 : 1;

@@ -57,13 +57,11 @@ public final class ExplainCommand implements Callable<Integer> {
 
     private void print(Explanation explanation, PrintWriter out) {
         if (json) {
-            new JsonLines(out).line(generator -> {
-                generator.writeStringField("about", kind.toString());
-                generator.writeStringField("name", name == null ? "" : name);
-                generator.writeBooleanField("well", explanation.isWell());
-                generator.writeStringField("facts", explanation.isWell() ? explanation.facts() : null);
-                FindingOutput.write(generator, explanation.findings());
-            });
+            record Line(String about, String name, boolean well, @Nullable String facts,
+                    List<Record> findings) {}
+            new JsonLines(out).write(new Line(kind.toString(), name == null ? "" : name, explanation.isWell(),
+                    explanation.isWell() ? explanation.facts() : null,
+                    explanation.findings().stream().map(FindingOutput::json).toList()));
             return;
         }
         if (explanation.isWell())

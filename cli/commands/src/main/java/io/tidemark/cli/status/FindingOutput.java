@@ -1,14 +1,14 @@
 package io.tidemark.cli.status;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.health.HealthFinding;
 import io.tidemark.cli.health.Severity;
 import io.tidemark.cli.show.Colour;
 import io.tidemark.cli.show.ConsoleText;
-import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Prints findings. */
 final class FindingOutput {
@@ -41,33 +41,13 @@ final class FindingOutput {
         };
     }
 
-    /** Writes the field {@code findings}. */
-    static void write(JsonGenerator json, List<HealthFinding> findings) throws IOException {
-        json.writeArrayFieldStart("findings");
-        for (HealthFinding each : findings)
-            write(json, each);
-        json.writeEndArray();
-    }
-
-    private static void write(JsonGenerator json, HealthFinding finding) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("code", finding.code());
-        json.writeStringField("severity", name(finding.severity()));
-        json.writeStringField("about", finding.subject().kind().toString());
-        json.writeStringField("name", finding.subject().name());
-        StatusJson.writeNumber(json, "sinceMs", finding.sinceMs());
-        json.writeStringField("problem", finding.problem());
-        json.writeStringField("cause", finding.cause());
-        json.writeStringField("remedy", finding.remedy());
-        json.writeArrayFieldStart("brokers");
-        for (int id : finding.brokers())
-            json.writeNumber(id);
-        json.writeEndArray();
-        json.writeNumberField("partitions", finding.partitions().count());
-        json.writeArrayFieldStart("partitionExamples");
-        for (String name : finding.partitions().examples())
-            json.writeString(name);
-        json.writeEndArray();
-        json.writeEndObject();
+    static Record json(HealthFinding finding) {
+        record Finding(String code, String severity, String about, String name, @Nullable Long sinceMs,
+                String problem, String cause, String remedy, Collection<Integer> brokers, long partitions,
+                List<String> partitionExamples) {}
+        return new Finding(finding.code(), name(finding.severity()), finding.subject().kind().toString(),
+                finding.subject().name(), finding.sinceMs(), finding.problem(), finding.cause(),
+                finding.remedy(), finding.brokers(), finding.partitions().count(),
+                finding.partitions().examples());
     }
 }

@@ -53,7 +53,7 @@ final class DescribeTopicsCommand implements Callable<Integer> {
         String gap = "";
         for (DescribedTopic topic : topics) {
             if (json) {
-                lines.line(topic::writeJson);
+                lines.write(topic.json());
             } else {
                 out.print(gap);
                 topic.print(out);

@@ -1,15 +1,16 @@
 package io.tidemark.cli.topics;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.show.BrokerIdList;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.Table;
-import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.jspecify.annotations.Nullable;
 
 /** A topic with its partitions and configs. */
 record DescribedTopic(TopicDescription topic, List<ConfigEntry> configs) {
@@ -32,31 +33,20 @@ record DescribedTopic(TopicDescription topic, List<ConfigEntry> configs) {
         settings.print(out, "  ");
     }
 
-    void writeJson(JsonGenerator json) throws IOException {
-        json.writeStringField("topic", topic.name());
-        json.writeStringField("id", topic.topicId().toString());
-        json.writeBooleanField("internal", topic.isInternal());
-        json.writeArrayFieldStart("partitions");
-        for (TopicPartitionInfo each : topic.partitions())
-            writePartition(json, each);
-        json.writeEndArray();
-        json.writeObjectFieldStart("configs");
-        for (ConfigEntry each : configs)
-            json.writeStringField(each.name(), each.value());
-        json.writeEndObject();
-    }
-
-    private static void writePartition(JsonGenerator json, TopicPartitionInfo partition) throws IOException {
-        json.writeStartObject();
-        json.writeNumberField("partition", partition.partition());
-        if (TopicSummary.hasLeader(partition))
-            json.writeNumberField("leader", partition.leader().id());
-        else
-            json.writeNullField("leader");
-        BrokerIdList.write(json, "replicas", TopicSummary.ids(partition.replicas()));
-        BrokerIdList.write(json, "isr", TopicSummary.ids(partition.isr()));
-        BrokerIdList.write(json, "outOfSync", TopicSummary.outOfSync(partition));
-        json.writeEndObject();
+    Record json() {
+        record Partition(int partition, @Nullable Integer leader, List<Integer> replicas, List<Integer> isr,
+                List<Integer> outOfSync) {}
+        record Line(String topic, String id, boolean internal, List<Partition> partitions,
+                Map<String, String> configs) {}
+        List<Partition> partitions = topic.partitions().stream()
+                .map(each -> new Partition(each.partition(),
+                        TopicSummary.hasLeader(each) ? (Integer) each.leader().id() : null,
+                        TopicSummary.ids(each.replicas()), TopicSummary.ids(each.isr()),
+                        TopicSummary.outOfSync(each)))
+                .toList();
+        Map<String, String> values = new LinkedHashMap<>();
+        configs.forEach(each -> values.put(each.name(), each.value()));
+        return new Line(topic.name(), topic.topicId().toString(), topic.isInternal(), partitions, values);
     }
 
     private static String shownValue(ConfigEntry entry) {

@@ -46,7 +46,7 @@ final class ListTopicsCommand implements Callable<Integer> {
         }
         PrintWriter out = spec.commandLine().getOut();
         if (json)
-            printJson(topics, new JsonLines(out));
+            topics.forEach(new JsonLines(out)::write);
         else
             print(topics, out);
         freshness.require();
@@ -60,14 +60,14 @@ final class ListTopicsCommand implements Callable<Integer> {
         return clusterClient
                 .await(clusterClient.admin().describeTopics(TopicCollection.ofTopicNames(names))
                         .allTopicNames())
-                .values().stream().map(TopicSummary::of).sorted(Comparator.comparing(TopicSummary::name))
+                .values().stream().map(TopicSummary::of).sorted(Comparator.comparing(TopicSummary::topic))
                 .toList();
     }
 
     private static void print(List<TopicSummary> topics, PrintWriter out) {
         Table table = new Table("TOPIC", "PARTITIONS", "REPLICAS", "UNDER-REPLICATED", "WITHOUT LEADER");
-        topics.forEach(topic -> table.row(topic.name(), topic.partitions(), topic.replicas(),
-                topic.underReplicated(), topic.leaderless() == 0 ? null : topic.leaderless()));
+        topics.forEach(topic -> table.row(topic.topic(), topic.partitions(), topic.replicas(),
+                topic.underReplicated(), topic.withoutLeader() == 0 ? null : topic.withoutLeader()));
         table.print(out, "");
         out.println(total(topics));
     }
@@ -79,16 +79,5 @@ final class ListTopicsCommand implements Callable<Integer> {
         return "%s, %s, %s".formatted(ConsoleText.count(topics.size(), "topic"),
                 ConsoleText.count(topics.stream().mapToInt(TopicSummary::partitions).sum(), "partition"),
                 underReplicated == 0 ? "all in sync" : underReplicated + " under-replicated");
-    }
-
-    private static void printJson(List<TopicSummary> topics, JsonLines lines) {
-        topics.forEach(topic -> lines.line(json -> {
-            json.writeStringField("topic", topic.name());
-            json.writeNumberField("partitions", topic.partitions());
-            json.writeNumberField("replicas", topic.replicas());
-            json.writeNumberField("underReplicated", topic.underReplicated());
-            json.writeNumberField("withoutLeader", topic.leaderless());
-            json.writeBooleanField("internal", topic.isInternal());
-        }));
     }
 }

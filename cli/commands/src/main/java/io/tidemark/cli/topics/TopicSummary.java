@@ -6,20 +6,20 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
- * The summary of a topic in a list.
+ * The summary of a topic in a list; a line of {@code topics list --json}.
  *
  * @param replicas the replicas of each partition; the largest number during a reassignment
  * @param underReplicated the number of partitions with a replica that is not in sync
- * @param leaderless the number of partitions without a leader
+ * @param withoutLeader the number of partitions without a leader
  */
-record TopicSummary(String name, boolean isInternal, int partitions, int replicas, int underReplicated,
-        int leaderless) {
+record TopicSummary(String topic, int partitions, int replicas, int underReplicated, int withoutLeader,
+        boolean internal) {
     static TopicSummary of(TopicDescription topic) {
         List<TopicPartitionInfo> partitions = topic.partitions();
-        return new TopicSummary(topic.name(), topic.isInternal(), partitions.size(),
+        return new TopicSummary(topic.name(), partitions.size(),
                 partitions.stream().mapToInt(each -> each.replicas().size()).max().orElse(0),
                 (int) partitions.stream().filter(each -> !outOfSync(each).isEmpty()).count(),
-                (int) partitions.stream().filter(each -> !hasLeader(each)).count());
+                (int) partitions.stream().filter(each -> !hasLeader(each)).count(), topic.isInternal());
     }
 
     static boolean hasLeader(TopicPartitionInfo partition) {

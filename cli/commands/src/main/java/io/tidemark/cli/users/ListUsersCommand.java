@@ -10,7 +10,6 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,18 +54,13 @@ final class ListUsersCommand implements Callable<Integer> {
     }
 
     private void printJson(List<UserScramCredentialsDescription> users) {
+        record Credential(String mechanism, int iterations) {}
+        record Line(String user, List<Credential> credentials) {}
         JsonLines lines = new JsonLines(spec.commandLine().getOut());
         for (UserScramCredentialsDescription user : users)
-            lines.line(line -> {
-                line.writeStringField("user", user.name());
-                line.writeArrayFieldStart("credentials");
-                for (ScramCredentialInfo each : user.credentialInfos()) {
-                    line.writeStartObject();
-                    line.writeStringField("mechanism", each.mechanism().mechanismName());
-                    line.writeNumberField("iterations", each.iterations());
-                    line.writeEndObject();
-                }
-                line.writeEndArray();
-            });
+            lines.write(new Line(user.name(),
+                    user.credentialInfos().stream()
+                            .map(each -> new Credential(each.mechanism().mechanismName(), each.iterations()))
+                            .toList()));
     }
 }

@@ -72,7 +72,7 @@ class DescribedShareGroupTest {
                   m1      worker?[31m  10.0.0.1      7  orders:0
                 """);
         StringWriter json = new StringWriter();
-        new JsonLines(json).line(generator -> group(status).writeJson(generator, Map.of()));
+        new JsonLines(json).write(group(status).json(Map.of()));
         assertThat(json.toString()).hasLineCount(1).contains(
                 "\"start\":5,\"end\":12,\"lag\":6,\"behindMs\":null,\"acquired\":3,\"oldestAcquisitionMs\":12500,"
                         + "\"available\":2,\"backingOff\":1,\"acknowledged\":0,\"archiving\":0,\"archived\":0,"

@@ -27,7 +27,7 @@ class RecordJsonTest {
         StringWriter out = new StringWriter();
         RecordHeaders headers = new RecordHeaders();
         headers.add("twice", "1".getBytes(StandardCharsets.UTF_8)).add("twice", null);
-        new JsonLines(out).line(json -> RecordJson.write(json, new ConsumerRecord<>("t", 2, 7, 1000,
+        new JsonLines(out).write(RecordJson.of(new ConsumerRecord<>("t", 2, 7, 1000,
                 TimestampType.CREATE_TIME, 0, 0, key, value, headers, Optional.empty())));
         return out.toString();
     }

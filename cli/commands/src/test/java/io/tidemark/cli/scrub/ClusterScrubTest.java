@@ -100,7 +100,7 @@ class ClusterScrubTest {
         scrub.update(1, answer(read(10)), 0);
         scrub.update(2, answer(ScrubStatus.newBuilder().setRefused(true)), 0);
         StringWriter text = new StringWriter();
-        new JsonLines(text).line(report::write);
+        new JsonLines(text).write(report.json());
         assertThat(text.toString())
                 .startsWith("{\"ok\":false,\"brokers\":[{\"broker\":1,\"done\":true,\"problem\":null,")
                 .contains("\"broker\":2,\"done\":false,\"problem\":\"too many scrubs");

@@ -34,7 +34,7 @@ final class CheckHistoryCommand implements Callable<Integer> {
         Verdict verdict = Verdict.of(directory);
         PrintWriter out = spec.commandLine().getOut();
         if (json)
-            new JsonLines(out).line(verdict::writeJson);
+            new JsonLines(out).write(verdict.json());
         else
             verdict.print(out);
         report.write(directory, verdict.result(), "History", "tidemark verify check " + directory);

@@ -1,6 +1,5 @@
 package io.tidemark.cli.verify;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.verify.check.Anomaly;
@@ -9,12 +8,12 @@ import io.tidemark.cli.verify.check.HistoryChecker;
 import io.tidemark.cli.verify.check.Rule;
 import io.tidemark.cli.verify.history.OperationId;
 import io.tidemark.cli.verify.report.ReportedRun;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * What the history of a run says about the cluster.
@@ -84,46 +83,23 @@ record Verdict(CheckResult result, Map<OperationId, String> summaries) {
         return ConsoleText.sanitize(summaries.getOrDefault(operation, operation.toString()));
     }
 
-    /** Writes the fields of the verdict into an open JSON object. */
-    void writeJson(JsonGenerator json) throws IOException {
-        json.writeBooleanField("ok", isGood());
-        json.writeNumberField("operations", result.operations());
-        json.writeNumberField("confirmedRecords", result.confirmed());
-        json.writeNumberField("readRecords", result.read());
-        json.writeNumberField("faults", result.faults());
-        json.writeObjectFieldStart("anomalies");
-        for (Rule each : Rule.values())
-            writeJson(json, each);
-        json.writeEndObject();
-        json.writeArrayFieldStart("withoutFinalRead");
-        for (String each : result.withoutFinalRead())
-            json.writeString(each);
-        json.writeEndArray();
+    /** Lists all rules, also those that have found nothing, since that is what was checked. */
+    Record json() {
+        record Findings(long faults, long allowed, List<Record> examples) {}
+        record Line(boolean ok, long operations, long confirmedRecords, long readRecords, long faults,
+                Map<String, Findings> anomalies, Collection<String> withoutFinalRead) {}
+        Map<String, Findings> anomalies = new LinkedHashMap<>();
+        for (Rule each : Rule.values()) anomalies.put(each.id(), new Findings(0, 0, List.of()));
+        for (CheckResult.Finding each : result.findings())
+            anomalies.put(each.rule().id(), new Findings(each.faults(), each.allowed(),
+                    each.examples().stream().map(this::json).toList()));
+        return new Line(isGood(), result.operations(), result.confirmed(), result.read(), result.faults(),
+                anomalies, result.withoutFinalRead());
     }
 
-    /** Writes all rules, also those that have found nothing, since that is what was checked. */
-    private void writeJson(JsonGenerator json, Rule rule) throws IOException {
-        Optional<CheckResult.Finding> found = result.findings().stream().filter(each -> each.rule() == rule)
-                .findFirst();
-        json.writeObjectFieldStart(rule.id());
-        json.writeNumberField("faults", found.map(CheckResult.Finding::faults).orElse(0L));
-        json.writeNumberField("allowed", found.map(CheckResult.Finding::allowed).orElse(0L));
-        json.writeArrayFieldStart("examples");
-        for (Anomaly each : found.map(CheckResult.Finding::examples).orElse(List.of()))
-            writeJson(json, each);
-        json.writeEndArray();
-        json.writeEndObject();
-    }
-
-    private void writeJson(JsonGenerator json, Anomaly anomaly) throws IOException {
-        json.writeStartObject();
-        json.writeBooleanField("fault", anomaly.isFault());
-        json.writeStringField("place", anomaly.place());
-        json.writeStringField("sentence", anomaly.sentence());
-        json.writeArrayFieldStart("proof");
-        for (OperationId each : anomaly.proof())
-            json.writeString(summaries.getOrDefault(each, each.toString()));
-        json.writeEndArray();
-        json.writeEndObject();
+    private Record json(Anomaly anomaly) {
+        record Example(boolean fault, String place, String sentence, List<String> proof) {}
+        return new Example(anomaly.isFault(), anomaly.place(), anomaly.sentence(),
+                anomaly.proof().stream().map(each -> summaries.getOrDefault(each, each.toString())).toList());
     }
 }

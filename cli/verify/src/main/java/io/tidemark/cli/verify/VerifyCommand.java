@@ -8,6 +8,7 @@ import io.tidemark.cli.cluster.ClusterOptions;
 import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.cli.verify.history.HistoryWriter;
 import io.tidemark.cli.verify.workload.StopSignal;
@@ -127,14 +128,11 @@ public final class VerifyCommand implements Callable<Integer> {
     private void print(Tally tally, Verdict verdict) {
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            new JsonLines(out).line(fields -> {
-                fields.writeNumberField("clients", tally.clients());
-                fields.writeNumberField("groups", tally.groups().size());
-                fields.writeNumberField("committedTransactions", tally.committedTransactions());
-                fields.writeNumberField("abortedTransactions", tally.abortedTransactions());
-                fields.writeNumberField("unknown", tally.unknown());
-                verdict.writeJson(fields);
-            });
+            record Line(long clients, int groups, long committedTransactions, long abortedTransactions,
+                    long unknown, @Inline Record verdict) {}
+            new JsonLines(out)
+                    .write(new Line(tally.clients(), tally.groups().size(), tally.committedTransactions(),
+                            tally.abortedTransactions(), tally.unknown(), verdict.json()));
             return;
         }
         out.println("%s in %s for %d s: %s committed, %s aborted%s".formatted(

@@ -1,10 +1,10 @@
 package io.tidemark.deploy.log;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.show.JsonLines;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.deploy.output.InspectedPath;
-import io.tidemark.deploy.output.Json;
 import io.tidemark.replication.inspect.IoReason;
 import io.tidemark.replication.inspect.LogTree;
 import io.tidemark.replication.inspect.PartitionCheck;
@@ -44,14 +44,14 @@ final class CheckCommand implements Callable<Integer> {
         long start = clock.monotonicNanos();
         LogTree tree = InspectedPath.of(directory).tree();
         PrintWriter out = spec.commandLine().getOut();
-        CheckReport report = json ? new CheckReport.AsJson(tree, new Json(out))
+        CheckReport report = json ? new CheckReport.AsJson(tree, new JsonLines(out))
                 : new CheckReport.AsText(tree, out);
         ByteBuffer window = PartitionCheck.newWindow();
         for (PartitionFiles partition : tree.partitions()) check(partition, window, report);
         report.end(clock.monotonicNanos() - start);
         out.flush();
         CheckReport.Totals totals = report.totals();
-        return totals.damage() > 0 ? EXIT_DAMAGE : totals.unread() > 0 ? EXIT_COULD_NOT : 0;
+        return totals.damageCount() > 0 ? EXIT_DAMAGE : totals.unread() > 0 ? EXIT_COULD_NOT : 0;
     }
 
     private static void check(PartitionFiles partition, ByteBuffer window, CheckReport report) {

@@ -1,13 +1,14 @@
 package io.tidemark.deploy.log;
 
 import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.deploy.output.FindingJson;
 import io.tidemark.deploy.output.InspectedText;
-import io.tidemark.deploy.output.Json;
 import io.tidemark.replication.inspect.Finding;
 import io.tidemark.replication.inspect.LogTree;
 import io.tidemark.replication.inspect.PartitionCheck;
 import io.tidemark.replication.inspect.PartitionFiles;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,13 +34,13 @@ abstract sealed class CheckReport {
     }
 
     /**
-     * The totals of all partitions.
+     * The totals of all partitions, named as in {@code --json}.
      *
      * @param damaged the number of partitions with damage
      * @param unread the number of partitions that could not be read
-     * @param damage the number of damage findings, including the log directory's own files
+     * @param damageCount the number of damage findings, including the log directory's own files
      */
-    record Totals(long partitions, long damaged, long unread, long damage, long batches, long records,
+    record Totals(long partitions, long damaged, long unread, long damageCount, long batches, long records,
             long bytes) {
         double megabytesPerSecond(long nanos) {
             return bytes * 1000.0 / Math.max(1, nanos);
@@ -126,7 +127,7 @@ abstract sealed class CheckReport {
             Totals totals = totals();
             out.println(String.format(Locale.ROOT,
                     "%s: %s, %s damaged, %s unread; %s, %s, %s bytes in %.3f s (%.0f MB/s)",
-                    totals.damage() > 0 ? "DAMAGE FOUND" : totals.unread() > 0 ? "INCOMPLETE" : "OK",
+                    totals.damageCount() > 0 ? "DAMAGE FOUND" : totals.unread() > 0 ? "INCOMPLETE" : "OK",
                     ConsoleText.count(totals.partitions(), "partition"),
                     ConsoleText.number(totals.damaged()),
                     ConsoleText.number(totals.unread()), ConsoleText.count(totals.batches(), "batch"),
@@ -138,68 +139,43 @@ abstract sealed class CheckReport {
 
     /** Prints one JSON document at the end. */
     static final class AsJson extends CheckReport {
-        /** The result of one partition, or the reason why it could not be read. */
-        private record Checked(String partition, PartitionCheck.@Nullable Result result,
-                @Nullable String error) {}
+        private record Counts(int segments, long batches, long records, long bytes, long damageCount,
+                List<FindingJson> damage, List<FindingJson> notes) {}
 
-        private final Json json;
+        /** The counts of one partition, or the reason why it could not be read. */
+        private record Checked(String partition, boolean ok, @Nullable String error,
+                @Inline @Nullable Counts counts) {}
+
+        private final JsonLines json;
         private final List<Checked> checked = new ArrayList<>();
 
-        AsJson(LogTree tree, Json json) {
+        AsJson(LogTree tree, JsonLines json) {
             super(tree);
             this.json = json;
         }
 
         @Override
         void show(PartitionCheck.Result result) {
-            checked.add(new Checked(result.partition(), result, null));
+            checked.add(new Checked(result.partition(), result.damageCount() == 0, null,
+                    new Counts(result.segments(), result.batches(), result.records(), result.bytes(),
+                            result.damageCount(), FindingJson.of(result.damage()),
+                            FindingJson.of(result.notes()))));
         }
 
         @Override
         void showUnread(PartitionFiles partition, String reason) {
-            checked.add(new Checked(partition.name(), null, reason));
+            checked.add(new Checked(partition.name(), false, reason, null));
         }
 
         @Override
         void end(long nanos) {
+            record Timed(@Inline Totals totals, double seconds, double megabytesPerSecond) {}
+            record Check(boolean ok, @Nullable Path path, boolean stoppedCleanly, List<FindingJson> damage,
+                    List<Checked> partitions, Timed totals) {}
             Totals totals = totals();
-            Path path = tree().path();
-            json.line(() -> {
-                json.flag("ok", totals.damage() == 0 && totals.unread() == 0);
-                json.text("path", path == null ? null : path.toString());
-                json.flag("stoppedCleanly", tree().stoppedCleanly());
-                json.findings("damage", tree().damage());
-                json.array("partitions", checked, this::write);
-                json.object("totals", () -> write(totals, nanos));
-            });
-        }
-
-        private void write(Checked partition) throws IOException {
-            PartitionCheck.Result result = partition.result();
-            json.text("partition", partition.partition());
-            json.flag("ok", result != null && result.damageCount() == 0);
-            json.text("error", partition.error());
-            if (result == null)
-                return;
-            json.number("segments", (long) result.segments());
-            json.number("batches", result.batches());
-            json.number("records", result.records());
-            json.number("bytes", result.bytes());
-            json.number("damageCount", result.damageCount());
-            json.findings("damage", result.damage());
-            json.findings("notes", result.notes());
-        }
-
-        private void write(Totals totals, long nanos) throws IOException {
-            json.number("partitions", totals.partitions());
-            json.number("damaged", totals.damaged());
-            json.number("unread", totals.unread());
-            json.number("damageCount", totals.damage());
-            json.number("batches", totals.batches());
-            json.number("records", totals.records());
-            json.number("bytes", totals.bytes());
-            json.decimal("seconds", nanos / 1e9);
-            json.decimal("megabytesPerSecond", Math.round(totals.megabytesPerSecond(nanos) * 10) / 10.0);
+            json.write(new Check(totals.damageCount() == 0 && totals.unread() == 0, tree().path(),
+                    tree().stoppedCleanly(), FindingJson.of(tree().damage()), checked, new Timed(totals,
+                            nanos / 1e9, Math.round(totals.megabytesPerSecond(nanos) * 10) / 10.0)));
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.tidemark.deploy.log;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.show.JsonLines;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.deploy.output.InspectedPath;
-import io.tidemark.deploy.output.Json;
 import io.tidemark.replication.inspect.DumpSink;
 import io.tidemark.replication.inspect.IoReason;
 import io.tidemark.replication.inspect.LogDump;
@@ -61,7 +61,7 @@ final class DumpCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         DumpLimit limit = new DumpLimit(out, records, count);
         if (json)
-            dump(inspectedPath, new JsonDump(new Json(out), limit), limit);
+            dump(inspectedPath, new JsonDump(new JsonLines(out), limit), limit);
         else
             dump(inspectedPath, new TextDump(out, limit), limit);
         return limit.isDamaged() ? EXIT_NOT_ALL : 0;

@@ -1,185 +1,167 @@
 package io.tidemark.deploy.log;
 
 import com.google.protobuf.Message;
+import io.tidemark.cli.record.RecordJson.HeaderJson;
+import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.cli.show.JsonLines.OmitNull;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.RecordCodec;
 import io.tidemark.controller.inspect.MetadataEntrySink.EntryPosition;
 import io.tidemark.controller.inspect.MetadataLogReplay.ReplayResult;
+import io.tidemark.deploy.output.FindingJson;
 import io.tidemark.deploy.output.InspectedText;
-import io.tidemark.deploy.output.Json;
 import io.tidemark.replication.inspect.DumpSink;
 import io.tidemark.replication.inspect.Finding;
 import io.tidemark.replication.inspect.LogRecord;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.producer.ProducerState;
 import io.tidemark.replication.record.RecordBatch;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Dumps as JSON, one object a line; the field {@code type} names its type. */
 final class JsonDump implements DumpSink, EventSink {
-    private final Json json;
+    private record Line(String type, String partition, @OmitNull @Nullable String file,
+            @Inline Record fields) {}
+
+    private record Time(long timestampMs, @Nullable String timestamp) {
+        Time(long timestampMs) {
+            this(timestampMs, InspectedText.isoIfPresent(timestampMs));
+        }
+    }
+
+    private final JsonLines json;
     private final DumpLimit limit;
 
-    JsonDump(Json json, DumpLimit limit) {
+    JsonDump(JsonLines json, DumpLimit limit) {
         this.json = json;
         this.limit = limit;
     }
 
     @Override
     public void batch(Path file, int position, RecordBatch batch, boolean isIntact) {
-        line("batch", file, () -> {
-            json.number("baseOffset", batch.baseOffset());
-            json.number("lastOffset", batch.lastOffset());
-            json.number("records", (long) batch.recordCount());
-            json.number("bytes", (long) batch.sizeInBytes());
-            json.number("position", (long) position);
-            json.text("codec", InspectedText.codec(batch.codec()));
-            json.text("timestampType", batch.isLogAppendTime() ? "LogAppendTime" : "CreateTime");
-            json.time("baseTimestamp", batch.baseTimestamp());
-            json.time("maxTimestamp", batch.maxTimestamp());
-            json.number("producerId", batch.hasProducerId() ? (Long) batch.producerId() : null);
-            json.number("producerEpoch", batch.hasProducerId() ? (Long) (long) batch.producerEpoch() : null);
-            json.number("baseSequence", batch.baseSequence() < 0 ? null : (Long) (long) batch.baseSequence());
-            json.number("lastSequence", batch.baseSequence() < 0 ? null : (Long) (long) batch.lastSequence());
-            json.number("leaderEpoch", (long) batch.leaderEpoch());
-            json.flag("transactional", batch.isTransactional());
-            json.flag("control", batch.isControl());
-            json.flag("crcOk", isIntact);
-        });
+        record Batch(long baseOffset, long lastOffset, int records, int bytes, int position, String codec,
+                String timestampType, long baseTimestampMs, @Nullable String baseTimestamp,
+                long maxTimestampMs, @Nullable String maxTimestamp, @Nullable Long producerId,
+                @Nullable Short producerEpoch, @Nullable Integer baseSequence, @Nullable Integer lastSequence,
+                int leaderEpoch, boolean transactional, boolean control, boolean crcOk) {}
+        boolean hasSequence = batch.baseSequence() >= 0;
+        line("batch", file,
+                new Batch(batch.baseOffset(), batch.lastOffset(), batch.recordCount(), batch.sizeInBytes(),
+                        position, InspectedText.codec(batch.codec()),
+                        batch.isLogAppendTime() ? "LogAppendTime" : "CreateTime",
+                        batch.baseTimestamp(), InspectedText.isoIfPresent(batch.baseTimestamp()),
+                        batch.maxTimestamp(), InspectedText.isoIfPresent(batch.maxTimestamp()),
+                        batch.hasProducerId() ? (Long) batch.producerId() : null,
+                        batch.hasProducerId() ? (Short) batch.producerEpoch() : null,
+                        hasSequence ? (Integer) batch.baseSequence() : null,
+                        hasSequence ? (Integer) batch.lastSequence() : null,
+                        batch.leaderEpoch(), batch.isTransactional(), batch.isControl(), isIntact));
         limit.batchShown();
     }
 
     @Override
     public void record(RecordBatch batch, LogRecord record) {
-        json.line(() -> {
-            json.text("type", "record");
-            json.text("partition", limit.partition());
-            json.number("offset", record.offset());
-            json.time("timestamp", record.timestampMs());
-            json.bytes("key", record.key());
-            json.bytes("value", record.value());
-            json.array("headers", record.headers(), header -> {
-                json.text("name", header.key());
-                json.bytes("value", header.value());
-            });
-            json.flag("control", batch.isControl());
-        });
+        record Content(long offset, @Inline Time time, @Nullable ByteBuffer key, @Nullable ByteBuffer value,
+                List<HeaderJson> headers, boolean control) {}
+        line("record", null, new Content(record.offset(), new Time(record.timestampMs()), record.key(),
+                record.value(),
+                record.headers().stream().map(each -> new HeaderJson(each.key(), each.value())).toList(),
+                batch.isControl()));
         limit.recordShown();
     }
 
     @Override
     public void event(EntryPosition entryPosition, MetadataBatch batch, int index, ReplayResult replayResult,
             String words) {
+        record Event(int epoch, long sequence, int index, int kindNumber, Optional<String> kind, String fate,
+                @OmitNull @Nullable String why, String words,
+                @OmitNull Optional<Map<String, Object>> event) {}
         MetadataRecord record = batch.getRecords(index);
-        line("event", entryPosition, () -> {
-            json.number("epoch", (long) batch.getEpoch());
-            json.number("sequence", batch.getSequence());
-            json.number("index", (long) index);
-            json.number("kindNumber", (long) RecordCodec.kindNumber(record));
-            json.text("kind", record.getAllFields().values().stream().findFirst()
-                    .map(each -> ((Message) each).getDescriptorForType().getName()).orElse(null));
-            json.text("fate", switch (replayResult) {
-                case ReplayResult.Replayed _ -> "replayed";
-                case ReplayResult.Ignored _ -> "ignored";
-                case ReplayResult.Unknown _ -> "unknown";
-                case ReplayResult.Contradicts _ -> "contradicts";
-            });
-            if (replayResult instanceof ReplayResult.Contradicts(String why))
-                json.text("why", why);
-            json.text("words", words);
-            for (Object event : record.getAllFields().values())
-                json.object("event", () -> new MessageJson(json).fields((Message) event));
-        });
+        Optional<Message> event = record.getAllFields().values().stream().findFirst()
+                .map(Message.class::cast);
+        String fate = switch (replayResult) {
+            case ReplayResult.Replayed _ -> "replayed";
+            case ReplayResult.Ignored _ -> "ignored";
+            case ReplayResult.Unknown _ -> "unknown";
+            case ReplayResult.Contradicts _ -> "contradicts";
+        };
+        entry("event", entryPosition,
+                new Event(batch.getEpoch(), batch.getSequence(), index, RecordCodec.kindNumber(record),
+                        event.map(each -> each.getDescriptorForType().getName()), fate,
+                        replayResult instanceof ReplayResult.Contradicts(String why) ? why : null, words,
+                        event.map(MessageJson::fields)));
     }
 
     @Override
     public void raftEntry(EntryPosition entryPosition, String kind, String words) {
-        line("raftEntry", entryPosition, () -> {
-            json.text("kind", kind);
-            json.text("words", words);
-        });
+        record RaftEntry(String kind, String words) {}
+        entry("raftEntry", entryPosition, new RaftEntry(kind, words));
     }
 
-    private void line(String type, EntryPosition entryPosition, Json.Content fields) {
-        line(type, entryPosition.file(), () -> {
-            json.number("offset", entryPosition.offset());
-            json.number("term", (long) entryPosition.term());
-            json.time("timestamp", entryPosition.timestampMs());
-            fields.write();
-        });
+    private void entry(String type, EntryPosition position, Record fields) {
+        record Entry(long offset, long term, @Inline Time time, @Inline Record fields) {}
+        line(type, position.file(),
+                new Entry(position.offset(), position.term(), new Time(position.timestampMs()), fields));
     }
 
     @Override
     public void offsetEntry(Path file, long offset, int position) {
-        line("offsetEntry", file, () -> {
-            json.number("offset", offset);
-            json.number("position", (long) position);
-        });
+        record OffsetEntry(long offset, int position) {}
+        line("offsetEntry", file, new OffsetEntry(offset, position));
     }
 
     @Override
     public void timeEntry(Path file, long timestampMs, long offset) {
-        line("timeEntry", file, () -> {
-            json.time("timestamp", timestampMs);
-            json.number("offset", offset);
-        });
+        record TimeEntry(@Inline Time time, long offset) {}
+        line("timeEntry", file, new TimeEntry(new Time(timestampMs), offset));
     }
 
     @Override
     public void aborted(Path file, AbortedTransaction aborted) {
-        line("abortedTransaction", file, () -> {
-            json.number("producerId", aborted.producerId());
-            json.number("firstOffset", aborted.firstOffset());
-            json.number("lastOffset", aborted.lastOffset());
-            json.number("lastStableOffset", aborted.lastStableOffset());
-        });
+        record Aborted(long producerId, long firstOffset, long lastOffset, long lastStableOffset) {}
+        line("abortedTransaction", file, new Aborted(aborted.producerId(), aborted.firstOffset(),
+                aborted.lastOffset(), aborted.lastStableOffset()));
     }
 
     @Override
     public void producer(Path file, ProducerState producer) {
-        line("producer", file, () -> {
-            json.number("producerId", producer.producerId());
-            json.number("producerEpoch", (long) producer.producerEpoch());
-            json.number("coordinatorEpoch", (long) producer.coordinatorEpoch());
-            json.time("lastTimestamp", producer.lastTimestampMs());
-            json.number("transactionFirstOffset",
-                    producer.hasOpenTransaction() ? (Long) producer.transactionFirstOffset() : null);
-            json.array("batches", IntStream.range(0, producer.batchCount()).boxed().toList(), i -> {
-                json.number("lastSequence", (long) producer.batchLastSequence(i));
-                json.number("lastOffset", producer.batchLastOffset(i));
-                json.number("offsetDelta", (long) producer.batchOffsetDelta(i));
-                json.time("timestamp", producer.batchTimestampMs(i));
-            });
-        });
+        record Batch(int lastSequence, long lastOffset, int offsetDelta, @Inline Time time) {}
+        record Producer(long producerId, int producerEpoch, int coordinatorEpoch, long lastTimestampMs,
+                @Nullable String lastTimestamp, @Nullable Long transactionFirstOffset, List<Batch> batches) {}
+        List<Batch> batches = IntStream.range(0, producer.batchCount())
+                .mapToObj(i -> new Batch(producer.batchLastSequence(i), producer.batchLastOffset(i),
+                        producer.batchOffsetDelta(i), new Time(producer.batchTimestampMs(i))))
+                .toList();
+        line("producer", file,
+                new Producer(producer.producerId(), producer.producerEpoch(), producer.coordinatorEpoch(),
+                        producer.lastTimestampMs(), InspectedText.isoIfPresent(producer.lastTimestampMs()),
+                        producer.hasOpenTransaction() ? (Long) producer.transactionFirstOffset() : null,
+                        batches));
     }
 
     @Override
     public void epoch(Path file, int leaderEpoch, long startOffset) {
-        line("leaderEpoch", file, () -> {
-            json.number("leaderEpoch", (long) leaderEpoch);
-            json.number("startOffset", startOffset);
-        });
+        record Epoch(int leaderEpoch, long startOffset) {}
+        line("leaderEpoch", file, new Epoch(leaderEpoch, startOffset));
     }
 
     @Override
     public void damage(Finding finding) {
         limit.damageFound();
-        finding("damage", finding);
+        line("damage", null, FindingJson.of(finding));
     }
 
     @Override
     public void note(Finding finding) {
-        finding("note", finding);
-    }
-
-    private void finding(String type, Finding finding) {
-        json.line(() -> {
-            json.text("type", type);
-            json.text("partition", limit.partition());
-            json.finding(finding);
-        });
+        line("note", null, FindingJson.of(finding));
     }
 
     @Override
@@ -187,12 +169,8 @@ final class JsonDump implements DumpSink, EventSink {
         return limit.wantsMore();
     }
 
-    private void line(String type, Path file, Json.Content fields) {
-        json.line(() -> {
-            json.text("type", type);
-            json.text("partition", limit.partition());
-            json.text("file", String.valueOf(file.getFileName()));
-            fields.write();
-        });
+    private void line(String type, @Nullable Path file, Record fields) {
+        json.write(new Line(type, limit.partition(), file == null ? null : String.valueOf(file.getFileName()),
+                fields));
     }
 }

@@ -9,14 +9,14 @@ import io.tidemark.common.metadata.record.ConfigEntry;
 import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.deploy.output.ConfigRedactor;
-import io.tidemark.deploy.output.Json;
-import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Writes an event as JSON: its fields by their names in camel case, UUIDs in Kafka's notation. Unset fields and empty
+ * Converts an event for JSON: its fields by their names in camel case, UUIDs in Kafka's notation. Unset fields and empty
  * lists are omitted; secrets and the contents of credentials are hidden; fields that this version does not know are
  * listed by their numbers.
  */
@@ -24,58 +24,34 @@ final class MessageJson {
     /** A field with UUIDs as pairs of longs. */
     private static final String DIRECTORIES = "directories";
 
-    private final Json json;
+    private MessageJson() {}
 
-    MessageJson(Json json) {
-        this.json = json;
-    }
-
-    /** Writes the fields of an event into the open object. */
-    void fields(Message message) throws IOException {
+    static Map<String, Object> fields(Message message) {
+        Map<String, Object> fields = new LinkedHashMap<>();
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-            if (field.isRepeated() ? message.getRepeatedFieldCount(field) == 0
-                    : field.hasPresence() && !message.hasField(field))
-                continue;
-            if (field.isRepeated())
-                list(field, (List<?>) message.getField(field));
-            else
-                single(field, message.getField(field), message);
+            boolean isSet = field.isRepeated() ? message.getRepeatedFieldCount(field) > 0
+                    : !field.hasPresence() || message.hasField(field);
+            if (isSet)
+                fields.put(field.getJsonName(), value(field, message.getField(field), message));
         }
         if (!message.getUnknownFields().asMap().isEmpty())
-            json.numbers("unknownFields",
-                    message.getUnknownFields().asMap().keySet().stream().map(Integer::longValue).toList());
+            fields.put("unknownFields", message.getUnknownFields().asMap().keySet());
+        return fields;
     }
 
-    private void single(FieldDescriptor field, Object value, Message holder) throws IOException {
-        String name = field.getJsonName();
-        switch (value) {
-            case UuidValue id -> json.text(name, UuidValues.toUuid(id).toString());
-            case Message message -> json.object(name, () -> fields(message));
-            case String text -> json.text(name, holder instanceof ConfigEntry entry && entry.hasValue()
-                    && field.getNumber() == ConfigEntry.VALUE_FIELD_NUMBER
-                            ? ConfigRedactor.redact(entry.getKey(), text)
-                            : text);
-            case EnumValueDescriptor constant -> json.text(name, constant.getName());
-            case Boolean flag -> json.flag(name, flag);
-            case Double decimal -> json.decimal(name, decimal);
-            case Number number -> json.number(name, (Long) number.longValue());
-            case ByteString _ -> json.text(name, Secret.HIDDEN);
-            default -> throw new IllegalStateException("events have no field of type " + field.getType());
-        }
-    }
-
-    private void list(FieldDescriptor field, List<?> values) throws IOException {
-        String name = field.getJsonName();
-        if (name.equals(DIRECTORIES)) {
-            json.texts(name, uuids(values));
-        } else if (values.getFirst() instanceof UuidValue) {
-            json.texts(name,
-                    values.stream().map(each -> UuidValues.toUuid((UuidValue) each).toString()).toList());
-        } else if (values.getFirst() instanceof Message) {
-            json.array(name, values, each -> fields((Message) each));
-        } else {
-            json.numbers(name, values.stream().map(each -> ((Number) each).longValue()).toList());
-        }
+    private static Object value(FieldDescriptor field, Object value, Message holder) {
+        return switch (value) {
+            case List<?> halves when field.getJsonName().equals(DIRECTORIES) -> uuids(halves);
+            case List<?> values -> values.stream().map(each -> value(field, each, holder)).toList();
+            case UuidValue id -> UuidValues.toUuid(id).toString();
+            case Message message -> fields(message);
+            case String text when holder instanceof ConfigEntry entry && entry.hasValue()
+                    && field.getNumber() == ConfigEntry.VALUE_FIELD_NUMBER ->
+                ConfigRedactor.redact(entry.getKey(), text);
+            case EnumValueDescriptor constant -> constant.getName();
+            case ByteString _ -> Secret.HIDDEN;
+            default -> value;
+        };
     }
 
     private static List<String> uuids(List<?> halves) {

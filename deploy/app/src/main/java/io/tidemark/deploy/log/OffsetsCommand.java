@@ -2,10 +2,11 @@ package io.tidemark.deploy.log;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.cli.show.JsonLines;
 import io.tidemark.common.id.OffsetAndEpoch;
+import io.tidemark.deploy.output.FindingJson;
 import io.tidemark.deploy.output.InspectedPath;
 import io.tidemark.deploy.output.InspectedText;
-import io.tidemark.deploy.output.Json;
 import io.tidemark.replication.inspect.Finding;
 import io.tidemark.replication.inspect.IoReason;
 import io.tidemark.replication.inspect.LogTree;
@@ -51,7 +52,7 @@ final class OffsetsCommand implements Callable<Integer> {
         }
         PrintWriter out = spec.commandLine().getOut();
         if (json)
-            writeJson(new Json(out), tree, summaries);
+            new JsonLines(out).write(json(tree, summaries));
         else
             writeText(out, tree, summaries);
         return 0;
@@ -114,33 +115,26 @@ final class OffsetsCommand implements Callable<Integer> {
 
     // ---- JSON
 
-    private static void writeJson(Json json, LogTree tree, List<PartitionSummary> summaries) {
-        Path path = tree.path();
-        json.line(() -> {
-            json.text("path", path == null ? null : path.toString());
-            json.flag("stoppedCleanly", tree.stoppedCleanly());
-            json.findings("damage", tree.damage());
-            json.array("partitions", summaries, partition -> write(json, partition));
-        });
+    private static Record json(LogTree tree, List<PartitionSummary> summaries) {
+        record Directory(@Nullable Path path, boolean stoppedCleanly, List<FindingJson> damage,
+                List<Record> partitions) {}
+        return new Directory(tree.path(), tree.stoppedCleanly(), FindingJson.of(tree.damage()),
+                summaries.stream().map(OffsetsCommand::json).toList());
     }
 
-    private static void write(Json json, PartitionSummary partition) throws IOException {
-        json.text("partition", partition.partition());
-        json.text("topicId", partition.topicId() == null ? null : partition.topicId().toString());
-        json.number("logStartOffset", partition.logStartOffset());
-        json.number("logEndOffset", partition.logEndOffset());
-        json.number("recoveryPoint", partition.recoveryPoint());
-        json.number("highWatermark", partition.highWatermark());
-        json.number("segments", (long) partition.segments());
-        json.number("bytes", partition.bytes());
-        json.time("earliestTimestamp", partition.earliestTimestampMs());
-        json.time("latestTimestamp", partition.latestTimestampMs());
-        json.flag("stoppedCleanly", partition.stoppedCleanly());
-        json.array("leaderEpochs", partition.epochs(), epoch -> {
-            json.number("leaderEpoch", (long) epoch.leaderEpoch());
-            json.number("startOffset", epoch.offset());
-        });
-        json.findings("damage", partition.damage());
-        json.findings("notes", partition.notes());
+    private static Record json(PartitionSummary log) {
+        record Epoch(int leaderEpoch, long startOffset) {}
+        record Partition(String partition, @Nullable String topicId, long logStartOffset, long logEndOffset,
+                @Nullable Long recoveryPoint, @Nullable Long highWatermark, int segments, long bytes,
+                @Nullable Long earliestTimestampMs, @Nullable String earliestTimestamp,
+                @Nullable Long latestTimestampMs, @Nullable String latestTimestamp, boolean stoppedCleanly,
+                List<Epoch> leaderEpochs, List<FindingJson> damage, List<FindingJson> notes) {}
+        return new Partition(log.partition(), log.topicId() == null ? null : log.topicId().toString(),
+                log.logStartOffset(), log.logEndOffset(), log.recoveryPoint(), log.highWatermark(),
+                log.segments(), log.bytes(), log.earliestTimestampMs(),
+                InspectedText.isoIfPresent(log.earliestTimestampMs()), log.latestTimestampMs(),
+                InspectedText.isoIfPresent(log.latestTimestampMs()), log.stoppedCleanly(),
+                log.epochs().stream().map(each -> new Epoch(each.leaderEpoch(), each.offset())).toList(),
+                FindingJson.of(log.damage()), FindingJson.of(log.notes()));
     }
 }

@@ -4,14 +4,14 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.show.JsonLines;
-import java.io.IOException;
+import io.tidemark.cli.show.JsonLines.OmitNull;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the events of the log: by a pattern as text, or each as a JSON object on a line of its own, which also has
@@ -35,19 +35,14 @@ public final class LogEncoder extends PatternLayoutEncoder {
     }
 
     private static byte[] json(ILoggingEvent event) {
-        StringWriter line = new StringWriter();
-        new JsonLines(line).line(json -> writeFields(event, json));
-        return line.toString().getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static void writeFields(ILoggingEvent event, JsonGenerator json) throws IOException {
-        json.writeStringField("time", TIME.format(Instant.ofEpochMilli(event.getTimeStamp())));
-        json.writeStringField("level", event.getLevel().toString());
-        json.writeStringField("thread", event.getThreadName());
-        json.writeStringField("logger", event.getLoggerName());
-        json.writeStringField("message", event.getFormattedMessage());
+        record Line(String time, String level, String thread, String logger, String message,
+                @OmitNull @Nullable String exception) {}
         IThrowableProxy thrown = event.getThrowableProxy();
-        if (thrown != null)
-            json.writeStringField("exception", ThrowableProxyUtil.asString(thrown).stripTrailing());
+        StringWriter line = new StringWriter();
+        new JsonLines(line).write(
+                new Line(TIME.format(Instant.ofEpochMilli(event.getTimeStamp())), event.getLevel().toString(),
+                        event.getThreadName(), event.getLoggerName(), event.getFormattedMessage(),
+                        thrown == null ? null : ThrowableProxyUtil.asString(thrown).stripTrailing()));
+        return line.toString().getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.deploy.metadata;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.show.JsonLines;
 import io.tidemark.common.metadata.tree.ImageTree;
 import io.tidemark.common.metadata.tree.TreeNode;
 import io.tidemark.common.port.OsDisk;
@@ -8,7 +9,6 @@ import io.tidemark.controller.inspect.LoadedMetadata;
 import io.tidemark.controller.inspect.UnreadableMetadata;
 import io.tidemark.deploy.output.ConfigRedactor;
 import io.tidemark.deploy.output.InspectedPath;
-import io.tidemark.deploy.output.Json;
 import io.tidemark.replication.inspect.IoReason;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -56,7 +56,7 @@ public final class MetadataCommand implements Callable<Integer> {
         TreeNode root = ImageTree.of(loadedMetadata.image(), ConfigRedactor::redact);
         TreeNode node = root.find(place).orElseThrow(
                 () -> new CommandException("There is nothing at '" + place + "' in " + inspectedPath.path()));
-        TreeReport report = json ? new TreeReport.AsJson(new Json(out)) : new TreeReport.AsText(out);
+        TreeReport report = json ? new TreeReport.AsJson(new JsonLines(out)) : new TreeReport.AsText(out);
         report.source(inspectedPath.path(), loadedMetadata);
         new TreeWalk(out, report, depth).show(place, node);
         report.end(loadedMetadata);

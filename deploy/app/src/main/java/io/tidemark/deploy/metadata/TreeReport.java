@@ -1,13 +1,17 @@
 package io.tidemark.deploy.metadata;
 
 import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.cli.show.JsonLines;
 import io.tidemark.common.metadata.tree.TreeNode;
 import io.tidemark.controller.inspect.LoadedMetadata;
+import io.tidemark.deploy.output.FindingJson;
 import io.tidemark.deploy.output.InspectedText;
-import io.tidemark.deploy.output.Json;
 import io.tidemark.replication.inspect.Finding;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The output for metadata: its source, then the nodes of its tree. */
 abstract sealed class TreeReport {
@@ -84,38 +88,28 @@ abstract sealed class TreeReport {
 
     /** Prints JSON, one object a line. */
     static final class AsJson extends TreeReport {
-        private final Json json;
+        private final JsonLines json;
 
-        AsJson(Json json) {
+        AsJson(JsonLines json) {
             this.json = json;
         }
 
         @Override
         void source(Path path, LoadedMetadata loadedMetadata) {
-            json.line(() -> {
-                json.text("type", "source");
-                json.text("path", path.toString());
-                json.text("snapshot", loadedMetadata.snapshot().map(Path::toString).orElse(null));
-                json.number("snapshotEndOffset", loadedMetadata.snapshotEnd());
-                json.number("entries", loadedMetadata.entries());
-                json.number("ignoredEntries", loadedMetadata.ignored());
-                json.flag("mayBeUncommitted", loadedMetadata.entries() > 0);
-                json.text("clusterId", loadedMetadata.image().clusterId());
-                json.number("endOffset", loadedMetadata.image().endOffset());
-                json.number("epoch", (long) loadedMetadata.image().epoch());
-                json.text("problem", loadedMetadata.problem().orElse(null));
-                json.findings("notes", loadedMetadata.notes());
-            });
+            record Source(String type, Path path, Optional<Path> snapshot, long snapshotEndOffset,
+                    long entries, long ignoredEntries, boolean mayBeUncommitted, @Nullable String clusterId,
+                    long endOffset, int epoch, Optional<String> problem, List<FindingJson> notes) {}
+            json.write(new Source("source", path, loadedMetadata.snapshot(), loadedMetadata.snapshotEnd(),
+                    loadedMetadata.entries(), loadedMetadata.ignored(), loadedMetadata.entries() > 0,
+                    loadedMetadata.image().clusterId(), loadedMetadata.image().endOffset(),
+                    loadedMetadata.image().epoch(), loadedMetadata.problem(),
+                    FindingJson.of(loadedMetadata.notes())));
         }
 
         @Override
         void node(String path, TreeNode node, int depth) {
-            json.line(() -> {
-                json.text("type", "node");
-                json.text("path", path);
-                json.text("name", node.name());
-                json.text("text", node.text());
-            });
+            record Line(String type, String path, String name, String text) {}
+            json.write(new Line("node", path, node.name(), node.text()));
         }
 
         @Override

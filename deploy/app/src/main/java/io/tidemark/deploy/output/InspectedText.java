@@ -112,4 +112,9 @@ public final class InspectedText {
             words.append(", offset ").append(finding.offset());
         return words.append(": ").append(safe(finding.description())).toString();
     }
+
+    /** Formats a timestamp in ISO 8601; null if there is none. */
+    public static @Nullable String isoIfPresent(@Nullable Long timestampMs) {
+        return timestampMs == null || timestampMs == -1 ? null : iso(timestampMs);
+    }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -52,18 +53,12 @@ final class ListCertificatesCommand implements Callable<Integer> {
     }
 
     private void printJson(List<CertificateFile> files) {
+        record Line(Path file, String subject, Collection<String> hosts, String end) {}
         JsonLines lines = new JsonLines(spec.commandLine().getOut());
         for (CertificateFile each : files)
-            lines.line(json -> {
-                json.writeStringField("file", each.path().toString());
-                json.writeStringField("subject",
-                        each.identity().certificate().getSubjectX500Principal().getName());
-                json.writeArrayFieldStart("hosts");
-                for (String host : each.hosts())
-                    json.writeString(host);
-                json.writeEndArray();
-                json.writeStringField("end", each.end().toString());
-            });
+            lines.write(
+                    new Line(each.path(), each.identity().certificate().getSubjectX500Principal().getName(),
+                            each.hosts(), each.end().toString()));
     }
 
     static String day(Instant end) {

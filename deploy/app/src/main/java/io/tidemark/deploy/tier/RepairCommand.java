@@ -8,6 +8,7 @@ import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.NodeStatusResult;
 import io.tidemark.cli.health.Wording;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
@@ -213,15 +214,11 @@ final class RepairCommand extends StoreCommand {
     }
 
     private void printJson(JsonLines lines) {
-        repairs.forEach(each -> lines.line(line -> {
-            line.writeStringField("object", each.object);
-            line.writeStringField("action", each.action);
-            if (each.log.isPresent()) {
-                line.writeNumberField("remoteStartOffset", each.log.get().startOffset());
-                line.writeNumberField("remoteEndOffset", each.log.get().endOffset());
-                line.writeNumberField("remoteSegments", each.log.get().segmentCount());
-            }
-            line.writeBooleanField("dryRun", dryRun);
-        }));
+        record Remote(long remoteStartOffset, long remoteEndOffset, long remoteSegments) {}
+        record Line(String object, String action, @Inline Optional<Remote> remote, boolean dryRun) {}
+        for (Repair each : repairs)
+            lines.write(new Line(each.object, each.action,
+                    each.log.map(log -> new Remote(log.startOffset(), log.endOffset(), log.segmentCount())),
+                    dryRun));
     }
 }

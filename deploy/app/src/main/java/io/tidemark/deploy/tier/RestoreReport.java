@@ -34,19 +34,13 @@ record RestoreReport(List<TopicRestore> topics, List<GroupRestore> groups, boole
     }
 
     private void printJson(JsonLines lines) {
-        topics.forEach(each -> lines.line(line -> {
-            line.writeStringField("topic", each.topic().name());
-            line.writeStringField("topicId", each.topic().id());
-            line.writeNumberField("partitions", each.partitions().size());
-            line.writeNumberField("offsets", each.offsets());
-            line.writeNumberField("bytes", each.bytes());
-            line.writeBooleanField("dryRun", isDryRun);
-        }));
-        groups.forEach(each -> lines.line(line -> {
-            line.writeStringField("group", each.group());
-            line.writeNumberField("partitions", each.offsets().size());
-            line.writeNumberField("movedBack", each.lowered());
-            line.writeBooleanField("dryRun", isDryRun);
-        }));
+        record TopicLine(String topic, String topicId, int partitions, long offsets, long bytes,
+                boolean dryRun) {}
+        record GroupLine(String group, int partitions, long movedBack, boolean dryRun) {}
+        for (TopicRestore each : topics)
+            lines.write(new TopicLine(each.topic().name(), each.topic().id(), each.partitions().size(),
+                    each.offsets(), each.bytes(), isDryRun));
+        for (GroupRestore each : groups)
+            lines.write(new GroupLine(each.group(), each.offsets().size(), each.lowered(), isDryRun));
     }
 }

@@ -113,13 +113,11 @@ final class SweepCommand extends StoreCommand {
     private void print(List<Orphans> orphans) {
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
+            record Line(String object, long bytes, String reason, boolean dryRun) {}
             JsonLines lines = new JsonLines(out);
-            orphans.forEach(each -> each.objects().forEach(object -> lines.line(line -> {
-                line.writeStringField("object", object.name());
-                line.writeNumberField("bytes", object.size());
-                line.writeStringField("reason", each.reason());
-                line.writeBooleanField("dryRun", !deletes());
-            })));
+            for (Orphans each : orphans)
+                each.objects().forEach(object -> lines
+                        .write(new Line(object.name(), object.size(), each.reason(), !deletes())));
         } else if (orphans.isEmpty()) {
             out.println("The remote storage has no orphans");
         } else {

@@ -1,6 +1,5 @@
 package io.tidemark.deploy.tier;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ClusterOptions;
@@ -9,11 +8,12 @@ import io.tidemark.cli.health.Wording;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.DataSize;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.cli.show.JsonLines.OmitNull;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.RemoteStorageStatus;
 import io.tidemark.common.status.TieredPartition;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,8 +69,7 @@ final class TierStatusCommand implements Callable<Integer> {
                 .thenComparingInt(each -> each.partition.getPartition()));
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            JsonLines lines = new JsonLines(out);
-            partitions.forEach(each -> lines.line(line -> write(each, line)));
+            partitions.stream().map(TierStatusCommand::json).forEach(new JsonLines(out)::write);
         } else {
             print(out);
         }
@@ -151,27 +150,19 @@ final class TierStatusCommand implements Callable<Integer> {
         return partition.getPendingBytes() > 0 ? "behind" : "current";
     }
 
-    private static void write(Led led, JsonGenerator line) throws IOException {
-        TieredPartition partition = led.partition;
-        line.writeStringField("topic", partition.getTopic());
-        line.writeNumberField("partition", partition.getPartition());
-        line.writeNumberField("leader", led.leader);
-        line.writeStringField("state", stateOf(partition));
-        if (partition.hasRemoteStartOffset()) {
-            line.writeNumberField("remoteStartOffset", partition.getRemoteStartOffset());
-            line.writeNumberField("remoteEndOffset", partition.getRemoteEndOffset());
-            line.writeNumberField("remoteBytes", partition.getRemoteBytes());
-            line.writeNumberField("remoteSegments", partition.getRemoteSegments());
-        }
-        line.writeNumberField("localStartOffset", partition.getLocalStartOffset());
-        line.writeNumberField("localEndOffset", partition.getLocalEndOffset());
-        line.writeNumberField("localBytes", partition.getLocalBytes());
-        line.writeNumberField("pendingBytes", partition.getPendingBytes());
-        if (!partition.getProblem().isEmpty())
-            line.writeStringField("problem", partition.getProblem());
-        if (partition.getDamagedSegments() > 0) {
-            line.writeNumberField("damagedSegments", partition.getDamagedSegments());
-            line.writeStringField("damage", partition.getDamage());
-        }
+    private static Record json(Led led) {
+        record Remote(long remoteStartOffset, long remoteEndOffset, long remoteBytes, long remoteSegments) {}
+        record Damage(long damagedSegments, String damage) {}
+        record Line(String topic, int partition, int leader, String state, @Inline @Nullable Remote remote,
+                long localStartOffset, long localEndOffset, long localBytes, long pendingBytes,
+                @OmitNull @Nullable String problem, @Inline @Nullable Damage damage) {}
+        TieredPartition log = led.partition;
+        Remote remote = log.hasRemoteStartOffset() ? new Remote(log.getRemoteStartOffset(),
+                log.getRemoteEndOffset(), log.getRemoteBytes(), log.getRemoteSegments()) : null;
+        Damage damage = log.getDamagedSegments() > 0 ? new Damage(log.getDamagedSegments(), log.getDamage())
+                : null;
+        return new Line(log.getTopic(), log.getPartition(), led.leader, stateOf(log), remote,
+                log.getLocalStartOffset(), log.getLocalEndOffset(), log.getLocalBytes(),
+                log.getPendingBytes(), log.getProblem().isEmpty() ? null : log.getProblem(), damage);
     }
 }

@@ -1,10 +1,13 @@
 package io.tidemark.cli.kafka.reassign;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.show.JsonLines;
-import java.io.IOException;
+import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.cli.show.JsonLines.Key;
+import io.tidemark.cli.show.PartitionJson;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,29 +34,14 @@ final class ReassignmentText {
 
     /** Prints replicas as a file for {@code --reassignment-json-file}, on one line. */
     static void printJson(PrintWriter out, Map<TopicPartition, List<Integer>> replicas) {
-        new JsonLines(out).line(json -> {
-            json.writeNumberField("version", 1);
-            json.writeArrayFieldStart("partitions");
-            for (Map.Entry<TopicPartition, List<Integer>> each : sorted(replicas).entrySet())
-                writePartition(json, each.getKey(), each.getValue());
-            json.writeEndArray();
-        });
-    }
-
-    private static void writePartition(JsonGenerator json, TopicPartition partition, List<Integer> replicas)
-            throws IOException {
-        json.writeStartObject();
-        json.writeStringField("topic", partition.topic());
-        json.writeNumberField("partition", partition.partition());
-        json.writeArrayFieldStart("replicas");
-        for (int broker : replicas)
-            json.writeNumber(broker);
-        json.writeEndArray();
-        json.writeArrayFieldStart("log_dirs");
-        for (int _ : replicas)
-            json.writeString("any");
-        json.writeEndArray();
-        json.writeEndObject();
+        record Partition(@Inline PartitionJson partition, List<Integer> replicas,
+                @Key("log_dirs") List<String> logDirs) {}
+        record Plan(int version, List<Partition> partitions) {}
+        List<Partition> partitions = new ArrayList<>();
+        sorted(replicas)
+                .forEach((partition, brokers) -> partitions.add(new Partition(PartitionJson.of(partition),
+                        brokers, Collections.nCopies(brokers.size(), "any"))));
+        new JsonLines(out).write(new Plan(1, partitions));
     }
 
     /**

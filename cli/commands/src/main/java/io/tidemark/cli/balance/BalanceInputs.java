@@ -9,7 +9,6 @@ import io.tidemark.cli.layout.PlannedMove;
 import io.tidemark.cli.layout.ReassignmentPlan;
 import io.tidemark.common.balance.BalanceBroker;
 import io.tidemark.common.balance.BalanceInput;
-import io.tidemark.common.balance.BalanceMove;
 import io.tidemark.common.balance.BalancePartition;
 import io.tidemark.common.balance.BalancePlan;
 import io.tidemark.common.balance.BrokerRole;
@@ -103,10 +102,6 @@ final class BalanceInputs {
     }
 
     static ReassignmentPlan toReassignment(BalancePlan plan) {
-        List<PlannedMove> moves = new ArrayList<>();
-        for (BalanceMove each : plan.moves())
-            moves.add(new PlannedMove(new TopicPartition(each.partition().topic(), each.partition().number()),
-                    each.partition().replicas(), each.replicas(), each.partition().bytes()));
-        return new ReassignmentPlan(moves);
+        return new ReassignmentPlan(plan.moves().stream().map(PlannedMove::of).toList());
     }
 }

@@ -5,7 +5,6 @@ import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ClusterOptions;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.layout.PlanGoal;
-import io.tidemark.cli.layout.ReplicaPlanner;
 import io.tidemark.cli.reassign.MoveOptions;
 import io.tidemark.cli.reassign.PlanExecution;
 import java.util.Set;
@@ -38,7 +37,7 @@ final class DrainBrokerCommand implements Callable<Integer> {
             ObservedLayout observed = ObservedLayout.read(client);
             BrokerSummary broker = BrokersCommand.find(observed, id);
             boolean isDone = new PlanExecution(client, moves, spec.commandLine()).run(observed,
-                    ReplicaPlanner.plan(observed.layout(), PlanGoal.without(observed.layout(), Set.of(id))));
+                    PlanGoal.without(observed.layout(), Set.of(id)).plan(observed.layout()));
             if (isDone && moves.showsNextStep())
                 spec.commandLine().getOut().println(BrokersCommand.nextStep(broker));
             return isDone ? 0 : 1;

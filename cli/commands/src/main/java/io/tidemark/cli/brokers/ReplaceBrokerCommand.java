@@ -5,7 +5,6 @@ import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ClusterOptions;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.layout.PlanGoal;
-import io.tidemark.cli.layout.ReplicaPlanner;
 import io.tidemark.cli.reassign.MoveOptions;
 import io.tidemark.cli.reassign.PlanExecution;
 import java.util.concurrent.Callable;
@@ -47,8 +46,7 @@ final class ReplaceBrokerCommand implements Callable<Integer> {
             if (!observed.layout().running().contains(replacement))
                 throw new CommandException("Broker " + replacement + " is not running; start it first");
             boolean isDone = new PlanExecution(client, moves, spec.commandLine()).run(observed,
-                    ReplicaPlanner.plan(observed.layout(),
-                            PlanGoal.replace(observed.layout(), old, replacement)));
+                    PlanGoal.replace(observed.layout(), old, replacement).plan(observed.layout()));
             if (isDone && moves.showsNextStep())
                 spec.commandLine().getOut().println(BrokersCommand.nextStep(broker));
             return isDone ? 0 : 1;

@@ -2,6 +2,7 @@ package io.tidemark.cli.cluster;
 
 import io.tidemark.cli.CommandException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
@@ -9,6 +10,10 @@ import org.apache.kafka.common.acl.AclOperation;
 
 /** Reads the partitions of a topic that an operator chose. */
 public final class TopicPartitions {
+    /** Orders by topic, then by number. */
+    public static final Comparator<TopicPartition> BY_NAME = Comparator.comparing(TopicPartition::topic)
+            .thenComparingInt(TopicPartition::partition);
+
     private TopicPartitions() {}
 
     /**

@@ -1,5 +1,17 @@
 package io.tidemark.cli.layout;
 
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.TopicPartitions;
+import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.balance.BalanceBroker;
+import io.tidemark.common.balance.BalanceInput;
+import io.tidemark.common.balance.BalancePartition;
+import io.tidemark.common.balance.BalancePlan;
+import io.tidemark.common.balance.BalancePlanner;
+import io.tidemark.common.balance.BrokerRole;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
@@ -54,7 +66,45 @@ public record PlanGoal(Set<String> topics, Set<Integer> receivers, Set<Integer> 
         return new PlanGoal(some, receivers, leaving, replacement, factor, isEven);
     }
 
-    boolean mayMove(String topic) {
-        return topics.isEmpty() || topics.contains(topic);
+    /**
+     * Plans the reassignment, ordered by topic and partition.
+     *
+     * @throws CommandException if the receivers cannot hold the replicas
+     */
+    public ReassignmentPlan plan(ReplicaLayout layout) throws CommandException {
+        List<BalanceBroker> brokers = new ArrayList<>();
+        for (int id : layout.brokerIds()) {
+            LayoutBroker broker = layout.broker(id);
+            brokers.add(
+                    new BalanceBroker(id, broker == null ? null : broker.rack(), role(id), Long.MAX_VALUE));
+        }
+        List<BalancePartition> partitions = new ArrayList<>();
+        for (LayoutPartition each : layout.partitions()) {
+            boolean isMovable = topics.isEmpty() || topics.contains(each.id().topic());
+            if (isMovable)
+                requireReceivers(each);
+            partitions.add(new BalancePartition(each.id().topic(), each.id().partition(), each.replicas(),
+                    each.bytes(), 0, isMovable));
+        }
+        BalancePlan plan = BalancePlanner.reassign(new BalanceInput(brokers, partitions), factor, replacement,
+                isEven);
+        return new ReassignmentPlan(plan.moves().stream().map(PlannedMove::of)
+                .sorted(Comparator.comparing(PlannedMove::partition, TopicPartitions.BY_NAME)).toList());
+    }
+
+    private BrokerRole role(int broker) {
+        if (leaving.contains(broker))
+            return BrokerRole.DRAINED;
+        return receivers.contains(broker) ? BrokerRole.ACTIVE : BrokerRole.DOWN;
+    }
+
+    private void requireReceivers(LayoutPartition partition) throws CommandException {
+        int needed = factor.orElse(partition.replicas().size());
+        long kept = partition.replicas().stream().filter(each -> role(each) == BrokerRole.DOWN).count();
+        if (needed > receivers.size() + kept)
+            throw new CommandException(
+                    "%s needs %d replicas, and only %s may hold them; start or allow another broker, or choose fewer replicas"
+                            .formatted(partition.id(), needed,
+                                    ConsoleText.count(receivers.size(), "running broker")));
     }
 }

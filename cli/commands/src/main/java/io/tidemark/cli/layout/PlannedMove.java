@@ -1,5 +1,7 @@
 package io.tidemark.cli.layout;
 
+import io.tidemark.common.balance.BalanceMove;
+import io.tidemark.common.balance.BalancePartition;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 
@@ -14,6 +16,12 @@ public record PlannedMove(TopicPartition partition, List<Integer> from, List<Int
     public PlannedMove {
         from = List.copyOf(from);
         to = List.copyOf(to);
+    }
+
+    public static PlannedMove of(BalanceMove move) {
+        BalancePartition current = move.partition();
+        return new PlannedMove(new TopicPartition(current.topic(), current.number()), current.replicas(),
+                move.replicas(), current.bytes());
     }
 
     /** The brokers that get a replica. */

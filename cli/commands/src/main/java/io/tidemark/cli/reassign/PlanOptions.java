@@ -8,7 +8,6 @@ import io.tidemark.cli.layout.PlanFile;
 import io.tidemark.cli.layout.PlanGoal;
 import io.tidemark.cli.layout.ReassignmentPlan;
 import io.tidemark.cli.layout.ReplicaLayout;
-import io.tidemark.cli.layout.ReplicaPlanner;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
@@ -48,7 +47,7 @@ final class PlanOptions {
 
     /** Makes a plan for a layout: from a file, if there is one, else from the other options. */
     ReassignmentPlan plan(ReplicaLayout layout, @Nullable Path file) throws CommandException {
-        return file == null ? ReplicaPlanner.plan(layout, goal(layout)) : PlanFile.read(file, layout);
+        return file == null ? goal(layout).plan(layout) : PlanFile.read(file, layout);
     }
 
     private PlanGoal goal(ReplicaLayout layout) throws CommandException {

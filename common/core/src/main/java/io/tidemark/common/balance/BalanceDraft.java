@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * numbers is sorted by size, too.
  */
 final class BalanceDraft {
+    private static final int NONE = -1;
     private static final Comparator<BalancePartition> BY_SIZE = Comparator
             .comparingLong(BalancePartition::bytes).thenComparing(BalancePartition::topic)
             .thenComparingInt(BalancePartition::number);
@@ -19,7 +22,10 @@ final class BalanceDraft {
     private final List<BalancePartition> partitions;
     private final int[][] originals;
     private final int[][] replicas;
+
+    /** The most replicas of a partition in one rack, by their number. */
     private final int[] mostInOneRack;
+
     private final long[] room;
     private final SortedNumbers[] held;
     private final @Nullable MoveReason[] reasons;
@@ -33,7 +39,7 @@ final class BalanceDraft {
         partitions = input.partitions().stream().sorted(BY_SIZE).toList();
         originals = new int[partitions.size()][];
         replicas = new int[partitions.size()][];
-        mostInOneRack = new int[partitions.size()];
+        mostInOneRack = new int[brokers.size() + 1];
         reasons = new MoveReason[partitions.size()];
         changes = new long[partitions.size()];
         room = new long[brokers.size()];
@@ -42,13 +48,10 @@ final class BalanceDraft {
             room[broker] = brokers.broker(broker).roomBytes();
             held[broker] = new SortedNumbers();
         }
-        int[] mostByFactor = new int[brokers.size() + 1];
-        for (int factor = 1; factor < mostByFactor.length; factor++)
-            mostByFactor[factor] = brokers.mostInOneRack(factor);
+        Arrays.setAll(mostInOneRack, brokers::mostInOneRack);
         for (int each = 0; each < replicas.length; each++) {
             originals[each] = brokers.numbersOf(partitions.get(each).replicas());
             replicas[each] = originals[each].clone();
-            mostInOneRack[each] = mostByFactor[originals[each].length];
             if (partitions.get(each).isMovable())
                 for (int broker : replicas[each])
                     held[broker].add(each);
@@ -106,14 +109,33 @@ final class BalanceDraft {
 
     /** By how many replicas the rack of a broker exceeds what it may have of a partition. */
     int rackExcess(int partition, int broker) {
-        return inRack(partition, brokers.rack(broker)) - mostInOneRack[partition];
+        return neighbours(partition, NONE, broker) - mostInOneRack[replicas[partition].length];
     }
 
-    private int inRack(int partition, int rack) {
+    /** How many replicas a broker's rack has, apart from the one on another broker. */
+    int neighbours(int partition, int without, int broker) {
         int count = 0;
         for (int each : replicas[partition])
-            count += brokers.rack(each) == rack ? 1 : 0;
+            count += each != without && brokers.rack(each) == brokers.rack(broker) ? 1 : 0;
         return count;
+    }
+
+    /**
+     * Finds the broker for a replica: in the rack with the fewest others, the one with the smallest share; -1 if none.
+     *
+     * @param from the broker that has it now; -1 for an additional replica
+     */
+    int receiver(int partition, int from, Shares shares, IntPredicate isAllowed) {
+        int found = NONE;
+        for (int to = 0; to < brokers.size(); to++) {
+            if (!hasRoom(partition, to) || !isAllowed.test(to))
+                continue;
+            int order = found == NONE ? -1
+                    : neighbours(partition, from, to) - neighbours(partition, from, found);
+            if (order < 0 || (order == 0 && shares.compare(partition, to, found) < 0))
+                found = to;
+        }
+        return found;
     }
 
     /** Whether a replica can move without making racks less even. */
@@ -133,6 +155,25 @@ final class BalanceDraft {
         if (!isOriginal(partition, to))
             room[to] -= bytes;
         note(partition, reason);
+    }
+
+    /** Adds a replica after the others. */
+    void add(int partition, int to) {
+        replicas[partition] = IntStream.concat(Arrays.stream(replicas[partition]), IntStream.of(to))
+                .toArray();
+        held[to].add(partition);
+        room[to] -= partitions.get(partition).bytes();
+        note(partition, MoveReason.of(BalanceGoal.FACTOR, brokers.id(to)));
+    }
+
+    void remove(int partition, int from) {
+        replicas[partition] = Arrays.stream(replicas[partition]).filter(each -> each != from).toArray();
+        held[from].remove(partition);
+        note(partition, MoveReason.of(BalanceGoal.FACTOR, brokers.id(from)));
+    }
+
+    boolean isChanged(int partition) {
+        return !Arrays.equals(replicas[partition], originals[partition]);
     }
 
     /** Makes another replica the preferred leader. */
@@ -170,7 +211,7 @@ final class BalanceDraft {
     List<BalanceMove> moves() {
         List<Integer> changed = new ArrayList<>();
         for (int each = 0; each < replicas.length; each++) {
-            if (!Arrays.equals(replicas[each], originals[each]))
+            if (isChanged(each))
                 changed.add(each);
         }
         changed.sort(Comparator.comparingLong(each -> changes[each]));

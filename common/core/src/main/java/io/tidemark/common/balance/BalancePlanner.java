@@ -1,9 +1,10 @@
 package io.tidemark.common.balance;
 
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
- * Plans how to balance a cluster. The goals, in this order:
+ * Plans where replicas are to be. The goals of {@link #plan}, in this order:
  *
  * <ol>
  *   <li>A drained broker keeps no replica.
@@ -22,12 +23,39 @@ public final class BalancePlanner {
     public static BalancePlan plan(BalanceInput input) {
         BalanceDraft draft = new BalanceDraft(input);
         List<BrokerShare> before = draft.shares();
-        List<String> obstacles = new RequiredMoves(draft).run();
+        RequiredMoves required = new RequiredMoves(draft, new SizeShares(draft));
+        List<String> obstacles = required.run(OptionalInt.empty(), OptionalInt.empty());
+        required.spreadOverRacks();
         if (draft.brokers().active() > 1) {
             new EvenReplicas(draft).run();
             draft.restoreOrder();
             new EvenLeaders(draft).run();
         }
+        return new BalancePlan(draft.moves(), before, draft.shares(), obstacles);
+    }
+
+    /**
+     * Plans a change that an operator asks for. Its shares are the numbers of replicas of each topic, and have no
+     * tolerance.
+     *
+     * @param factor the new replication factor of the movable partitions, for which the brokers must suffice
+     * @param replacement the broker that gets the replicas of drained ones, in the same positions
+     * @param isEven whether other replicas also move until racks and shares are even, with as few moves as that takes
+     */
+    public static BalancePlan reassign(BalanceInput input, OptionalInt factor, OptionalInt replacement,
+            boolean isEven) {
+        BalanceDraft draft = new BalanceDraft(input);
+        List<BrokerShare> before = draft.shares();
+        TopicShares shares = new TopicShares(draft);
+        RequiredMoves required = new RequiredMoves(draft, shares);
+        List<String> obstacles = required.run(factor, replacement);
+        EvenTopics even = new EvenTopics(draft);
+        if (isEven) {
+            required.spreadOverRacks();
+            even.moveReplicas(shares);
+        }
+        if (replacement.isEmpty())
+            even.moveLeaders(partition -> isEven || draft.isChanged(partition));
         return new BalancePlan(draft.moves(), before, draft.shares(), obstacles);
     }
 }

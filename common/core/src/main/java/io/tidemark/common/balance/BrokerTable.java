@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** The brokers of an input, numbered from 0 in the order of their ids, and the racks that they are in. */
@@ -63,6 +64,10 @@ final class BrokerTable {
 
     int rack(int broker) {
         return racks[broker];
+    }
+
+    int numberOf(int id) {
+        return Objects.requireNonNull(numbers.get(id));
     }
 
     int[] numbersOf(List<Integer> ids) {

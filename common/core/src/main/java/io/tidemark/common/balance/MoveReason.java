@@ -21,6 +21,7 @@ public record MoveReason(BalanceGoal goal, int broker, long percent, boolean isE
     /** The reason for an operator. */
     public String text() {
         return switch (goal) {
+            case FACTOR -> "to change its replication factor";
             case DRAIN -> "broker " + broker + " is drained";
             case RACKS ->
                 "to spread it over racks: broker " + broker + " shares its rack with another replica";

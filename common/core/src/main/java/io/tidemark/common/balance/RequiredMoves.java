@@ -1,49 +1,76 @@
 package io.tidemark.common.balance;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
-/** Moves replicas away from drained brokers, then spreads those over racks that share one without need. */
+/**
+ * Makes the changes that a plan cannot do without: of the replication factor, away from drained brokers, and out of
+ * racks that replicas share without need. It takes the largest partitions first, so that the moved bytes are even too.
+ */
 final class RequiredMoves {
     private static final int NONE = -1;
 
     private final BalanceDraft draft;
     private final BrokerTable brokers;
-    private final Evenness replicas;
-    private final Evenness bytes;
+    private final Shares shares;
     private final List<String> obstacles = new ArrayList<>();
 
-    RequiredMoves(BalanceDraft draft) {
+    /** @param shares are empty; they count the replicas of the draft from now on */
+    RequiredMoves(BalanceDraft draft, Shares shares) {
         this.draft = draft;
         this.brokers = draft.brokers();
-        this.replicas = new Evenness(brokers, 0, 0);
-        this.bytes = new Evenness(brokers, 0, 0);
+        this.shares = shares;
         for (int partition = 0; partition < draft.size(); partition++) {
-            for (int broker : draft.replicas(partition)) {
-                replicas.add(broker, 1);
-                bytes.add(broker, draft.partition(partition).bytes());
-            }
+            for (int broker : draft.replicas(partition)) shares.add(partition, broker, 1);
         }
     }
 
-    /** Makes the moves, those of the largest partitions first, and returns a sentence for each that is impossible. */
-    List<String> run() {
+    /** Changes the factor and drains brokers; returns a sentence for each replica that cannot leave a drained broker. */
+    List<String> run(OptionalInt newFactor, OptionalInt replacementId) {
+        int replacement = replacementId.isPresent() ? brokers.numberOf(replacementId.getAsInt()) : NONE;
         for (int partition = draft.size() - 1; partition >= 0; partition--) {
+            int current = draft.replicas(partition).length;
+            int factor = draft.partition(partition).isMovable() ? newFactor.orElse(current) : current;
+            for (int i = factor; i < current; i++) shrink(partition);
             for (int from : draft.replicas(partition).clone()) {
                 if (brokers.isDrained(from))
-                    leave(partition, from);
+                    leave(partition, from, replacement);
             }
-        }
-        for (int partition = draft.size() - 1; partition >= 0; partition--) {
-            if (draft.partition(partition).isMovable())
-                spread(partition);
+            for (int i = current; i < factor; i++) grow(partition);
         }
         return obstacles;
     }
 
-    private void leave(int partition, int from) {
-        int to = draft.partition(partition).isMovable() ? receiver(partition, from) : NONE;
+    /** Removes a replica: from a drained broker, else from one that is down, in a shared rack, or with the largest share. */
+    private void shrink(int partition) {
+        Comparator<Integer> dispensable = Comparator.comparing(brokers::isDrained)
+                .thenComparing(each -> !brokers.isActive(each))
+                .thenComparingInt(each -> draft.neighbours(partition, each, each))
+                .thenComparing((a, b) -> shares.compare(partition, a, b));
+        int from = Arrays.stream(draft.replicas(partition)).boxed()
+                .reduce((a, b) -> dispensable.compare(a, b) > 0 ? a : b).orElseThrow();
+        draft.remove(partition, from);
+        shares.add(partition, from, -1);
+    }
+
+    private void grow(int partition) {
+        int to = receiver(partition, NONE);
+        if (to == NONE)
+            throw new IllegalArgumentException(
+                    "No broker can hold another replica of " + draft.partition(partition));
+        draft.add(partition, to);
+        shares.add(partition, to, 1);
+    }
+
+    private void leave(int partition, int from, int replacement) {
+        int to = NONE;
+        if (draft.partition(partition).isMovable())
+            to = replacement != NONE && draft.hasRoom(partition, replacement) ? replacement
+                    : receiver(partition, from);
         if (to != NONE)
             move(partition, from, to, BalanceGoal.DRAIN);
         else
@@ -66,6 +93,13 @@ final class RequiredMoves {
                 + why;
     }
 
+    void spreadOverRacks() {
+        for (int partition = draft.size() - 1; partition >= 0; partition--) {
+            if (draft.partition(partition).isMovable())
+                spread(partition);
+        }
+    }
+
     private void spread(int partition) {
         for (int from : draft.replicas(partition).clone()) {
             if (!brokers.isActive(from) || draft.rackExcess(partition, from) <= 0)
@@ -76,37 +110,12 @@ final class RequiredMoves {
         }
     }
 
-    /** The broker with the smallest share, in a rack that may have another replica if there is one. */
     private int receiver(int partition, int from) {
-        int found = NONE;
-        for (int to = 0; to < brokers.size(); to++) {
-            if (draft.hasRoom(partition, to) && (found == NONE || compare(partition, from, to, found) < 0))
-                found = to;
-        }
-        return found;
-    }
-
-    private int compare(int partition, int from, int a, int b) {
-        int order = Integer.compare(crowding(partition, from, a), crowding(partition, from, b));
-        return order != 0 ? order : Double.compare(share(a), share(b));
-    }
-
-    /** How many replicas too many the rack of a broker would have with one more. */
-    private int crowding(int partition, int from, int to) {
-        int gained = brokers.rack(from) == brokers.rack(to) ? 0 : 1;
-        return Math.max(0, draft.rackExcess(partition, to) + gained);
-    }
-
-    private double share(int broker) {
-        return replicas.value(broker) / Math.max(1, replicas.mean())
-                + bytes.value(broker) / Math.max(1, bytes.mean());
+        return draft.receiver(partition, from, shares, _ -> true);
     }
 
     private void move(int partition, int from, int to, BalanceGoal goal) {
         draft.move(partition, from, to, MoveReason.of(goal, brokers.id(from)));
-        replicas.add(from, -1);
-        replicas.add(to, 1);
-        bytes.add(from, -draft.partition(partition).bytes());
-        bytes.add(to, draft.partition(partition).bytes());
+        shares.move(partition, from, to);
     }
 }

@@ -8,7 +8,6 @@ import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.layout.PlanGoal;
 import io.tidemark.cli.layout.PlannedMove;
 import io.tidemark.cli.layout.ReplicaLayout;
-import io.tidemark.cli.layout.ReplicaPlanner;
 import io.tidemark.cli.reassign.CopyThrottle;
 import io.tidemark.cli.reassign.Reassignments;
 import java.io.PrintWriter;
@@ -66,7 +65,7 @@ final class ReassignmentActions {
                 .forEach(each -> replicas.put(each.id(), each.replicas()));
         out.println("Current partition replica assignment");
         ReassignmentText.printJson(out, replicas);
-        ReplicaPlanner.plan(layout, PlanGoal.spreadOver(layout, brokers).forTopics(topics)).moves()
+        PlanGoal.spreadOver(layout, brokers).forTopics(topics).plan(layout).moves()
                 .forEach(move -> replicas.put(move.partition(), move.to()));
         out.println();
         out.println("Proposed partition reassignment configuration");

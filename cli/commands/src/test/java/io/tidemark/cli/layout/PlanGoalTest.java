@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ReplicaPlannerTest {
+class PlanGoalTest {
     private static final int SEEDS = 500;
 
     /** The layout after a plan was carried out. */
@@ -53,8 +53,8 @@ class ReplicaPlannerTest {
         for (long seed = 0; seed < SEEDS; seed++) {
             ReplicaLayout layout = new RandomLayouts(seed).next();
             PlanGoal goal = PlanGoal.spreadOverAll(layout);
-            ReassignmentPlan plan = ReplicaPlanner.plan(layout, goal);
-            assertThat(ReplicaPlanner.plan(layout, goal)).as("seed " + seed).isEqualTo(plan);
+            ReassignmentPlan plan = goal.plan(layout);
+            assertThat(goal.plan(layout)).as("seed " + seed).isEqualTo(plan);
             for (PlannedMove move : plan.moves()) {
                 assertThat(move.to()).as("seed " + seed).doesNotHaveDuplicates().hasSameSizeAs(move.from())
                         .isNotEqualTo(move.from());
@@ -62,7 +62,7 @@ class ReplicaPlannerTest {
                 assertThat(racks(layout, move.to())).as("seed " + seed + ": " + move)
                         .isGreaterThanOrEqualTo(racks(layout, move.from()));
             }
-            assertThat(ReplicaPlanner.plan(after(layout, plan), goal).moves()).as("seed " + seed).isEmpty();
+            assertThat(goal.plan(after(layout, plan)).moves()).as("seed " + seed).isEmpty();
         }
     }
 
@@ -71,7 +71,7 @@ class ReplicaPlannerTest {
         for (long seed = 0; seed < SEEDS; seed++) {
             ReplicaLayout random = new RandomLayouts(seed).next();
             ReplicaLayout layout = new ReplicaLayout(brokers(random.brokers().size()), random.partitions());
-            ReassignmentPlan plan = ReplicaPlanner.plan(layout, PlanGoal.spreadOverAll(layout));
+            ReassignmentPlan plan = PlanGoal.spreadOverAll(layout).plan(layout);
             Collection<BrokerChange> changes = plan.changes(layout);
             assertThat(changes.stream().mapToInt(BrokerChange::newReplicas).summaryStatistics())
                     .as("seed " + seed).matches(each -> each.getMax() - each.getMin() <= 2);
@@ -86,7 +86,7 @@ class ReplicaPlannerTest {
             ReplicaLayout random = new RandomLayouts(seed).next();
             ReplicaLayout layout = new ReplicaLayout(brokers(random.brokers().size() + 1),
                     random.partitions());
-            ReassignmentPlan plan = ReplicaPlanner.plan(layout, PlanGoal.without(layout, Set.of(2)));
+            ReassignmentPlan plan = PlanGoal.without(layout, Set.of(2)).plan(layout);
             assertThat(after(layout, plan).partitionsOn(2)).as("seed " + seed).isEmpty();
             assertThat(plan.moves()).as("seed " + seed)
                     .allMatch(each -> each.removing().equals(List.of(2)) && each.adding().size() == 1)
@@ -100,7 +100,7 @@ class ReplicaPlannerTest {
         for (int i = 0; i < 40; i++)
             partitions.add(partition("orders", i, 1_000 + i, i % 3 + 1, (i + 1) % 3 + 1, (i + 2) % 3 + 1));
         ReplicaLayout layout = new ReplicaLayout(brokers(4), partitions);
-        ReassignmentPlan plan = ReplicaPlanner.plan(layout, PlanGoal.spreadOver(layout, Set.of(1, 2, 3, 4)));
+        ReassignmentPlan plan = PlanGoal.spreadOver(layout, Set.of(1, 2, 3, 4)).plan(layout);
         assertThat(plan.changes(layout)).extracting(BrokerChange::newReplicas).containsExactly(30, 30, 30,
                 30);
         assertThat(plan.changes(layout)).extracting(BrokerChange::newLeaders).containsExactly(10, 10, 10, 10);
@@ -115,7 +115,7 @@ class ReplicaPlannerTest {
                 new LayoutBroker(4, null, true)),
                 List.of(partition("a", 0, 10, 3, 1), partition("a", 1, 10, 1, 3), partition("a", 2, 10, 1, 2),
                         partition("a", 3, 10, 4, 3)));
-        ReassignmentPlan plan = ReplicaPlanner.plan(layout, PlanGoal.replace(layout, 3, 4));
+        ReassignmentPlan plan = PlanGoal.replace(layout, 3, 4).plan(layout);
         assertThat(plan.moves()).extracting(PlannedMove::to).containsExactly(List.of(4, 1), List.of(1, 4),
                 List.of(4, 2));
     }
@@ -127,8 +127,7 @@ class ReplicaPlannerTest {
             ReplicaLayout random = new RandomLayouts(seed).next();
             ReplicaLayout layout = new ReplicaLayout(brokers(random.brokers().size() + 1),
                     random.partitions());
-            ReassignmentPlan plan = ReplicaPlanner.plan(layout,
-                    PlanGoal.without(layout, Set.of()).withFactor(factor));
+            ReassignmentPlan plan = PlanGoal.without(layout, Set.of()).withFactor(factor).plan(layout);
             assertThat(after(layout, plan).partitions()).as("seed " + seed)
                     .allMatch(each -> Set.copyOf(each.replicas()).size() == factor);
             assertThat(plan.moves()).as("seed " + seed)
@@ -140,7 +139,7 @@ class ReplicaPlannerTest {
     @Test
     void tooFewBrokersAreNamedInOneSentence() {
         ReplicaLayout layout = new ReplicaLayout(brokers(3), List.of(partition("orders", 7, 1, 1, 2, 3)));
-        assertThatThrownBy(() -> ReplicaPlanner.plan(layout, PlanGoal.without(layout, Set.of(3))))
+        assertThatThrownBy(() -> PlanGoal.without(layout, Set.of(3)).plan(layout))
                 .isInstanceOf(CommandException.class)
                 .hasMessageStartingWith(
                         "orders-7 needs 3 replicas, and only 2 running brokers may hold them; ");
@@ -155,7 +154,27 @@ class ReplicaPlannerTest {
                             (i + 2) % 9 + 1));
         ReplicaLayout layout = new ReplicaLayout(brokers(12), partitions);
         ReassignmentPlan plan = Assertions.assertTimeout(Duration.ofSeconds(20),
-                () -> ReplicaPlanner.plan(layout, PlanGoal.spreadOverAll(layout)));
+                () -> PlanGoal.spreadOverAll(layout).plan(layout));
         assertThat(plan.changes(layout)).extracting(BrokerChange::newReplicas).containsOnly(25_000);
+    }
+
+    @Test
+    void otherTopicsStayOnALeavingBroker() throws Exception {
+        ReplicaLayout layout = new ReplicaLayout(brokers(3),
+                List.of(partition("a", 0, 1, 3, 1), partition("b", 0, 1, 1, 2, 3)));
+        assertThat(PlanGoal.without(layout, Set.of(3)).forTopics(Set.of("a")).plan(layout).moves())
+                .singleElement().satisfies(each -> assertThat(each.to()).containsExactlyInAnyOrder(1, 2));
+    }
+
+    @Test
+    void aNewFactorUsesAsManyRacksAsPossible() throws Exception {
+        List<LayoutBroker> brokers = IntStream.rangeClosed(1, 6)
+                .mapToObj(id -> new LayoutBroker(id, "rack-" + id % 3, true)).toList();
+        ReplicaLayout layout = new ReplicaLayout(brokers, List.of(partition("a", 0, 1, 1, 4, 2),
+                partition("a", 1, 1, 3), partition("a", 2, 1, 1, 4, 2, 5, 3)));
+        for (int factor : List.of(2, 4))
+            assertThat(after(layout, PlanGoal.without(layout, Set.of()).withFactor(factor).plan(layout))
+                    .partitions())
+                    .allMatch(each -> racks(layout, each.replicas()) == Math.min(factor, 3));
     }
 }

@@ -34,7 +34,7 @@ final class SimulatedPool implements Executor {
         else if (waiting.size() < bound)
             waiting.add(task);
         else
-            throw new RejectedExecutionException(lane + " is full: " + bound + " tasks wait already");
+            throw new RejectedExecutionException(lane + " is full: " + bound + " tasks are already queued");
     }
 
     private void begin(Runnable task) {

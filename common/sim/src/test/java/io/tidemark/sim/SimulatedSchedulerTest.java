@@ -222,7 +222,7 @@ final class SimulatedSchedulerTest {
             pool.execute(() -> seen.add(name));
         }
         assertThatThrownBy(() -> pool.execute(() -> {})).isInstanceOf(RejectedExecutionException.class)
-                .hasMessageContaining("3 tasks wait already");
+                .hasMessageContaining("3 tasks are already queued");
         scheduler.runUntilIdle(MAX_STEPS);
         assertThat(seen).containsExactlyInAnyOrder("0", "1", "2", "3", "4");
         assertThat(scheduler.clock().elapsedMs()).isBetween(1L, 50L);

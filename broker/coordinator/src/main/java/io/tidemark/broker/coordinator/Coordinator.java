@@ -95,14 +95,14 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
                 new CoordinatorLoader.Listener<>() {
                     @Override
                     public void loaded(S loaded) {
-                        LOG.debug("The coordinator of {} serves, after {} ms", partition.id(),
+                        LOG.debug("Loaded the coordinator of {} in {} ms", partition.id(),
                                 nowMs() - sinceMs);
                         serve(loaded);
                     }
 
                     @Override
                     public void failed(String why) {
-                        LOG.error("The coordinator of {} cannot serve: {}", partition.id(), why);
+                        LOG.error("Failed to load the coordinator of {}: {}", partition.id(), why);
                         state = new State.Refusing(Errors.COORDINATOR_NOT_AVAILABLE);
                     }
                 });
@@ -141,7 +141,8 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
         try {
             machine.end(why);
         } catch (RuntimeException e) {
-            LOG.error("The coordinator of {} could not tell all who wait that it ends", partition.id(), e);
+            LOG.error("Failed to complete pending requests while unloading the coordinator of {}",
+                    partition.id(), e);
         }
     }
 
@@ -213,7 +214,7 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
             work.run();
             return true;
         } catch (RuntimeException e) {
-            LOG.error("The coordinator of {} has made a mistake, and begins anew from its log",
+            LOG.error("Unexpected error in the coordinator of {}; reloading it from its log",
                     partition.id(), e);
             if (isCurrent(serving)) {
                 stopServing(Errors.COORDINATOR_LOAD_IN_PROGRESS);

@@ -98,7 +98,7 @@ final class CoordinatorLoader<S, R> {
     }
 
     private void missing(long offset) {
-        listener.failed("there is nothing at offset " + offset);
+        listener.failed("no record at offset " + offset);
     }
 
     private void onIo(Runnable work) {
@@ -135,12 +135,13 @@ final class CoordinatorLoader<S, R> {
 
     private void failed(long offset, Exception cause) {
         if (!isDone)
-            listener.failed("the records from offset " + offset + " on cannot be read: " + cause);
+            listener.failed("failed to read the records from offset " + offset + ": " + cause);
     }
 
     private void repair(Damage damage, Progress<S> progress) {
         if (!isWaitLogged)
-            LOG.warn("The coordinator of {} waits for the repair of its log: {}", partition.id(), damage);
+            LOG.warn("The coordinator of {} is waiting for its log to be repaired: {}", partition.id(),
+                    damage);
         isWaitLogged = true;
         partition.repair(damage, outcome -> {
             if (isDone)

@@ -212,7 +212,8 @@ final class CoordinatorLog<S, R> {
         if (beforeOffset > partition.log().logStartOffset())
             partition.deleteRecords(beforeOffset, kind.appendTimeoutMs(), (error, _) -> {
                 if (error != Errors.NONE)
-                    LOG.debug("{} did not delete its records below {}: {}", partition, beforeOffset, error);
+                    LOG.debug("Failed to delete the records of {} below offset {}: {}", partition,
+                            beforeOffset, error);
             });
     }
 
@@ -241,7 +242,7 @@ final class CoordinatorLog<S, R> {
     }
 
     private static Errors unexpected(ProduceResult produceResult, Partition partition) {
-        LOG.error("{} refuses its coordinator's records: {} {}", partition, produceResult.error(),
+        LOG.error("Failed to append the coordinator's records to {}: {} {}", partition, produceResult.error(),
                 produceResult.message());
         return Errors.UNKNOWN_SERVER_ERROR;
     }

@@ -41,7 +41,7 @@ public final class FieldReader {
     }
 
     public String string() {
-        return Objects.requireNonNull(nullableString(), "a string that has to be there");
+        return Objects.requireNonNull(nullableString(), "a required string is null");
     }
 
     @Nullable
@@ -117,7 +117,7 @@ public final class FieldReader {
     private int checked(int length) {
         if (length < 0 || length > bytes.remaining())
             throw new IllegalArgumentException(
-                    "A length of %d, where %d bytes are left.".formatted(length, bytes.remaining()));
+                    "The length %d exceeds the remaining %d bytes.".formatted(length, bytes.remaining()));
         return length;
     }
 }

@@ -51,7 +51,7 @@ public final class FieldWriter {
             return int16(-1);
         byte[] encoded = value.getBytes(StandardCharsets.UTF_8);
         if (encoded.length > Short.MAX_VALUE)
-            throw new IllegalArgumentException("A string of " + encoded.length + " bytes has no place here.");
+            throw new IllegalArgumentException("A string of " + encoded.length + " bytes is too long.");
         int16(encoded.length);
         bytes.writeBytes(encoded);
         return this;

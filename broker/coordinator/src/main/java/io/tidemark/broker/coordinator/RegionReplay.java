@@ -82,7 +82,7 @@ final class RegionReplay<S, R> {
                 next = batch.nextOffset();
             }
             if (next == from)
-                throw new IllegalStateException("there is no whole batch");
+                throw new IllegalStateException("incomplete batch");
         } catch (RuntimeException e) {
             // Damage can surface as any runtime exception.
             throw new Unreadable(region.position() + at, next, e);

@@ -40,7 +40,7 @@ public final class AccessControl {
         this.audit = audit;
         for (AccessRule<?, ?> each : rules) {
             if (this.rules.put(each.key(), each) != null)
-                throw new IllegalArgumentException("two access rules for " + each.key());
+                throw new IllegalArgumentException("duplicate access rule for " + each.key());
         }
     }
 

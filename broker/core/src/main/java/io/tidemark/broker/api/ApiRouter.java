@@ -39,7 +39,7 @@ public final class ApiRouter implements RequestListener, ServedVersions {
     public ApiRouter(Collection<ApiHandler<?, ?>> handlers, Supplier<ClusterImage> images) {
         for (ApiHandler<?, ?> each : handlers) {
             if (this.handlers.put(each.key(), each) != null)
-                throw new IllegalArgumentException("two handlers of " + each.key());
+                throw new IllegalArgumentException("duplicate handler for " + each.key());
         }
         apiVersions = new ApiVersionsApi(this, images);
         this.handlers.put(ApiKeys.API_VERSIONS, apiVersions);
@@ -87,7 +87,7 @@ public final class ApiRouter implements RequestListener, ServedVersions {
                 requestListeners.forEach(each -> each.accept(connection));
             handle(handler, connection, request, responder);
         } catch (RuntimeException e) {
-            LOG.error("{} version {} of {} could not be worked on", request.apiKey(), request.version(),
+            LOG.error("Unexpected error handling {} version {} from {}", request.apiKey(), request.version(),
                     connection, e);
             responder.closeConnection();
         }

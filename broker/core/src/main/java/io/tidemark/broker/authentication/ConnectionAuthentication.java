@@ -38,7 +38,7 @@ public final class ConnectionAuthentication {
     private static final long MIN_REPEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final Objection WRONG_ORDER = new Objection("wrong order",
-            "the messages of its login came in the wrong order");
+            "its SASL messages arrived out of order");
 
     /** What the connection may send next. */
     private sealed interface State {
@@ -126,8 +126,8 @@ public final class ConnectionAuthentication {
     /** Handles a request that no client may send before it is authenticated. */
     public AuthenticationStep onForeignRequest(String request) {
         return refuse(Optional.empty(), new Objection("no login", request
-                + " came before a login: the client's security.protocol is not that of the listener,"
-                + " or it does not speak Kafka's protocol"));
+                + " arrived before authentication: the client's security.protocol does not match the"
+                + " listener, or it is not a Kafka client"));
     }
 
     /** Handles a token without Kafka's header. */
@@ -157,7 +157,7 @@ public final class ConnectionAuthentication {
         if (mechanism.isEmpty())
             return refuse(
                     Optional.of(response.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code())),
-                    new Objection("unknown mechanism", "it asks for the SASL mechanism " + requested
+                    new Objection("unknown mechanism", "it requested the SASL mechanism " + requested
                             + ", but "
                             + previous.map(session -> "has logged in by " + session.mechanism().mechanism())
                                     .orElse("the listener offers " + listener.mechanisms().labels())));
@@ -174,7 +174,7 @@ public final class ConnectionAuthentication {
                     default -> Optional.empty();
                 };
         return state instanceof State.LoggingIn
-                ? refuse(response, new Objection(WRONG_ORDER.kind(), key + " came in the middle of a login"))
+                ? refuse(response, new Objection(WRONG_ORDER.kind(), key + " arrived during authentication"))
                 : onForeignRequest(key.name());
     }
 

@@ -65,7 +65,7 @@ public final class NodeAuthentication implements AutoCloseable {
         login = NodeLogin.of(config, listener.name(), mechanism);
         if (created.mechanisms().find(mechanism).isEmpty())
             throw new ConfigException(List.of(
-                    "Brokers log in to each other by %s, but their listener %s offers %s: add it to %s."
+                    "Brokers authenticate to each other with %s, but their listener %s enables %s: add it to %s."
                             .formatted(
                                     mechanism, listener.name(), created.mechanisms().labels(),
                                     "sasl.enabled.mechanisms")));
@@ -82,7 +82,9 @@ public final class NodeAuthentication implements AutoCloseable {
             try {
                 each.reconfigure(newest);
             } catch (ConfigException e) {
-                LOG.warn("The logins of a listener stay as they are: {}", e.getMessage());
+                LOG.warn(
+                        "Failed to reconfigure the authentication of a listener; keeping its previous settings: {}",
+                        e.getMessage());
             }
         }
     }

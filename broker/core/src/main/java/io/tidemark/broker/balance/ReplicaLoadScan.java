@@ -58,7 +58,7 @@ final class ReplicaLoadScan {
             for (ShardReplicas each : host.shards())
                 all.addAll(ShardSlices.read(each.shard(), each::partitions, this::addLed));
         } catch (ValuesUnavailableException | RejectedExecutionException e) {
-            LOG.debug("The load of this broker is not known", e);
+            LOG.debug("Failed to measure the load of this broker", e);
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -97,7 +97,7 @@ final class ReplicaLoadScan {
                 room += Math.max(0,
                         disk.usableBytes(each.path()) - disk.totalBytes(each.path()) / RESERVE_DIVISOR);
             } catch (IOException e) {
-                LOG.debug("The space in {} is not known", each.path(), e);
+                LOG.debug("Failed to read the free space of {}", each.path(), e);
                 return;
             }
         }

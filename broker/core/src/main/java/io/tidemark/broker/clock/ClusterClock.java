@@ -67,12 +67,13 @@ public final class ClusterClock implements Clock {
         confirmations = differs ? Math.min(CONFIRMATIONS, confirmations + 1) : 0;
         if (confirmations == CONFIRMATIONS && !isReported) {
             isReported = true;
-            LOG.warn("The clock of this node is {} ms {} those of most nodes. Let NTP or chrony set it{}",
+            LOG.warn(
+                    "The clock of this node is {} ms {} the majority of nodes. Synchronize it with NTP or chrony{}",
                     Math.abs(aheadMs), aheadMs > 0 ? "ahead of" : "behind",
-                    aheadMs > 0 ? ". Until then, records are deleted by age as if it were right" : "");
+                    aheadMs > 0 ? ". Until then, time-based retention uses the skewed clock" : "");
         } else if (!differs && isReported) {
             isReported = false;
-            LOG.info("The clock of this node agrees with those of most nodes again");
+            LOG.info("The clock of this node is in sync with the majority of nodes again");
         }
     }
 

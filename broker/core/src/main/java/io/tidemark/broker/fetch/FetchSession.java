@@ -217,7 +217,7 @@ public final class FetchSession {
      */
     public void fetch(FetchParams fetchParams, Consumer<List<SessionResult>> done) {
         if (current != null)
-            throw new IllegalStateException("two fetches at once");
+            throw new IllegalStateException("concurrent fetches in one session");
         List<SessionResult> failed = resolveAgain();
         FetchRound begun = new FetchRound(done);
         begun.answers.addAll(failed);

@@ -27,9 +27,10 @@ public final class LeaderContact {
     /** Called when a leader could not be reached, or its connection has closed. */
     void failed(int leader, String why) {
         if (failingSinceNanos.putIfAbsent(leader, clock.monotonicNanos()) == null)
-            LOG.info("Lost broker {}, the leader of partitions that this broker follows: {}", leader, why);
+            LOG.info("Lost the connection to broker {}, which leads partitions that this broker follows: {}",
+                    leader, why);
         else
-            LOG.debug("Broker {} does not answer: {}", leader, why);
+            LOG.debug("Broker {} is not responding: {}", leader, why);
     }
 
     void answered(int leader) {
@@ -37,7 +38,7 @@ public final class LeaderContact {
             return;
         Long sinceNanos = failingSinceNanos.remove(leader);
         if (sinceNanos != null)
-            LOG.info("Broker {} answers again, after {} ms", leader,
+            LOG.info("Broker {} is responding again after {} ms", leader,
                     TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - sinceNanos));
     }
 

@@ -315,7 +315,7 @@ final class LeaderFetcher {
         FetchResponseData response = (FetchResponseData) message;
         Errors error = Errors.forCode(response.errorCode());
         if (error != Errors.NONE) {
-            LOG.debug("Broker {} does not go on with session {}: {}", leader, session, error);
+            LOG.debug("Broker {} rejected fetch session {}: {}", leader, session, error);
             session.end();
             backOff(++failures);
             return;
@@ -375,11 +375,11 @@ final class LeaderFetcher {
         }
         toForget.add(entry.key);
         entry.failures++;
-        LOG.debug("Broker {} answers {} for {} at {}", leader, error, entry.partition, entry.requested);
+        LOG.debug("Broker {} returned {} for {} at {}", leader, error, entry.partition, entry.requested);
         if (error == Errors.TOPIC_AUTHORIZATION_FAILED && !isRefused) {
             isRefused = true;
             LOG.error(
-                    "Broker {} does not let this broker follow its partitions: grant the principal of this broker"
+                    "Broker {} denied replica fetches from this broker: grant the principal of this broker"
                             + " ClusterAction on the cluster, or add it to super.users of all nodes",
                     leader);
         }
@@ -397,7 +397,7 @@ final class LeaderFetcher {
     private void connect() {
         Optional<Listener> address = context.addresses().of(leader);
         if (address.isEmpty()) {
-            notReached("its address is not known");
+            notReached("its address is unknown");
             return;
         }
         epochOfLink = context.brokerEpoch().getAsLong();

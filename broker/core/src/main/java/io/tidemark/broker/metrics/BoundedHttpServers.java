@@ -36,7 +36,7 @@ public final class BoundedHttpServers {
         // Otherwise the end of a response waits for the acknowledgement of its head.
         System.setProperty("sun.net.httpserver.nodelay", "true");
         if (address.isUnresolved())
-            throw new IOException("the host is unknown");
+            throw new IOException("unknown host");
         return HttpServer.create(address, MAX_CONNECTIONS);
     }
 }

@@ -106,13 +106,13 @@ final class MetricCollector {
             source.addTo(page);
             return true;
         } catch (RejectedExecutionException e) {
-            LOG.debug("A part of the node is closed, and has no metrics", e);
+            LOG.debug("Skipped the metrics of a component that is closed", e);
             return false;
         } catch (ValuesUnavailableException e) {
-            LOG.warn("The page of metrics lacks a part: {}", e.getMessage());
+            LOG.warn("Failed to collect some metrics: {}", e.getMessage());
             return false;
         } catch (RuntimeException e) {
-            LOG.warn("The page of metrics lacks a part: {}", e.toString(), e);
+            LOG.warn("Failed to collect some metrics: {}", e.toString(), e);
             return false;
         }
     }

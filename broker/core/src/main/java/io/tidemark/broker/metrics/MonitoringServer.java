@@ -74,15 +74,16 @@ public final class MonitoringServer {
         try (exchange) {
             if (!exchange.getRequestMethod().equals("GET")) {
                 exchange.getResponseHeaders().set("Allow", "GET");
-                respond(exchange, 405, "Only GET is served.\n");
+                respond(exchange, 405, "Only GET is supported.\n");
                 return;
             }
             switch (exchange.getRequestURI().getPath()) {
                 case "/metrics" -> respondWithMetrics(exchange);
-                case "/health/live" -> respond(exchange, 200, "The node runs.\n");
+                case "/health/live" -> respond(exchange, 200, "The node is running.\n");
                 case "/health/ready" -> respondWithReadiness(exchange);
                 case null, default ->
-                    respond(exchange, 404, "Served are /metrics, /health/live and /health/ready.\n");
+                    respond(exchange, 404,
+                            "Not found. The endpoints are /metrics, /health/live and /health/ready.\n");
             }
         }
     }
@@ -102,13 +103,13 @@ public final class MonitoringServer {
             else
                 respondWithPage(exchange);
         } catch (TimeoutException e) {
-            respond(exchange, 503, "The metrics were not collected in time.\n");
+            respond(exchange, 503, "Timed out collecting metrics.\n");
         } catch (RejectedExecutionException e) {
-            LOG.debug("A request for metrics came when the node was closing", e);
+            LOG.debug("Rejected a metrics request during shutdown", e);
             respond(exchange, 503, "The node is stopping.\n");
         } catch (ExecutionException e) {
-            LOG.warn("The metrics cannot be collected", e);
-            respond(exchange, 500, "The metrics cannot be collected; the log has the reason.\n");
+            LOG.warn("Failed to collect metrics", e);
+            respond(exchange, 500, "Failed to collect metrics; see the log of the node.\n");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

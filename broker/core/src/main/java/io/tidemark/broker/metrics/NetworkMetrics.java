@@ -74,7 +74,7 @@ public final class NetworkMetrics implements MetricSource {
         RecentValues.Timed<Long> before = cpuNanos.exchange(nowNanos, used);
         double busySeconds = (used - before.value()) / (double) TimeUnit.SECONDS.toNanos(1);
         double idle = Math.clamp(1 - busySeconds / shards.size() / before.secondsUntil(nowNanos), 0.0, 1.0);
-        String help = "The part of the last half minute in which the shards had nothing to do, from 0 to 1.";
+        String help = "The fraction of the last 30 seconds in which the shards were idle, from 0 to 1.";
         page.gauge("kafka_network_socketserver_networkprocessoravgidle_percent", help).add(idle);
         page.gauge("kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent", help).add(idle);
     }

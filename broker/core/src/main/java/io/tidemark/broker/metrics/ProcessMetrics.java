@@ -45,7 +45,8 @@ public final class ProcessMetrics implements MetricSource {
         page.gauge("jvm_memory_used_bytes", "Used bytes of memory.", "area").add(usage.getUsed(), area);
         page.gauge("jvm_memory_committed_bytes", "Bytes that the JVM has from the system.", "area")
                 .add(usage.getCommitted(), area);
-        page.gauge("jvm_memory_max_bytes", "The most bytes that it may use; -1 if there is no limit.", "area")
+        page.gauge("jvm_memory_max_bytes", "The maximum bytes that it may use; -1 if there is no limit.",
+                "area")
                 .add(usage.getMax(), area);
     }
 
@@ -63,7 +64,8 @@ public final class ProcessMetrics implements MetricSource {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         page.gauge("jvm_threads_current", "Threads of the JVM.").add(threads.getThreadCount());
         page.gauge("jvm_threads_daemon", "Daemon threads of the JVM.").add(threads.getDaemonThreadCount());
-        page.gauge("jvm_threads_peak", "The most threads since the start.").add(threads.getPeakThreadCount());
+        page.gauge("jvm_threads_peak", "The peak number of threads since the start.")
+                .add(threads.getPeakThreadCount());
     }
 
     private static void addProcess(MetricPage page) {

@@ -108,7 +108,7 @@ public final class BrokerLink implements RequestLink {
                 }
             });
         } catch (RejectedExecutionException full) {
-            shard.execute(() -> link.fail("nobody is free to look up " + host));
+            shard.execute(() -> link.fail("the resolver queue is full; cannot resolve " + host));
         }
         return link;
     }
@@ -117,7 +117,7 @@ public final class BrokerLink implements RequestLink {
         if (isClosed)
             return;
         if (address.isUnresolved()) {
-            fail(address.getHostString() + " has no address");
+            fail(address.getHostString() + " does not resolve");
             return;
         }
         new Bootstrap().group(shard.eventLoop())
@@ -155,7 +155,7 @@ public final class BrokerLink implements RequestLink {
     public void send(short version, ApiMessage request, Consumer<ApiMessage> response) {
         shard.requireOwner(this);
         if (!canSend())
-            throw new IllegalStateException(this + " is not to be asked now");
+            throw new IllegalStateException(this + " is not ready for a request");
         if (login != null && login.isRunning())
             delayed.add(() -> request(version, request, response));
         else
@@ -271,7 +271,7 @@ public final class BrokerLink implements RequestLink {
                 for (ByteBuf frame = next(); frame != null; frame = next())
                     complete(frame);
             } catch (MalformedFrame e) {
-                fail("it answers what cannot be read: " + e.getMessage());
+                fail("invalid response: " + e.getMessage());
             }
         }
 
@@ -287,7 +287,7 @@ public final class BrokerLink implements RequestLink {
             try {
                 Pending request = pending.poll();
                 if (request == null || ResponseDecoder.correlationId(frame) != request.correlationId()) {
-                    fail("it answers what was not asked");
+                    fail("unexpected response");
                     return;
                 }
                 request.response().accept(DECODER.decode(request.key(), request.version(), frame).body());
@@ -298,7 +298,7 @@ public final class BrokerLink implements RequestLink {
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            fail("it has closed the connection");
+            fail("connection closed by the peer");
         }
 
         @Override

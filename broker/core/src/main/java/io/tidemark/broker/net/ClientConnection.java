@@ -300,7 +300,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     private void onShard(Runnable task) {
         shard.dispatch(task,
-                () -> LOG.debug("An answer to {} came when its shard had ended", channel.remoteAddress()));
+                () -> LOG.debug("Dropped a response to {}: its shard has stopped", channel.remoteAddress()));
     }
 
     private void complete(PendingRequest<UnansweredRequest> pendingRequest, @Nullable ApiMessage response) {
@@ -326,11 +326,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
             if (response != null)
                 unsent.add(request.encode(response, listenerContext.encoder()));
         } catch (IOException e) {
-            LOG.error("The records for {} cannot be read", channel.remoteAddress(), e);
+            LOG.error("Failed to read the records for {}", channel.remoteAddress(), e);
             close(CloseReason.NO_ANSWER, request.toString());
         } catch (RuntimeException e) {
             ResponseRegions.release(response);
-            LOG.error("The answer to {} of {} cannot be written", request, channel.remoteAddress(), e);
+            LOG.error("Failed to encode the response to {} of {}", request, channel.remoteAddress(), e);
             close(CloseReason.NO_ANSWER, request.toString());
         } finally {
             drop(request.frame());
@@ -384,7 +384,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         try {
             shard.execute(this::regulate);
         } catch (RejectedExecutionException stopping) {
-            LOG.debug("{} waited when its shard had ended", channel.remoteAddress());
+            LOG.debug("{} was still waiting when its shard stopped", channel.remoteAddress());
         }
     }
 
@@ -401,7 +401,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (closed || partial.bytes() == 0)
             partial.cancelClose();
         else
-            close(CloseReason.SLOW_FRAME, receiver.partialBytes() + " bytes of a frame, and memory is short");
+            close(CloseReason.SLOW_FRAME,
+                    receiver.partialBytes() + " bytes of a request, and request memory is low");
     }
 
     /** Called when memory is short: closes the connection unless the client has read some responses meanwhile. */
@@ -411,7 +412,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (closed || before == 0 || unsent.bytes() != before)
             unsent.cancelClose();
         else
-            close(CloseReason.NOT_READING, before + " bytes of answers, and memory is short");
+            close(CloseReason.NOT_READING, before + " bytes of responses, and request memory is low");
     }
 
     /** Checks periodically whether the connection is idle, or a frame takes too long to arrive. */
@@ -439,7 +440,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     boolean close(CloseReason why, @Nullable String what) {
         if (closed)
             return false;
-        LOG.debug("The connection of {} to {} is closed, {}: {}", channel.remoteAddress(), listenerName(),
+        LOG.debug("Closed the connection from {} to {}, {}: {}", channel.remoteAddress(), listenerName(),
                 why, what);
         end();
         // After its memory has been released, for those who wait for the count.
@@ -485,7 +486,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (cause instanceof MalformedFrame || cause.getCause() instanceof MalformedFrame)
             close(CloseReason.MALFORMED, cause.getMessage());
         else {
-            LOG.debug("The connection of {} failed: {}", channel.remoteAddress(), cause.toString());
+            LOG.debug("Connection from {} failed: {}", channel.remoteAddress(), cause.toString());
             end();
             channel.close();
         }

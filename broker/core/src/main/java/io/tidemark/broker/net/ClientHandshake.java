@@ -45,8 +45,9 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
                     .ifPresent(connection::authenticated);
             context.pipeline().remove(this);
         } catch (IOException | RuntimeException e) {
-            refuse(context, new TlsFailure("no principal can be made of its certificate: " + e.getMessage(),
-                    "correct ssl.principal.mapping.rules"));
+            refuse(context,
+                    new TlsFailure("failed to derive a principal from its certificate: " + e.getMessage(),
+                            "correct ssl.principal.mapping.rules"));
         }
     }
 
@@ -59,7 +60,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     /** Ignores the exception of a failed handshake, of which the event has told already. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debug("The TLS handshake of {} failed: {}", connection, cause.toString());
+        LOG.debug("TLS handshake with {} failed: {}", connection, cause.toString());
         context.close();
     }
 }

@@ -64,7 +64,7 @@ public final class ClientListener implements AutoCloseable {
     void bind(int backlog) throws IOException {
         InetSocketAddress address = address();
         if (address.isUnresolved())
-            throw cannotBeOpened(new UnknownHostException("nobody knows the host " + listener.host()));
+            throw cannotBeOpened(new UnknownHostException("unknown host " + listener.host()));
         try {
             ReservedAddress taken = ReservedAddress.of(address);
             reserved = taken;
@@ -111,7 +111,7 @@ public final class ClientListener implements AutoCloseable {
 
     private IOException cannotBeOpened(@Nullable Throwable cause) {
         return new IOException(
-                "The listener %s cannot be opened: %s; correct listeners, or stop who has the port."
+                "Failed to bind listener %s: %s; correct listeners, or stop the process that uses the port."
                         .formatted(listener, reason(cause)),
                 cause);
     }

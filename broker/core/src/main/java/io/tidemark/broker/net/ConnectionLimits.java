@@ -100,7 +100,7 @@ public record ConnectionLimits(Limit ofAll, Map<String, Limit> ofListeners, Stri
                 for (InetAddress address : InetAddress.getAllByName(host))
                     found.put(address, count);
             } catch (UnknownHostException e) {
-                LOG.warn("{} has {}, which has no address: it has no effect until that is corrected",
+                LOG.warn("{} contains {}, which does not resolve; the entry is ignored",
                         ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES.name(), host);
             }
         });

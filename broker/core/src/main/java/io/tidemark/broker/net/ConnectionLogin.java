@@ -69,13 +69,13 @@ final class ConnectionLogin {
     private void onTimeout() {
         if (!authentication.isAuthenticated())
             refuse(new Objection("no login",
-                    "it has not logged in within " + context.limits().maxLoginMs() + " ms"));
+                    "it did not authenticate within " + context.limits().maxLoginMs() + " ms"));
     }
 
     /** Refuses a client that is not authenticated and has sent a frame that is too large, or cannot be read. */
     void onMalformed(@Nullable String what) {
         if (!authentication.isAuthenticated())
-            refuse(new Objection("malformed login", "a message of its login cannot be read: " + what));
+            refuse(new Objection("malformed login", "failed to parse a SASL message: " + what));
     }
 
     /** Returns whether no further request may be received now. */
@@ -95,7 +95,7 @@ final class ConnectionLogin {
     /** Handles a frame that {@link #admits} has not; returns whether it is kept until the response is written. */
     boolean receive(ByteBuf frame) {
         if (authentication.isAuthenticated()) {
-            refuse(new Objection("expired session", "its session has expired, and it did not log in again"));
+            refuse(new Objection("expired session", "its session expired without re-authentication"));
             return false;
         }
         if (authentication.expectsToken()) {
@@ -152,7 +152,7 @@ final class ConnectionLogin {
             case AuthenticationStep.Refuse(Optional<ApiMessage> response, Objection objection) ->
                 refuseLater(response, objection, responder);
             case AuthenticationStep.PassOn _ ->
-                throw new IllegalStateException("a token cannot be passed on");
+                throw new IllegalStateException("failed to process a SASL token");
         }
     }
 
@@ -181,7 +181,7 @@ final class ConnectionLogin {
                         () -> {});
             });
         } catch (RejectedExecutionException full) {
-            refuse(new Objection("overload", "too many clients log in at once"));
+            refuse(new Objection("overload", "too many concurrent authentications"));
             responder.respondNothing();
         }
     }

@@ -90,7 +90,7 @@ final class EncryptedResponses {
             return piece.writerIndex(count);
         } catch (IOException | RuntimeException e) {
             piece.release();
-            throw new IOException("records cannot be read: " + e.getMessage(), e);
+            throw new IOException("failed to read records: " + e.getMessage(), e);
         }
     }
 

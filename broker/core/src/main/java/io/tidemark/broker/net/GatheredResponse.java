@@ -36,7 +36,7 @@ final class GatheredResponse {
             return all;
         } catch (IOException | RuntimeException e) {
             all.release();
-            throw new IOException("records cannot be read: " + e.getMessage(), e);
+            throw new IOException("failed to read records: " + e.getMessage(), e);
         } finally {
             frame.release();
         }

@@ -81,7 +81,7 @@ final class LinkLogin {
     void begin() {
         isRunning = true;
         timer = shard.schedule(TIMEOUT_MS,
-                () -> link.fail("it has not completed a login within " + TIMEOUT_MS + " ms"));
+                () -> link.fail("authentication did not complete within " + TIMEOUT_MS + " ms"));
         link.request(HANDSHAKE_VERSION,
                 new SaslHandshakeRequestData().setMechanism(login.mechanism().label()),
                 response -> onHandshake((SaslHandshakeResponseData) response));
@@ -89,7 +89,7 @@ final class LinkLogin {
 
     private void onHandshake(SaslHandshakeResponseData response) {
         if (response.errorCode() != Errors.NONE.code()) {
-            link.fail("it does not offer %s, which sasl.mechanism.inter.broker.protocol names, but %s (%s)"
+            link.fail("it does not enable %s, which sasl.mechanism.inter.broker.protocol names, only %s (%s)"
                     .formatted(login.mechanism(), response.mechanisms(),
                             Errors.forCode(response.errorCode())));
             return;
@@ -108,12 +108,12 @@ final class LinkLogin {
                     byte[] computed = token.compute();
                     shard.dispatch(() -> send(computed), () -> {});
                 } catch (SaslException | RuntimeException e) {
-                    shard.dispatch(() -> link.fail("this node cannot log in there: " + e.getMessage()),
+                    shard.dispatch(() -> link.fail("this node failed to authenticate: " + e.getMessage()),
                             () -> {});
                 }
             });
         } catch (RejectedExecutionException full) {
-            link.fail("too many logins are under way");
+            link.fail("too many concurrent authentications");
         }
     }
 
@@ -130,7 +130,7 @@ final class LinkLogin {
 
     private void onToken(LoginExchange current, SaslAuthenticateResponseData response) {
         if (response.errorCode() != Errors.NONE.code()) {
-            link.fail("it refuses this node's login: " + response.errorMessage());
+            link.fail("it rejected this node's credentials: " + response.errorMessage());
             return;
         }
         sessionMs = response.sessionLifetimeMs();

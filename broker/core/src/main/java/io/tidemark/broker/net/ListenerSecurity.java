@@ -55,7 +55,7 @@ final class ListenerSecurity {
         try {
             return new ListenerSecurity(listener, node, rules);
         } catch (IllegalArgumentException | KafkaException e) {
-            throw new IOException("The listener %s cannot be opened: %s; correct ssl.principal.mapping.rules."
+            throw new IOException("Failed to open listener %s: %s; correct ssl.principal.mapping.rules."
                     .formatted(listener, e.getMessage()), e);
         }
     }

@@ -61,7 +61,7 @@ public record NetLimits(int maxFrameBytes, long requestMemoryBytes, long maxIdle
     public NetLimits {
         if (maxFrameBytes < 1 || requestMemoryBytes < maxFrameBytes || maxIdleMs < 0 || maxFrameMs < 1
                 || maxLoginMs < 1)
-            throw new IllegalArgumentException("no limits of a network: " + maxFrameBytes + ", "
+            throw new IllegalArgumentException("invalid network limits: " + maxFrameBytes + ", "
                     + requestMemoryBytes + ", " + maxIdleMs + ", " + maxFrameMs);
     }
 

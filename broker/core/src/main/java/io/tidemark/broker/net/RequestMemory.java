@@ -41,7 +41,7 @@ final class RequestMemory {
     void give(long bytes) {
         long left = used.addAndGet(-bytes);
         if (left < 0)
-            throw new IllegalStateException("more request memory was given back than taken: " + left);
+            throw new IllegalStateException("more request memory was released than reserved: " + left);
         if (left < bound)
             wakeAll();
     }

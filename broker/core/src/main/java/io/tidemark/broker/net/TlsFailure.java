@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 record TlsFailure(String cause, String remedy) {
     /** A client speaks TLS where the listener does not. */
-    static final TlsFailure UNEXPECTED = new TlsFailure("the client speaks TLS, but the listener does not",
+    static final TlsFailure UNEXPECTED = new TlsFailure("the client uses TLS, but the listener does not",
             "set the client's security.protocol to the listener's, or let it connect to one with TLS");
 
     /** The peer has closed the connection, as probes of a port do. */
@@ -41,17 +41,17 @@ record TlsFailure(String cause, String remedy) {
 
     private static final List<KnownMessage> MESSAGES = List.of(
             new KnownMessage("did_not_return_a_certificate|empty client certificate chain",
-                    "the client has no certificate of an authority that this node trusts",
-                    "give it one in its ssl.keystore, or add its authority to this node's ssl.truststore"),
+                    "the client has no certificate from a CA that this node trusts",
+                    "give it one in its ssl.keystore, or add its CA to this node's ssl.truststore"),
             new KnownMessage("alert.*(certificate|unknown_ca)", "the peer rejects this node's certificate",
-                    "check the certificate's end and its names, and the peer's ssl.truststore"),
+                    "check the certificate's expiry and names, and the peer's ssl.truststore"),
             new KnownMessage("protocol|version",
-                    "the peer speaks none of the versions of TLS that are allowed",
+                    "the peer supports none of the enabled TLS versions",
                     "compare ssl.enabled.protocols on both sides"),
             new KnownMessage("cipher|handshake_failure", "there is no cipher suite that both sides allow",
                     "compare ssl.cipher.suites on both sides"),
             new KnownMessage("no name matching|no subject alternative|hostname",
-                    "the peer's certificate is not for the host that it was reached by",
+                    "the peer's certificate does not match its host name",
                     "issue one with that host among its subject alternative names, or correct advertised.listeners"));
 
     /** Returns the cause and the remedy in one line. */
@@ -78,11 +78,11 @@ record TlsFailure(String cause, String remedy) {
 
     private static @Nullable TlsFailure byType(Throwable failure) {
         return switch (failure) {
-            case NotSslRecordException _ -> new TlsFailure("the peer does not speak TLS",
+            case NotSslRecordException _ -> new TlsFailure("the peer does not use TLS",
                     "set its security.protocol to SSL or SASL_SSL, or let it connect to another listener");
             case SslHandshakeTimeoutException _ ->
                 new TlsFailure("the peer did not complete the TLS handshake in time",
-                        "check the network, and whether the peer speaks TLS");
+                        "check the network, and whether the peer uses TLS");
             case CertificateExpiredException _ ->
                 new TlsFailure("the peer's certificate has expired", "renew it");
             case CertificateNotYetValidException _ ->
@@ -91,15 +91,16 @@ record TlsFailure(String cause, String remedy) {
             case CertPathBuilderException _ -> foreign();
             case CertPathValidatorException invalid when invalid.getCause() == null -> foreign();
             case RejectedExecutionException _ ->
-                new TlsFailure("too many TLS handshakes are under way", "find out who connects so often");
+                new TlsFailure("too many concurrent TLS handshakes",
+                        "look for clients that reconnect frequently");
             case IOException closed when !(closed instanceof SSLException) -> CLOSED;
             default -> null;
         };
     }
 
     private static TlsFailure foreign() {
-        return new TlsFailure("the peer's certificate is of an authority that this node does not trust",
-                "add the authority to this node's ssl.truststore, or give the peer another certificate");
+        return new TlsFailure("the peer's certificate is signed by a CA that this node does not trust",
+                "add the CA to this node's ssl.truststore, or give the peer another certificate");
     }
 
     private static @Nullable TlsFailure byMessage(String message) {

@@ -129,7 +129,7 @@ final class UnsentResponses {
         try {
             responses.writePiece();
         } catch (IOException e) {
-            LOG.error("The records for {} cannot be read", channel.remoteAddress(), e);
+            LOG.error("Failed to read the records for {}", channel.remoteAddress(), e);
             responses.release();
             channel.pipeline().fireExceptionCaught(e);
         }

@@ -76,7 +76,7 @@ public final class BrokerCalls implements Peers {
         Listener address = addresses.of(brokerId).orElse(null);
         PendingCalls calls = byBroker.get(brokerId);
         if (calls != null && (address == null || !calls.isTo(address))) {
-            calls.end("the broker is not there any more");
+            calls.end("the broker is no longer available");
             calls = null;
         }
         if (address == null || isClosed) {
@@ -101,7 +101,7 @@ public final class BrokerCalls implements Peers {
             if (addresses.of(brokerId).filter(calls::isTo).isPresent())
                 scheduleCheck(brokerId, calls);
             else
-                calls.end("the broker is not there any more");
+                calls.end("the broker is no longer available");
         });
     }
 
@@ -109,7 +109,7 @@ public final class BrokerCalls implements Peers {
     public void close() {
         shard.requireOwner(this);
         isClosed = true;
-        List.copyOf(byBroker.values()).forEach(each -> each.end("this broker stops"));
+        List.copyOf(byBroker.values()).forEach(each -> each.end("this broker is shutting down"));
     }
 
     @Override

@@ -113,7 +113,7 @@ final class PendingCalls implements BrokerLink.Listener {
      */
     private void timedOut(Call call) {
         if (sent.contains(call) && call.responsesBefore == responseCount) {
-            end("it says nothing");
+            end("the request timed out");
             return;
         }
         if (unsent.remove(call) || sent.remove(call))
@@ -131,7 +131,7 @@ final class PendingCalls implements BrokerLink.Listener {
         if (isEnded)
             return;
         isEnded = true;
-        LOG.debug("The connection for questions to broker {} at {}:{} is gone: {}", brokerId,
+        LOG.debug("Lost the inter-broker connection to broker {} at {}:{}: {}", brokerId,
                 address.getHost(), address.getPort(), why);
         if (link != null)
             link.close();

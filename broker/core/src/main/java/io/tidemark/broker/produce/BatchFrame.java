@@ -49,11 +49,11 @@ public final class BatchFrame {
     public static BatchValidation find(@Nullable BaseRecords records, short version) {
         if (!(records instanceof MemoryRecords inMemory))
             return new BatchValidation.Invalid(Errors.INVALID_RECORD,
-                    "The partition has null in place of records.");
+                    "The records of the partition are null.");
         ByteBuffer bytes = inMemory.buffer().duplicate();
         return switch (at(bytes, bytes.position())) {
             case Found.Nothing _ -> new BatchValidation.Invalid(Errors.INVALID_RECORD,
-                    "There is no whole batch in the %d bytes for the partition."
+                    "The %d bytes for the partition contain no complete batch."
                             .formatted(bytes.remaining()));
             case Found.Malformed(String why) -> new BatchValidation.Invalid(Errors.CORRUPT_MESSAGE, why);
             case Found.Whole(byte magic, int size) -> check(bytes, magic, size, version);
@@ -63,20 +63,20 @@ public final class BatchFrame {
     private static BatchValidation check(ByteBuffer bytes, byte magic, int size, short version) {
         if (magic != RecordBatch.MAGIC)
             return new BatchValidation.Invalid(Errors.INVALID_RECORD,
-                    "The batch has format " + magic + "; only format 2 is taken.");
+                    "The batch has format " + magic + "; only format 2 is supported.");
         if (size < RecordBatch.HEADER_BYTES)
             return new BatchValidation.Invalid(Errors.CORRUPT_MESSAGE,
-                    "The batch says that it has %d bytes, and its header alone has %d.".formatted(size,
+                    "The batch declares %d bytes, less than its header of %d.".formatted(size,
                             RecordBatch.HEADER_BYTES));
         if (version < FIRST_WITH_ZSTD && codec(bytes) == CompressionType.ZSTD.id)
             return new BatchValidation.Invalid(Errors.UNSUPPORTED_COMPRESSION_TYPE,
-                    "Batches with zstd are taken from version 7 of Produce on.");
+                    "Batches with zstd require Produce version 7 or later.");
         int start = bytes.position();
         return switch (at(bytes, start + size)) {
             case Found.Nothing _ -> new BatchValidation.Valid(bytes.limit(start + size));
             case Found.Malformed(String why) -> new BatchValidation.Invalid(Errors.CORRUPT_MESSAGE, why);
             case Found.Whole _ -> new BatchValidation.Invalid(Errors.INVALID_RECORD,
-                    "A request may hold one batch for each partition, not several.");
+                    "A request must have exactly one batch for each partition.");
         };
     }
 
@@ -86,13 +86,13 @@ public final class BatchFrame {
             return Found.Nothing.INSTANCE;
         int length = bytes.getInt(start + LENGTH_AT);
         if (length < MIN_LENGTH)
-            return new Found.Malformed("A batch says that it has %d bytes, and none has fewer than %d."
+            return new Found.Malformed("A batch declares %d bytes, less than the minimum of %d."
                     .formatted(length, MIN_LENGTH));
         if (left <= MAGIC_AT)
             return Found.Nothing.INSTANCE;
         byte magic = bytes.get(start + MAGIC_AT);
         if (magic < 0 || magic > RecordBatch.MAGIC)
-            return new Found.Malformed("A batch has format " + magic + ", which does not exist.");
+            return new Found.Malformed("A batch has format " + magic + ", which is unknown.");
         return length > left - RecordBatch.LENGTH_PREFIX_BYTES ? Found.Nothing.INSTANCE
                 : new Found.Whole(magic, length + RecordBatch.LENGTH_PREFIX_BYTES);
     }

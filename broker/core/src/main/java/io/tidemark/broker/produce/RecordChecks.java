@@ -81,10 +81,11 @@ public final class RecordChecks {
         } catch (IOException | RuntimeException e) {
             // Decompressors throw various exceptions for malformed data.
             return refused(new BatchValidation.Invalid(Errors.INVALID_RECORD,
-                    "The batch's records cannot be read (%s): %s.".formatted(codec().name, e.getMessage())));
+                    "Failed to read the records of the batch (%s): %s.".formatted(codec().name,
+                            e.getMessage())));
         }
         return refused(new BatchValidation.Invalid(bad.getFirst().error(),
-                invalidCount + " of the batch's records were refused.", List.copyOf(bad)));
+                invalidCount + " of the batch's records were rejected.", List.copyOf(bad)));
     }
 
     private BatchValidation unchanged() {
@@ -122,7 +123,7 @@ public final class RecordChecks {
             return;
         }
         if (!CompressionHeaderCheck.isPlausible(codec, records))
-            throw new IOException("they do not begin like that codec's");
+            throw new IOException("the data does not match the codec");
         DecompressionBuffers decompressionBuffers = DecompressionBuffers.ofThread();
         try (InputStream in = Compression.of(codec).build().wrapForInput(records, RecordBatch.MAGIC,
                 decompressionBuffers.buffers())) {
@@ -151,19 +152,21 @@ public final class RecordChecks {
             checkRecord(i, scanner.hasKey(), baseMs + scanner.timestampDelta());
         }
         if (!scanner.isAtEnd())
-            throw new IOException("there are more of them than the " + count + " that it says");
+            throw new IOException("there are more records than the " + count + " declared");
         if (isRebuilt() && scanner.bytes() > RecordRules.MAX_UNPACKED_BYTES)
-            throw new RecordScanner.TooLarge("to be packed anew, its records may have "
+            throw new RecordScanner.TooLarge("to be recompressed, its records may have "
                     + RecordRules.MAX_UNPACKED_BYTES + " bytes, and have " + scanner.bytes());
     }
 
     private void checkRecord(int index, boolean hasKey, long timestampMs) {
         maxTimestampMs = Math.max(maxTimestampMs, timestampMs);
         if (rules.keysNeeded() && !hasKey)
-            refuse(index, Errors.INVALID_RECORD, () -> "A compacted topic takes no record without a key.");
+            refuse(index, Errors.INVALID_RECORD,
+                    () -> "A compacted topic does not accept records without a key.");
         if (acceptance.logAppendTime()) {
             if (batch.isLogAppendTime())
-                refuse(index, Errors.INVALID_TIMESTAMP, () -> "Only the broker sets the time of an append.");
+                refuse(index, Errors.INVALID_TIMESTAMP,
+                        () -> "A producer must not set the timestamp type LogAppendTime.");
         } else if (isTimestampBad(timestampMs)) {
             refuse(index, Errors.INVALID_TIMESTAMP,
                     () -> "The timestamp %d is more than %d ms before or %d ms after the broker's time, %d."

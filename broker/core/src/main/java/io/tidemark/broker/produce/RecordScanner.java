@@ -84,7 +84,7 @@ final class RecordScanner {
             return;
         long length = varint();
         if (length < 1)
-            throw new IOException("record " + index + " says that it has " + length + " bytes");
+            throw new IOException("record " + index + " declares a length of " + length + " bytes");
         if (length > maxRecordBytes)
             throw new TooLarge(
                     "record %d has %d bytes, of %d at most".formatted(index, length, maxRecordBytes));
@@ -96,7 +96,7 @@ final class RecordScanner {
         skipField(index, end, true);
         skipHeaders(index, end);
         if (read() != end)
-            throw new IOException("record " + index + " has another length than its parts");
+            throw new IOException("record " + index + " has a length that does not match its fields");
     }
 
     /**
@@ -154,7 +154,7 @@ final class RecordScanner {
     private void skipHeaders(int index, long end) throws IOException {
         long count = varint();
         if (count < 0)
-            throw new IOException("record " + index + " says that it has " + count + " headers");
+            throw new IOException("record " + index + " declares a length of " + count + " headers");
         for (long i = 0; i < count; i++) {
             skipField(index, end, false);
             skipField(index, end, true);
@@ -165,7 +165,7 @@ final class RecordScanner {
     private boolean skipField(int index, long end, boolean mayBeNull) throws IOException {
         long length = varint();
         if (length < (mayBeNull ? NULL_LENGTH : 0) || length > end - read())
-            throw new IOException("record %d has a part of %d bytes, where %d are left".formatted(index,
+            throw new IOException("record %d has a field of %d bytes, but only %d remain".formatted(index,
                     length, end - read()));
         if (length > 0)
             skip(length);
@@ -220,7 +220,7 @@ final class RecordScanner {
             if (next >= 0)
                 return value;
         }
-        throw new IOException("a number has too many bytes");
+        throw new IOException("a varint is too long");
     }
 
     private byte oneByte() throws IOException {
@@ -235,7 +235,7 @@ final class RecordScanner {
 
     private void fill() throws IOException {
         if (!refill())
-            throw new EOFException("the records end too soon");
+            throw new EOFException("the records are truncated");
     }
 
     /** Reads the next bytes into the window, which must be empty; returns false if there are none. */
@@ -248,7 +248,7 @@ final class RecordScanner {
         if (got <= 0)
             return false;
         if (bytesBeforeWindow + got > maxBytes)
-            throw new TooLarge("the records unpack to more than " + maxBytes + " bytes");
+            throw new TooLarge("the records decompress to more than " + maxBytes + " bytes");
         window.limit(got);
         return true;
     }

@@ -106,7 +106,7 @@ final class CopySearch {
     }
 
     private void failed(int broker, Errors error) {
-        LOG.debug("Broker {} sends no copy for {}: {}", broker, request, error);
+        LOG.debug("Failed to fetch an intact copy from broker {} for {}: {}", broker, request, error);
         boolean isDeleted = error == Errors.OFFSET_OUT_OF_RANGE && sources.inSync().contains(broker);
         mayHaveCopy |= error != Errors.CORRUPT_MESSAGE && !isDeleted;
         next();

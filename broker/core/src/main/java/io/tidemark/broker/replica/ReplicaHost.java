@@ -337,11 +337,12 @@ public final class ReplicaHost {
             TopicImage topic = image.topics().topic(each.topic());
             return topic == null || each.partition() >= topic.partitions().size()
                     || !isOurs(topic.partitions().get(each.partition()));
-        }).peek(each -> LOG.warn("The log of {} belongs to no partition that this broker holds", each))
+        }).peek(each -> LOG.warn("The log of {} belongs to no partition assigned to this broker", each))
                 .count();
         if (strays > 0)
             LOG.warn(
-                    "{} logs here belong to no partition of this broker; they are kept, and renamed to *-stray if a new topic needs the name",
+                    "{} logs belong to no partition assigned to this broker; they are kept, and renamed to"
+                            + " *-stray if a new topic needs the name",
                     strays);
     }
 
@@ -397,7 +398,7 @@ public final class ReplicaHost {
         try {
             dependencies.io().execute(writing);
         } catch (RejectedExecutionException full) {
-            LOG.debug("Checkpoints, or the broker's epoch, are not written: {}", full.getMessage());
+            LOG.debug("Failed to write the checkpoints or the broker epoch: {}", full.getMessage());
         }
     }
 }

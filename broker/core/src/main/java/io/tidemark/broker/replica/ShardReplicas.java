@@ -116,7 +116,7 @@ public final class ShardReplicas {
      */
     public void addLeadershipListener(String topic, LeadershipListener leadershipListener) {
         if (watches.put(topic, leadershipListener) != null)
-            throw new IllegalStateException(topic + " is watched already");
+            throw new IllegalStateException(topic + " is already being watched");
     }
 
     // ---- lookup
@@ -271,7 +271,7 @@ public final class ShardReplicas {
 
     private void opened(TopicIdPartition partition, PartitionLog log, LogDirectory directory) {
         if (!(slots.get(partition.topicPartition()) instanceof Slot.Opening(var newest, var unassigned)))
-            throw new IllegalStateException(partition + " was opened by nobody");
+            throw new IllegalStateException(partition + " was never opened");
         if (stopping != null) {
             stopping.countDown();
             return;
@@ -306,7 +306,7 @@ public final class ShardReplicas {
     }
 
     private void notOpened(TopicIdPartition partition, LogOfflineException why) {
-        LOG.error("{} cannot be opened: {}", partition, why.getMessage());
+        LOG.error("Failed to open {}: {}", partition, why.getMessage());
         slots.put(partition.topicPartition(), new Slot.Failed(partition));
         if (stopping != null)
             stopping.countDown();
@@ -373,7 +373,7 @@ public final class ShardReplicas {
             if (removal != null)
                 removal.remove();
         } catch (IOException e) {
-            LOG.warn("The log of {} could not be deleted: {}", key, e.toString());
+            LOG.warn("Failed to delete the log of {}: {}", key, e.toString());
         }
     }
 

@@ -154,7 +154,7 @@ public final class ClientTelemetry implements MetricSource {
             return Errors.NONE;
         } catch (InvalidProtocolBufferException | RuntimeException unreadable) {
             // Decompressors throw any exception.
-            LOG.debug("The metrics of client {} cannot be read: {}", client.description().instanceId(),
+            LOG.debug("Failed to parse the metrics of client {}: {}", client.description().instanceId(),
                     unreadable.getMessage());
             return Errors.INVALID_RECORD;
         }
@@ -211,7 +211,7 @@ public final class ClientTelemetry implements MetricSource {
             series.get(PAGE_TIMEOUT_MS, TimeUnit.MILLISECONDS).addTo(page);
         } catch (TimeoutException | ExecutionException e) {
             throw new IllegalStateException(
-                    "The metrics of clients were not there in " + PAGE_TIMEOUT_MS + " ms", e);
+                    "Timed out collecting client metrics after " + PAGE_TIMEOUT_MS + " ms", e);
         }
     }
 }

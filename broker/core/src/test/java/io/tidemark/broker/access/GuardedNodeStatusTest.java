@@ -113,7 +113,7 @@ class GuardedNodeStatusTest {
                     .addDamagedReplicas(DamagedReplica.newBuilder().setTopic(each));
             complete.getRemoteStorageBuilder().addPartitions(TieredPartition.newBuilder().setTopic(each));
         }
-        complete.setAutomaticBalance("cannot drain all: " + SECRET + "-0 has no other broker.")
+        complete.setAutomaticBalance("cannot drain all replicas: " + SECRET + "-0 has no other broker.")
                 .setDamagedReplicaCount(2).getRemoteStorageBuilder()
                 .setProblem("Failed to put a/" + SECRET + "/0");
         NodeStatusResponse response = ask(CLUSTER, DESCRIBE, ON_OPEN);

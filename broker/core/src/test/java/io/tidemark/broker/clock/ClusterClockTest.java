@@ -52,8 +52,8 @@ class ClusterClockTest {
         for (int i = 0; i < 10; i++) compare(5_000);
         compare(20);
         assertThat(lines.messages()).containsExactly(
-                "The clock of this node is 5000 ms ahead of those of most nodes. Let NTP or chrony set it. Until then, "
-                        + "records are deleted by age as if it were right",
-                "The clock of this node agrees with those of most nodes again");
+                "The clock of this node is 5000 ms ahead of the majority of nodes. Synchronize it with"
+                        + " NTP or chrony. Until then, time-based retention uses the skewed clock",
+                "The clock of this node is in sync with the majority of nodes again");
     }
 }

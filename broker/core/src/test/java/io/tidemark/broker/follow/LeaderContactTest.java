@@ -30,8 +30,8 @@ class LeaderContactTest {
         contact.answered(LEADER);
         contact.answered(LEADER);
         assertThat(lines.messages()).containsExactly(
-                "Lost broker 2, the leader of partitions that this broker follows: h:9092: Connection refused",
-                "Broker 2 answers again, after 3600000 ms");
+                "Lost the connection to broker 2, which leads partitions that this broker follows: h:9092: Connection refused",
+                "Broker 2 is responding again after 3600000 ms");
     }
 
     @Test

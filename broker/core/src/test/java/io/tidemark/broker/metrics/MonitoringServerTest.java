@@ -128,7 +128,7 @@ class MonitoringServerTest {
 
         assertThat(get("/metrics").body()).contains("tidemark_metrics_failed_sources 1\n");
         assertThat(collected.messages())
-                .containsExactly("The page of metrics lacks a part: shard-0 did not respond");
+                .containsExactly("Failed to collect some metrics: shard-0 did not respond");
         assertThat(collected.haveStackTrace()).isFalse();
     }
 

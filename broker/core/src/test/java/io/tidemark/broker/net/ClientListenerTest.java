@@ -43,7 +43,8 @@ class ClientListenerTest {
             first.bind(BACKLOG);
             try (ClientListener second = port(first.listener().port())) {
                 assertThatThrownBy(() -> second.bind(BACKLOG)).isInstanceOf(IOException.class)
-                        .hasMessageContainingAll("cannot be opened", "stop who has the port");
+                        .hasMessageContainingAll("Failed to bind listener",
+                                "stop the process that uses the port");
             }
         }
         try (ServerSocket other = new ServerSocket(0);

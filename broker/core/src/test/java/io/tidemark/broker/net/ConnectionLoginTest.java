@@ -120,7 +120,7 @@ class ConnectionLoginTest {
             assertThat(System.nanoTime() - start)
                     .isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(DELAY_MS));
             assertThat(client.isClosed()).isTrue();
-            requireRefusal(network, "User:ann has another password");
+            requireRefusal(network, "User:ann sent a wrong password");
         }
     }
 
@@ -135,7 +135,7 @@ class ConnectionLoginTest {
             }
             Waits.until("the connection has ended", () -> network.ended.get() == 1);
             Waits.until("the memory is free", () -> network.memory.used() == 0);
-            requireRefusal(network, "User:ann has another password");
+            requireRefusal(network, "User:ann sent a wrong password");
         }
     }
 
@@ -145,7 +145,7 @@ class ConnectionLoginTest {
             handshake(client, (short) 0);
             client.send(ByteBuffer.allocate(Integer.BYTES).putInt(MAX_TOKEN_BYTES + 1).array());
             assertThat(client.isClosed()).isTrue();
-            requireRefusal(network, "cannot be read");
+            requireRefusal(network, "failed to parse");
         }
     }
 
@@ -155,7 +155,7 @@ class ConnectionLoginTest {
                 RawClient client = network.client()) {
             handshake(client, VERSION);
             assertThat(client.isClosed()).isTrue();
-            requireRefusal(network, "has not logged in within 100 ms");
+            requireRefusal(network, "did not authenticate within 100 ms");
         }
     }
 
@@ -170,7 +170,7 @@ class ConnectionLoginTest {
                     () -> System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(5));
             sendMetadataRequest(client);
             assertThat(client.isClosed()).isTrue();
-            requireRefusal(network, "session has expired");
+            requireRefusal(network, "session expired");
         }
     }
 }

@@ -127,11 +127,11 @@ class LinkLoginTest {
         begin(new Link(broker("PLAIN", "user_node=\"another\";")));
         scheduler.runForMs(1, MAX_STEPS);
         assertThat(failures).containsExactly(
-                "it refuses this node's login: Authentication failed: Invalid username or password");
+                "it rejected this node's credentials: Authentication failed: Invalid username or password");
         failures.clear();
         begin(new Link(broker("SCRAM-SHA-256", ";")));
         scheduler.runForMs(1, MAX_STEPS);
-        assertThat(failures).singleElement().asString().contains("it does not offer PLAIN")
+        assertThat(failures).singleElement().asString().contains("it does not enable PLAIN")
                 .contains("[SCRAM-SHA-256]");
     }
 
@@ -141,6 +141,6 @@ class LinkLoginTest {
         link.isHanging = true;
         begin(link);
         scheduler.runForMs(LinkLogin.TIMEOUT_MS + 1, MAX_STEPS);
-        assertThat(failures).singleElement().asString().contains("has not completed a login within");
+        assertThat(failures).singleElement().asString().contains("did not complete within");
     }
 }

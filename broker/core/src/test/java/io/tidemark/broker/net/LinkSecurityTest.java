@@ -100,7 +100,7 @@ class LinkSecurityTest {
     void aBrokerWhoseCertificateIsForAnotherHostIsNotTrusted() throws Exception {
         try (TestNetwork network = TestNetwork.encrypted(LIMITS, settings(AUTHORITY.issueFor("elsewhere")))) {
             assertThat(call("127.0.0.1", network.port()).handle((_, failure) -> failure.getMessage())
-                    .get(PATIENCE_S, TimeUnit.SECONDS)).contains("not for the host that it was reached by");
+                    .get(PATIENCE_S, TimeUnit.SECONDS)).contains("does not match its host name");
         }
     }
 }

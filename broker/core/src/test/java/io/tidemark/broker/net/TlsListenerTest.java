@@ -87,7 +87,7 @@ class TlsListenerTest {
             for (X509Bundle each : refused)
                 requireRefused(network, each);
             assertThat(network.refusals).anyMatch(line -> line.contains("certificate has expired; renew it"))
-                    .anyMatch(line -> line.contains("no certificate of an authority that this node trusts"))
+                    .anyMatch(line -> line.contains("no certificate from a CA that this node trusts"))
                     .hasSize(refused.size());
         }
     }
@@ -109,7 +109,7 @@ class TlsListenerTest {
             client.send(apiVersions(0));
             assertThat(client.isClosed()).isTrue();
             Waits.until("it is counted", () -> network.counters.count(CloseReason.TLS_HANDSHAKE) == 1);
-            assertThat(network.refusals).singleElement().asString().contains("the peer does not speak TLS",
+            assertThat(network.refusals).singleElement().asString().contains("the peer does not use TLS",
                     "set its security.protocol");
         }
     }
@@ -138,7 +138,7 @@ class TlsListenerTest {
         try (TestNetwork network = new TestNetwork(LIMITS, Integer.MAX_VALUE)) {
             assertThatThrownBy(() -> new TlsClient(AUTHORITY, null).connect(network.port()))
                     .isInstanceOf(IOException.class);
-            assertThat(network.refusals).singleElement().asString().contains("the client speaks TLS",
+            assertThat(network.refusals).singleElement().asString().contains("the client uses TLS",
                     "PLAINTEXT", "security.protocol");
         }
     }

@@ -171,7 +171,7 @@ public final class GroupStateMachine implements StateMachine<GroupsState, GroupR
     public void onTimer(Object name, CoordinatorStep<GroupsState, GroupRecord> step) {
         if (!classic.onTimer(name, step) && !consumers.onTimer(name, step) && !streams.onTimer(name, step)
                 && !shares.onTimer(name, step) && !offsets.onTimer(name, step))
-            throw new IllegalStateException("No timer of groups: " + name);
+            throw new IllegalStateException("Unknown group timer: " + name);
     }
 
     @Override

@@ -152,7 +152,8 @@ public record Catalog(ObjectStore store) {
     /** Gives the store an id unless it has one; returns the one that it has then. */
     public String initialize(String storeId) throws IOException {
         store.putIfAbsent(IDENTITY, Contents.of(JsonObject.encode(new Identity(JsonObject.FORMAT, storeId))));
-        return identity().orElseThrow(() -> new IOException("The store has not kept the object " + IDENTITY));
+        return identity()
+                .orElseThrow(() -> new IOException("The store did not persist the object " + IDENTITY));
     }
 
     /** Returns whether the store has nothing but probes. */

@@ -55,7 +55,7 @@ final class DeletedTopics {
             count.incrementAndGet();
         } else {
             LOG.warn(
-                    "Objects of the deleted topic {} may stay in the remote storage: 'tidemark tier sweep' deletes them",
+                    "Objects of the deleted topic {} may remain in remote storage: 'tidemark tier sweep' deletes them",
                     topic.name());
         }
     }

@@ -101,7 +101,7 @@ public final class RemoteStorage implements MetricSource {
             return Optional.empty();
         Optional<RemoteStorageUrl> url = config.get(TieringKeys.REMOTE_LOG_STORAGE_URL);
         if (url.isEmpty()) {
-            LOG.warn("{} is true, but nothing is kept in remote storage: set {} to the place for it",
+            LOG.warn("{} is true, but no remote storage is configured: set {}",
                     TieringKeys.REMOTE_LOG_STORAGE_SYSTEM_ENABLE, TieringKeys.REMOTE_LOG_STORAGE_URL);
             return Optional.empty();
         }

@@ -131,7 +131,7 @@ public final class StoreRegistration implements StoreWriter {
             // Uploads must go on: they are what frees a full disk.
             if (!isRegistered)
                 throw e;
-            LOG.debug("The lease keeps its generation", e);
+            LOG.debug("Failed to advance the generation of the lease", e);
         }
         catalog.put(Catalog.leaseOf(state.writerId()),
                 new WriterLease(JsonObject.FORMAT, images.get().clusterId(), images.brokerId(),

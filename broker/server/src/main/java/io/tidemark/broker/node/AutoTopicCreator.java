@@ -110,15 +110,15 @@ final class AutoTopicCreator implements MetadataApi.TopicCreation {
     private static void logResult(CreatableTopicResult topic) {
         Errors error = Errors.forCode(topic.errorCode());
         switch (error) {
-            case NONE -> LOG.info("Created topic {} with {} partitions and the id {}, since it was asked for",
+            case NONE -> LOG.info("Auto-created topic {} with {} partitions and id {}",
                     topic.name(), topic.numPartitions(), topic.topicId());
-            case TOPIC_ALREADY_EXISTS -> LOG.debug("Topic {} exists by now", topic.name());
+            case TOPIC_ALREADY_EXISTS -> LOG.debug("Topic {} already exists", topic.name());
             default -> logFailure(topic.name(), error, topic.errorMessage());
         }
     }
 
     private static void logFailure(String name, Errors error, @Nullable String reason) {
-        LOG.warn("Topic {} was asked for and could not be created: {}: {}", name, error, reason);
+        LOG.warn("Failed to auto-create topic {}: {}: {}", name, error, reason);
     }
 
     /**

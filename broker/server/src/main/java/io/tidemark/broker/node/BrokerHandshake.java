@@ -29,10 +29,11 @@ final class BrokerHandshake implements Handshake {
     @Override
     public @Nullable String rejectionReason(String peer, HelloResponse response) {
         if (response.getStatus() == CallStatus.REFUSED)
-            return peer + " has turned this broker away: " + response.getRefusal();
+            return peer + " rejected this broker: " + response.getRefusal();
         String ours = clusterId;
         String theirs = response.getClusterId();
         return ours.isEmpty() || theirs.isEmpty() || ours.equals(theirs) ? null
-                : "the controller at " + peer + " is of cluster " + theirs + ", and this broker of " + ours;
+                : "the controller at " + peer + " belongs to cluster " + theirs + ", and this broker to "
+                        + ours;
     }
 }

@@ -29,7 +29,7 @@ final class BrokerLogs {
                     return known.clusterId();
             } catch (IOException | CorruptStateFileException e) {
                 throw new NodeStartException(
-                        "The log directory %s cannot be identified: %s".formatted(directory,
+                        "Failed to identify the log directory %s: %s".formatted(directory,
                                 e instanceof IOException io ? IoReason.of(io) : e.getMessage()),
                         e);
             }

@@ -316,7 +316,7 @@ final class BrokerNode {
             running.close();
         shard().execute(calls::close);
         if (!shards.close(REST_MS))
-            LOG.warn("A shard did not come to rest within {} ms", REST_MS);
+            LOG.warn("Timed out after {} ms waiting for a shard to drain", REST_MS);
         closeLogs();
         io.close(REST_MS);
         workers.close(REST_MS);
@@ -345,7 +345,7 @@ final class BrokerNode {
             try {
                 registration.shutdownAllowed().get(2 * HAND_OVER_MS, TimeUnit.MILLISECONDS);
             } catch (ExecutionException | TimeoutException e) {
-                LOG.warn("The broker stops without having handed over", e);
+                LOG.warn("Stopping the broker without a controlled shutdown", e);
             }
         }
         CompletableFuture<Void> closed = new CompletableFuture<>();

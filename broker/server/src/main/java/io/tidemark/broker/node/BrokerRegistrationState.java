@@ -90,7 +90,7 @@ final class BrokerRegistrationState implements SessionListener {
 
     @Override
     public void onUnfenced(long brokerEpoch) {
-        LOG.info("The broker takes part, with epoch {}", brokerEpoch);
+        LOG.info("The broker is unfenced and serving, with epoch {}", brokerEpoch);
     }
 
     @Override
@@ -100,20 +100,22 @@ final class BrokerRegistrationState implements SessionListener {
 
     @Override
     public void onFenced(long brokerEpoch) {
-        LOG.warn("The broker was fenced, with epoch {}: the controllers have not heard of it for a while",
+        LOG.warn(
+                "The broker was fenced, with epoch {}: the controllers did not receive its heartbeats in time",
                 brokerEpoch);
     }
 
     @Override
     public void onShutdownAllowed(boolean agreed) {
         if (!agreed)
-            LOG.warn("The controllers did not answer in time; the broker stops without having handed over");
+            LOG.warn(
+                    "Timed out waiting for the controllers; stopping the broker without a controlled shutdown");
         mayStop.complete(agreed);
     }
 
     @Override
     public void onFatal(String sentence) {
-        LOG.error("The broker cannot go on: {}", sentence);
+        LOG.error("Fatal error, stopping the broker: {}", sentence);
         IllegalStateException cause = new IllegalStateException(sentence);
         fatal.complete(sentence);
         registered.completeExceptionally(cause);

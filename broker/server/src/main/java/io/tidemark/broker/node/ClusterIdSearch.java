@@ -63,7 +63,7 @@ final class ClusterIdSearch {
             return;
         if (++rounds % ROUNDS_PER_LINE == 0)
             LOG.info(
-                    "Asking the controllers {} which cluster they are; none of them has said so yet; errors: {}",
+                    "Waiting for the cluster id from the controllers {}; errors: {}",
                     controllers, rejections.errors());
         for (int each : controllers) {
             if (pending.add(each))

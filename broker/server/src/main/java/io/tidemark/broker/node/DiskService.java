@@ -58,7 +58,7 @@ final class DiskService implements BrokerService {
         try {
             pool.execute(() -> directories.forEach(this::loadBallast));
         } catch (RejectedExecutionException busy) {
-            LOG.debug("The ballast is not checked: {}", busy.getMessage());
+            LOG.debug("Failed to check the ballast: {}", busy.getMessage());
         }
         context.firstShard().schedule(BALLAST_MS, this::loadBallast);
     }
@@ -70,7 +70,7 @@ final class DiskService implements BrokerService {
         try {
             context.environment().disk().load(directory.path(), bytes);
         } catch (IOException e) {
-            LOG.warn("The ballast of {} cannot be written: {}", directory.path(), e.toString());
+            LOG.warn("Failed to write the ballast of {}: {}", directory.path(), e.toString());
         }
     }
 
@@ -90,7 +90,7 @@ final class DiskService implements BrokerService {
         MetricFamily full = page.gauge("tidemark_disk_full",
                 "Whether records of clients are refused because the disk is full.", "directory");
         MetricFamily forecast = page.gauge("tidemark_disk_full_in_seconds",
-                "When the disk will be full if its space goes on being used as now; +Inf if that is not in sight.",
+                "When the disk will be full at the current rate; +Inf if its use is not growing.",
                 "directory");
         for (LogDirectory each : directories) {
             DiskStatus status = each.space().status();

@@ -68,7 +68,7 @@ final class ForwardingToController implements Forwarding {
             return new Outcome.Answered<>(CODEC.readResponse(key, version, body.asReadOnlyByteBuffer()));
         } catch (MalformedFrame e) {
             return new Outcome.Unknown<>(Errors.UNKNOWN_SERVER_ERROR,
-                    "The controller's answer cannot be read: " + e.getMessage());
+                    "Failed to parse the controller's response: " + e.getMessage());
         }
     }
 }

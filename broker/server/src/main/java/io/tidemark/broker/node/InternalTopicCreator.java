@@ -64,7 +64,7 @@ final class InternalTopicCreator implements InternalTopicCreation {
         Predicate<String> mayCreate = rights.of(client);
         List<String> refused = topics.stream().map(InternalTopic::name).filter(mayCreate.negate()).toList();
         if (!refused.isEmpty())
-            return "The client may not create " + String.join(", ", refused) + ".";
+            return "The client is not authorized to create " + String.join(", ", refused) + ".";
         // A restore needs a right to the cluster, which only the rule of CreateTopics checks.
         if (topics.stream().anyMatch(each -> each.configs().containsKey(RestoredTopic.CONFIG)))
             return "An internal topic cannot have the config " + RestoredTopic.CONFIG + ".";
@@ -117,7 +117,7 @@ final class InternalTopicCreator implements InternalTopicCreation {
     /** Another broker may have created the topic at the same time. */
     private void finish(String name, Errors error, @Nullable String reason) {
         if (error == Errors.NONE || error == Errors.TOPIC_ALREADY_EXISTS) {
-            LOG.info("Internal topic {} of a Kafka Streams application is there", name);
+            LOG.info("Internal topic {} of a Kafka Streams application exists", name);
             attempts.remove(name);
             return;
         }

@@ -85,7 +85,7 @@ public final class Node {
                     new ControllerNode.Environment(environment.disk(), environment.clock(),
                             environment.randomness(), environment.faults(), environment.stop()));
         } catch (IOException | RaftRefused | IdentityRefused e) {
-            throw new NodeStartException("The controller does not start: " + e.getMessage(), e);
+            throw new NodeStartException("Failed to start the controller: " + e.getMessage(), e);
         }
     }
 

@@ -38,9 +38,9 @@ final class NodeMonitoring implements MonitoredNode {
         try {
             server = MonitoringServer.start(
                     new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1))), this, clock);
-            LOG.info("Metrics and health are served on {}", address);
+            LOG.info("Serving metrics and health checks on {}", address);
         } catch (IOException e) {
-            LOG.error("The node has no metrics: metrics.listener {} cannot be opened: {}", address,
+            LOG.error("Failed to bind metrics.listener {}, so metrics are disabled: {}", address,
                     e.getMessage());
         }
     }
@@ -81,7 +81,7 @@ final class NodeMonitoring implements MonitoredNode {
             reasons.addAll(ofClients.notReadyBecause());
         ControllerNode ofQuorum = controller;
         if (ofQuorum != null && !ofQuorum.hasLeader())
-            reasons.add("The controller knows no active controller.");
+            reasons.add("No active controller is known.");
         return reasons;
     }
 

@@ -197,7 +197,7 @@ final class ReplicaService implements BrokerService {
         CountDownLatch released = new CountDownLatch(1);
         host.stop(released::countDown);
         if (!released.await(RELEASE_MS, TimeUnit.MILLISECONDS))
-            LOG.warn("A log was still being written after {} ms", RELEASE_MS);
+            LOG.warn("Timed out after {} ms waiting for a log write to complete", RELEASE_MS);
         if (remoteStorage.isPresent())
             remoteStorage.get().close();
     }

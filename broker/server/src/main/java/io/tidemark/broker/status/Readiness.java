@@ -23,13 +23,13 @@ record Readiness(boolean isStopping, boolean isUnfenced, long controllerSilentMs
     List<String> reasonsAgainst() {
         List<String> reasons = new ArrayList<>();
         if (isStopping)
-            reasons.add("The node is being stopped.");
+            reasons.add("The node is shutting down.");
         if (!isUnfenced)
-            reasons.add("The controllers have fenced the broker, so clients are sent to others.");
+            reasons.add("The broker is fenced, so clients are directed to other brokers.");
         if (controllerSilentMs == NEVER)
-            reasons.add("No active controller has answered the node yet.");
+            reasons.add("No active controller has responded yet.");
         else if (controllerSilentMs > sessionTimeoutMs)
-            reasons.add("No active controller has answered the node for " + controllerSilentMs
+            reasons.add("No active controller has responded for " + controllerSilentMs
                     + " ms, and broker.session.timeout.ms is " + sessionTimeoutMs + ".");
         return reasons;
     }

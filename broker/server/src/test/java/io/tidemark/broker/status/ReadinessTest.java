@@ -12,20 +12,20 @@ class ReadinessTest {
         assertThat(new Readiness(false, true, 0, SESSION_MS).isReady()).isTrue();
         assertThat(new Readiness(false, true, SESSION_MS, SESSION_MS).isReady()).isTrue();
         assertThat(new Readiness(false, true, SESSION_MS + 1, SESSION_MS).reasonsAgainst()).containsExactly(
-                "No active controller has answered the node for 1501 ms, and broker.session.timeout.ms is 1500.");
+                "No active controller has responded for 1501 ms, and broker.session.timeout.ms is 1500.");
     }
 
     @Test
     void nodeWithoutAnyAnswerIsNotReady() {
         assertThat(new Readiness(false, true, Readiness.NEVER, SESSION_MS).reasonsAgainst())
-                .containsExactly("No active controller has answered the node yet.");
+                .containsExactly("No active controller has responded yet.");
     }
 
     @Test
     void eachReasonIsNamed() {
         Readiness none = new Readiness(true, false, SESSION_MS + 1, SESSION_MS);
         assertThat(none.isReady()).isFalse();
-        assertThat(none.reasonsAgainst()).hasSize(3).startsWith("The node is being stopped.",
-                "The controllers have fenced the broker, so clients are sent to others.");
+        assertThat(none.reasonsAgainst()).hasSize(3).startsWith("The node is shutting down.",
+                "The broker is fenced, so clients are directed to other brokers.");
     }
 }

@@ -33,6 +33,6 @@ public enum DeliveryState {
             if (each.id == id)
                 return each;
         }
-        throw new IllegalArgumentException("No delivery state has the number " + id);
+        throw new IllegalArgumentException("Unknown delivery state " + id);
     }
 }

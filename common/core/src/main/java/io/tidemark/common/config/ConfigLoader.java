@@ -79,7 +79,7 @@ public final class ConfigLoader {
         try {
             return read(new PropertiesText(Map.of(), Set.of())).config();
         } catch (ConfigException e) {
-            throw new IllegalStateException("the defaults do not fit together", e);
+            throw new IllegalStateException("the defaults are inconsistent", e);
         }
     }
 
@@ -94,7 +94,7 @@ public final class ConfigLoader {
             return bytes.flip();
         } catch (NoSuchFileException e) {
             throw new ConfigException(List
-                    .of("There is no file " + file + ": give the path of " + replacement(file) + "."));
+                    .of("No such file " + file + ": give the path of " + replacement(file) + "."));
         } catch (IOException e) {
             throw new ConfigException(
                     List.of("The file " + file + " cannot be read: " + e.getMessage() + "."));
@@ -119,7 +119,7 @@ public final class ConfigLoader {
         ConfigProviders providers = new ConfigProviders(text.entries(), environment);
         ParseState state = new ParseState(providers);
         text.repeated().forEach(name -> state.warnings
-                .add(ConfigKey.quote(name) + " stands in the file more than once: the last line counts."));
+                .add(ConfigKey.quote(name) + " is set more than once: the last value is used."));
         text.entries().forEach(state::line);
         state.resolveNodeId();
         ConfigValues values = new ConfigValues(state.set, installation);
@@ -217,7 +217,7 @@ public final class ConfigLoader {
             }
             key.replacedBy().ifPresent(
                     newName -> warnings
-                            .add(key + " is an old name that still works: write " + newName + "."));
+                            .add(key + " is a deprecated name: use " + newName + "."));
         }
 
         private void refuse(ConfigKey<?> key, String sentence) {
@@ -230,7 +230,7 @@ public final class ConfigLoader {
                 return Optional.of(" has more than " + PropertiesText.MAX_VALUE_CHARS
                         + " characters: shorten the line, or remove it.");
             return text.indexOf(TextEncoding.MALFORMED) < 0 ? Optional.empty()
-                    : Optional.of(" has a character that is not in UTF-8: save the file in that encoding.");
+                    : Optional.of(" contains invalid UTF-8: save the file in that encoding.");
         }
 
         /**
@@ -245,7 +245,7 @@ public final class ConfigLoader {
             if (id == null)
                 return;
             if (old instanceof Integer number && number >= 0 && !old.equals(id))
-                warnings.add("broker.id is " + old + " and does not count, since node.id is " + id
+                warnings.add("broker.id is " + old + " and is ignored, since node.id is " + id
                         + ": remove the line.");
             set.put(ListenerKeys.NODE_ID.name(), id);
             set.put(ListenerKeys.BROKER_ID.name(), id);
@@ -287,9 +287,9 @@ public final class ConfigLoader {
                     warnings.add(
                             ConfigKey.quote(name) + " has no effect: there is no listener of that name.");
             }
-            withoutEffect(Status.ACCEPTED, "These are read and checked, and have no effect yet: ");
+            withoutEffect(Status.ACCEPTED, "These keys are validated, but have no effect yet: ");
             withoutEffect(Status.NO_EFFECT,
-                    "These are Kafka's, and there is nothing here for them to change: ");
+                    "These Kafka keys do not apply to Tidemark, and are ignored: ");
         }
 
         /** Such an entry grants less than it was meant to, so it need not stop the start. */

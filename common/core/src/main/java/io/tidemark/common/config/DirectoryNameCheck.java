@@ -42,7 +42,7 @@ final class DirectoryNameCheck {
             return;
         if (exists(path))
             warnings.add(name + " names the directory " + Path.of(path).toAbsolutePath()
-                    + ", with each of these characters; it exists, and is used.");
+                    + ", exactly as written; it exists, and is used.");
         else
             problems.add(problem.get());
     }

@@ -161,7 +161,7 @@ public final class DynamicBrokerConfig {
         String shown = names.stream().limit(MAX_NAMED).map(ConfigKey::quote)
                 .collect(Collectors.joining(", "));
         int more = names.size() - MAX_NAMED;
-        return Optional.of("Set for brokers at run time, and without effect here: " + shown
+        return Optional.of("These dynamic broker configs have no effect: " + shown
                 + (more > 0 ? ", and " + more + " more." : "."));
     }
 

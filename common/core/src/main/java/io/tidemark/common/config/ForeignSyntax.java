@@ -44,21 +44,21 @@ final class ForeignSyntax {
         Matcher comment = COMMENT.matcher(value);
         if (comment.find())
             return Optional.of(name + " has " + ConfigKey.quote(comment.group(1))
-                    + " behind its value: a comment needs a line of its own.");
+                    + " after its value: a comment needs a line of its own.");
         if (isQuoted)
-            return Optional.of(name + " has quotes around its value, which would be a part of it: write "
+            return Optional.of(name + " has quotes around its value, which would be part of it: write "
                     + unquoted(value) + " without quotes.");
         Matcher variable = variables.matcher(value);
         return variable.find()
                 ? Optional.of(name + " has " + ConfigKey.quote(variable.group())
-                        + ", and variables are not replaced in this file: write what it stands for.")
+                        + ", and variables are not expanded in this file: write the value itself.")
                 : Optional.empty();
     }
 
     private static Optional<String> inDirectory(String path) {
         String has = " has " + ConfigKey.quote(path);
         if (path.startsWith("~"))
-            return Optional.of(has + ", and only a shell replaces the ~: write the whole path.");
+            return Optional.of(has + ", and only a shell expands the ~: write the full path.");
         if (path.startsWith("[") || path.endsWith("]"))
             return Optional
                     .of(has + " in brackets: write the directories without them, with commas between.");
@@ -68,7 +68,7 @@ final class ForeignSyntax {
             return Optional.of(has + ", which would be one directory: write a comma between two.");
         return path.chars().anyMatch(each -> each != ' ' && Blanks.isBlank((char) each))
                 ? Optional.of(has
-                        + ", in which a character cannot be seen, such as a non-breaking space: type it anew.")
+                        + ", which contains an invisible character, such as a non-breaking space: retype it.")
                 : Optional.empty();
     }
 

@@ -166,9 +166,8 @@ final class ListenerParser {
         if (secured && controllerNames.contains("CONTROLLER")
                 && !values.isSet(LISTENER_SECURITY_PROTOCOL_MAP))
             problems.add(
-                    "listener.security.protocol.map is not set, but must say what CONTROLLER speaks as soon"
-                            + " as another listener is not PLAINTEXT: set it, with CONTROLLER:SSL or"
-                            + " CONTROLLER:PLAINTEXT in it.");
+                    "listener.security.protocol.map is not set, but must define the protocol of CONTROLLER"
+                            + " if another listener is not PLAINTEXT: set it, with CONTROLLER:SSL or CONTROLLER:PLAINTEXT in it.");
     }
 
     private String interBroker() {

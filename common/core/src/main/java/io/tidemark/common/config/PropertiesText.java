@@ -37,8 +37,7 @@ record PropertiesText(Map<String, String> entries, Set<String> repeated) {
         String text = PropertiesDecoder.decode(bytes);
         String beginning = text.stripLeading();
         if (beginning.startsWith("{") || beginning.startsWith("<"))
-            throw problem("is no properties file, but a document of another kind: save it as plain text, "
-                    + "with lines such as node.id=1");
+            throw problem("is not a properties file: save it as plain text, with lines such as node.id=1");
         Collector collector = new Collector();
         try {
             collector.load(new StringReader(text));

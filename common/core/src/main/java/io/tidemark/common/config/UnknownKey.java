@@ -15,13 +15,13 @@ final class UnknownKey {
         String quoted = ConfigKey.quote(name);
         Optional<String> reason = UnsupportedKeyReasons.reason(name);
         if (reason.isPresent())
-            return quoted + " is a key of Kafka's that has no effect here: " + reason.get() + ".";
+            return quoted + " is a Kafka key that has no effect here: " + reason.get() + ".";
         Optional<ConfigKey<?>> ofTopics = DynamicConfigKeys.TOPIC.find(name);
         if (ofTopics.isPresent())
-            return quoted + " is a topic's key and has no effect in a node's file"
-                    + ofTopics.get().synonym().map(key -> ": the node's key for it is " + key + ".")
+            return quoted + " is a topic config and has no effect in a node's file"
+                    + ofTopics.get().synonym().map(key -> ": the broker config for it is " + key + ".")
                             .orElse(".");
-        return quoted + " is not a key that is known, and has no effect"
+        return quoted + " is an unknown key, and has no effect"
                 + NearestName.suggestion(name, NodeKeys.names());
     }
 }

@@ -33,8 +33,8 @@ final class VoterParser {
             return List.of(BootstrapServers.thisVoter(values, listeners));
         if (discovered || isController)
             return List.of();
-        problems.add("controller.quorum.voters is not set, but a node that is no controller must know one:"
-                + " set it, or controller.quorum.bootstrap.servers, to where the controllers are.");
+        problems.add("controller.quorum.voters is not set, but a node without the controller role needs it:"
+                + " set it, or controller.quorum.bootstrap.servers, to the addresses of the controllers.");
         return List.of();
     }
 

@@ -35,7 +35,7 @@ public final class LoginExchange {
             byte[] token = Subject.callAs(subject, () -> client.evaluateChallenge(challenge));
             return token == null ? NOTHING : token;
         } catch (CompletionException e) {
-            throw new SaslException("the answer of the other node is not valid", e.getCause());
+            throw new SaslException("the response of the other node is invalid", e.getCause());
         }
     }
 

@@ -51,7 +51,7 @@ public final class NodeLogin implements AutoCloseable {
         Optional<SaslMechanism> mechanism = SaslMechanism.of(label);
         if (mechanism.isEmpty())
             throw new ConfigException(List.of(
-                    "Nodes cannot log in to each other by %s: set %s to one of %s.".formatted(label,
+                    "Nodes cannot authenticate to each other with %s: set %s to one of %s.".formatted(label,
                             SecurityKeys.SASL_MECHANISM_INTER_BROKER_PROTOCOL, SaslMechanism.labels())));
         return create(config, listener, mechanism.get());
     }
@@ -71,7 +71,7 @@ public final class NodeLogin implements AutoCloseable {
                     LoginManager.acquireLoginManager(context, mechanism.label(), login, settings), callbacks);
         } catch (LoginException | RuntimeException e) {
             throw new ConfigException(
-                    List.of("This node has no credentials to log in to others by %s: %s; see %s."
+                    List.of("This node has no credentials to authenticate to other nodes with %s: %s; see %s."
                             .formatted(mechanism, e.getMessage(), JaasLine.name(listener, mechanism))));
         }
     }

@@ -77,7 +77,7 @@ final class ScramCallbacks implements LoginCallbacks {
             return Optional.of(new Objection("wrong nonce", "the client of User:" + user
                     + " repeats its nonce wrongly, as librdkafka before 2.6.1 does: update it, or use PLAIN"));
         return hasCredential && message.contains("credentials")
-                ? Optional.of(new Objection("wrong password", "User:" + user + " has another password"))
+                ? Optional.of(new Objection("wrong password", "User:" + user + " sent a wrong password"))
                 : objection;
     }
 }

@@ -83,9 +83,10 @@ public final class ServerMechanisms implements AutoCloseable {
     }
 
     private static ConfigException unserved(String listener, String label) {
-        return new ConfigException(List.of("The SASL mechanism of the listener %s is %s, which is not served:"
-                .formatted(listener, label) + " set sasl.enabled.mechanisms to some of "
-                + SaslMechanism.labels() + "."));
+        return new ConfigException(
+                List.of("The SASL mechanism of the listener %s is %s, which is not supported:"
+                        .formatted(listener, label) + " set sasl.enabled.mechanisms to some of "
+                        + SaslMechanism.labels() + "."));
     }
 
     private static ServerMechanism create(DynamicBrokerConfig config, String listener,

@@ -17,16 +17,16 @@ final class TokenObjection {
 
     /** In this order, since a token can be wrong in several ways: the signature says whose mistake the others are. */
     private static final List<Reason> REASONS = List.of(
-            new Reason(ErrorCodes.SIGNATURE_INVALID, "its signature is wrong"),
+            new Reason(ErrorCodes.SIGNATURE_INVALID, "its signature is invalid"),
             new Reason(ErrorCodes.SIGNATURE_MISSING, "it is not signed"),
             new Reason(ErrorCodes.EXPIRED, "it has expired"),
             new Reason(ErrorCodes.NOT_YET_VALID, "it is not valid yet"),
-            new Reason(ErrorCodes.ISSUER_INVALID, "another issuer made it"),
+            new Reason(ErrorCodes.ISSUER_INVALID, "its issuer does not match"),
             new Reason(ErrorCodes.ISSUER_MISSING, "it names no issuer"),
-            new Reason(ErrorCodes.AUDIENCE_INVALID, "it is for another audience"),
+            new Reason(ErrorCodes.AUDIENCE_INVALID, "its audience does not match"),
             new Reason(ErrorCodes.AUDIENCE_MISSING, "it names no audience"),
-            new Reason(ErrorCodes.EXPIRATION_MISSING, "it does not say when it expires"),
-            new Reason(ErrorCodes.ISSUED_AT_MISSING, "it does not say when it was issued"),
+            new Reason(ErrorCodes.EXPIRATION_MISSING, "it has no expiration time"),
+            new Reason(ErrorCodes.ISSUED_AT_MISSING, "it has no issue time"),
             new Reason(ErrorCodes.JSON_INVALID, "it is not a JSON Web Token"));
 
     private static final Reason UNKNOWN_KEY = new Reason(ErrorCodes.MISCELLANEOUS,

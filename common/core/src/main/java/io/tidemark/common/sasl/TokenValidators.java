@@ -75,7 +75,7 @@ final class TokenValidators {
             String url = config.file()
                     .forMechanism(listener, MECHANISM, SecurityKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL)
                     .orElseThrow(() -> new ConfigException(List.of(
-                            "The listener %s offers OAUTHBEARER, and does not know the keys of the tokens' issuer: set %s."
+                            "The listener %s enables OAUTHBEARER, but has no keys to verify tokens: set %s."
                                     .formatted(listener, SecurityKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL))));
             AllowedUrls.add(url);
             Map<String, Object> settings = new HashMap<>();

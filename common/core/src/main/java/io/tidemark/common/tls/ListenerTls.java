@@ -61,7 +61,7 @@ public final class ListenerTls {
         TlsSettings settings = reader.apply(new DynamicBrokerConfig(config, Map.of(), Map.of()));
         if (!settings.hasKeys())
             throw new IOException("The listener " + settings.listener()
-                    + " speaks TLS, but it has no keys: set ssl.keystore.location.");
+                    + " uses TLS, but has no keys: set ssl.keystore.location.");
         SslFactory stores = new SslFactory(ConnectionMode.SERVER, null, peers != ListenerPeers.CLIENTS);
         Map<String, Object> values = new HashMap<>(settings.values());
         values.put(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG, LoadedStores.class);
@@ -75,7 +75,7 @@ public final class ListenerTls {
 
     private static IOException unusable(TlsSettings settings, Exception cause) {
         return new IOException(
-                "The keys of the listener %s cannot be used: %s; correct ssl.keystore and ssl.truststore."
+                "Failed to load the keys of the listener %s: %s; correct ssl.keystore and ssl.truststore."
                         .formatted(settings.listener(), reason(cause)),
                 cause);
     }
@@ -146,12 +146,12 @@ public final class ListenerTls {
     public synchronized void use(DynamicBrokerConfig newest) {
         try {
             if (exchange(read(newest)))
-                LOG.info("New connections to the listener {} use its new keys", listener);
+                LOG.info("Reloaded the keys of the listener {}; new connections use them", listener);
             objection = "";
         } catch (IOException e) {
             String reason = String.valueOf(e.getMessage());
             if (!reason.equals(objection))
-                LOG.warn("{} The old ones stay in use.", reason);
+                LOG.warn("{} The previous keys remain in use.", reason);
             objection = reason;
         }
     }

@@ -37,7 +37,7 @@ record TlsContexts(SslContext server, SslContext client, StoreCertificates certi
 
     private static boolean hasBoringSsl() {
         if (!OpenSsl.isAvailable())
-            LOG.warn("TLS uses Java's engine, which is slower, since BoringSSL cannot be loaded: {}",
+            LOG.warn("Failed to load BoringSSL; using Java's slower TLS engine: {}",
                     String.valueOf(OpenSsl.unavailabilityCause()));
         return OpenSsl.isAvailable();
     }

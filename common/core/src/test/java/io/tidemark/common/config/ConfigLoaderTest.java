@@ -80,7 +80,7 @@ class ConfigLoaderTest {
         assertThat(loaded.config().voters()).hasToString("[1@localhost:9093]");
         assertThat(loaded.config().listeners().advertised()).hasSize(2);
         assertThat(loaded.config().get(LogKeys.LOG_RETENTION_MS)).isEqualTo(604_800_000L);
-        assertThat(loaded.warnings()).allMatch(warning -> warning.startsWith("These are "));
+        assertThat(loaded.warnings()).allMatch(warning -> warning.startsWith("These "));
     }
 
     @Test
@@ -150,19 +150,18 @@ class ConfigLoaderTest {
     void anUnknownKeyWarnsWithTheNearestKnownOne() throws Exception {
         assertThat(load("log.segment.byte=64MiB\nretention.ms=5\nzookeeper.connect=a:1\nwhatever.it.is=3\n"
                 + "num.network.threads=4\nbroker.id=7\nlog.dir=a\nlog.dir=b").warnings())
-                .contains("\"log.segment.byte\" is not a key that is known, and has no effect: did you mean"
-                        + " log.segment.bytes?")
                 .contains(
-                        "\"retention.ms\" is a topic's key and has no effect in a node's file: the node's key for it is"
-                                + " log.retention.ms.")
+                        "\"log.segment.byte\" is an unknown key, and has no effect: did you mean log.segment.bytes?")
                 .contains(
-                        "\"zookeeper.connect\" is a key of Kafka's that has no effect here: Kafka itself gave it up with"
-                                + " version 4.")
-                .contains("\"whatever.it.is\" is not a key that is known, and has no effect.")
-                .contains("broker.id is an old name that still works: write node.id.")
-                .contains("\"log.dir\" stands in the file more than once: the last line counts.")
+                        "\"retention.ms\" is a topic config and has no effect in a node's file: the broker"
+                                + " config for it is log.retention.ms.")
                 .contains(
-                        "These are Kafka's, and there is nothing here for them to change: num.network.threads.");
+                        "\"zookeeper.connect\" is a Kafka key that has no effect here: Kafka removed it in version 4.")
+                .contains("\"whatever.it.is\" is an unknown key, and has no effect.")
+                .contains("broker.id is a deprecated name: use node.id.")
+                .contains("\"log.dir\" is set more than once: the last value is used.")
+                .contains(
+                        "These Kafka keys do not apply to Tidemark, and are ignored: num.network.threads.");
     }
 
     @Test
@@ -206,7 +205,7 @@ class ConfigLoaderTest {
                         "\"listener.name.ssl.max.connections\" has no effect: there is no listener of that name."));
         assertThat(load("listener.name.plaintext.num.partitions=6").warnings())
                 .anyMatch(w -> w
-                        .startsWith("\"listener.name.plaintext.num.partitions\" is not a key that is known"));
+                        .startsWith("\"listener.name.plaintext.num.partitions\" is an unknown key"));
         assertThat(problems("listener.name.plaintext.max.connections=many"))
                 .anyMatch(p -> p
                         .startsWith("listener.name.plaintext.max.connections is \"many\", but must be"));
@@ -251,7 +250,7 @@ class ConfigLoaderTest {
                 "deploy/app/src/main/dist/config",
                 name);
         ConfigLoader.Loaded loaded = loader().load(shipped);
-        assertThat(loaded.warnings()).allMatch(warning -> warning.startsWith("These are "));
+        assertThat(loaded.warnings()).allMatch(warning -> warning.startsWith("These "));
     }
 
     @Test
@@ -269,7 +268,7 @@ class ConfigLoaderTest {
         Path file = Files.writeString(directory.resolve("server.properties"), "");
         Path missing = directory.resolve("kraft/server.properties");
         assertThatThrownBy(() -> loader().load(missing))
-                .hasMessage("There is no file " + missing + ": give the path of " + file + ".");
+                .hasMessage("No such file " + missing + ": give the path of " + file + ".");
     }
 
     @Test
@@ -294,7 +293,7 @@ class ConfigLoaderTest {
     void aMissingFileABigOneAndAGarbledOneAreNamed() throws IOException {
         Path missing = directory.resolve("no.properties");
         assertThatThrownBy(() -> loader().load(missing)).isInstanceOf(ConfigException.class)
-                .hasMessage("There is no file " + missing + ": give the path of a server.properties.");
+                .hasMessage("No such file " + missing + ": give the path of a server.properties.");
         assertThatThrownBy(() -> loader().load(directory)).isInstanceOf(ConfigException.class)
                 .hasMessageContaining("cannot be read");
         Path big = Files.write(directory.resolve("big"), new byte[PropertiesText.MAX_FILE_BYTES + 1]);
@@ -317,7 +316,7 @@ class ConfigLoaderTest {
     void anUnknownKeyIsIgnoredWithOneWarningThatIsShortAndPrintable(String start) throws Exception {
         for (int length : new int[] {1, 300, 70_000}) {
             ConfigLoader.Loaded loaded = load(start + "x".repeat(length) + "=" + "v".repeat(length));
-            assertThat(loaded.warnings()).singleElement().asString().contains("is not a key that is known")
+            assertThat(loaded.warnings()).singleElement().asString().contains("is an unknown key")
                     .hasSizeLessThan(200).matches("[\\p{Print}]*");
             assertThat(loaded.config().nodeId()).isEqualTo(1);
         }
@@ -335,7 +334,7 @@ class ConfigLoaderTest {
         }
         assertThat(load("").config().get(ListenerKeys.BROKER_ID)).isEqualTo(1);
         assertThat(load("node.id=7\nbroker.id=5").warnings())
-                .contains("broker.id is 5 and does not count, since node.id is 7: remove the line.");
+                .contains("broker.id is 5 and is ignored, since node.id is 7: remove the line.");
     }
 
     @Test

@@ -53,7 +53,7 @@ class CrossChecksTest {
             advertised.listeners=SSL://x:1 | one of the listeners (CONTROLLER, PLAINTEXT)
             process.roles=controller;listeners=PLAINTEXT://:9092,CONTROLLER://:9093 | on a node that is no broker
             process.roles=broker;controller.quorum.voters=2@c:9093;listeners=PLAINTEXT://:9092,CONTROLLER://:9093 | on a node that is no controller
-            listeners=SSL://:9092,CONTROLLER://:9093;inter.broker.listener.name=SSL | must say what CONTROLLER speaks
+            listeners=SSL://:9092,CONTROLLER://:9093;inter.broker.listener.name=SSL | must define the protocol of CONTROLLER
             inter.broker.listener.name=SSL | must be one of the advertised listeners (PLAINTEXT)
             inter.broker.listener.name=PLAINTEXT;security.inter.broker.protocol=PLAINTEXT | only one may be
             listener.security.protocol.map=PLAINTEXT:FTP,CONTROLLER:PLAINTEXT | a protocol of PLAINTEXT, SSL
@@ -65,7 +65,7 @@ class CrossChecksTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            process.roles=broker | controller.quorum.voters is not set, but a node that is no controller must know one
+            process.roles=broker | controller.quorum.voters is not set, but a node without the controller role needs it
             controller.quorum.voters=2@a:1 | node.id is 1, but must be one of controller.quorum.voters ([2])
             process.roles=broker;controller.quorum.voters=1@a:1 | node.id is 1, but must be none of controller.quorum.voters
             controller.quorum.voters=1@a:1,1@b:1 | names a node id twice

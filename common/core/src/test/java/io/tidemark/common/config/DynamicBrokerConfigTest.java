@@ -47,8 +47,8 @@ class DynamicBrokerConfigTest {
         assertThat(ofOne.currentValue(SecurityKeys.SSL_KEYSTORE_LOCATION)).isEmpty();
         assertThat(ofOne.currentValue(ReplicationKeys.UNCLEAN_LEADER_ELECTION_ENABLE)).isFalse();
         assertThat(ofOne.ineffectiveKeysWarning())
-                .hasValue("Set for brokers at run time, and without effect here: "
-                        + "\"num.io.threads\", \"ssl.keystore.location\", \"unclean.leader.election.enable\".");
+                .hasValue("These dynamic broker configs have no effect: \"num.io.threads\","
+                        + " \"ssl.keystore.location\", \"unclean.leader.election.enable\".");
         DynamicBrokerConfig ofAll = config("", Map.of(), set);
         assertThat(ofAll.currentValue(ReplicationKeys.UNCLEAN_LEADER_ELECTION_ENABLE)).isTrue();
         assertThat(ofAll.ineffectiveKeysWarning()).hasValueSatisfying(

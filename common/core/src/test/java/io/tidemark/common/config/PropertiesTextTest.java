@@ -42,7 +42,7 @@ class PropertiesTextTest {
                 .containsExactly(Path.of("/data/tide"));
         assertThat(problems(text + "broker.rack=Süd", StandardCharsets.ISO_8859_1))
                 .containsExactly(
-                        "broker.rack has a character that is not in UTF-8: save the file in that encoding.");
+                        "broker.rack contains invalid UTF-8: save the file in that encoding.");
     }
 
     @Test
@@ -62,23 +62,23 @@ class PropertiesTextTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '\0', value = {
-        "\"/data/tide\"      | log.dirs has quotes around its value, which would be a part of it: write /data/tide without quotes.",
+        "\"/data/tide\"      | log.dirs has quotes around its value, which would be part of it: write /data/tide without quotes.",
         "'/data/a','/data/b' | log.dirs has quotes around its value",
         "\"/data/a,/data/b\" | log.dirs has quotes around its value",
         "“/data/tide”        | log.dirs has quotes around its value",
-        "/data/tide # big    | log.dirs has \"# big\" behind its value: a comment needs a line of its own.",
-        "# set me            | log.dirs has \"# set me\" behind its value",
-        "~/data              | log.dirs has \"~/data\", and only a shell replaces the ~: write the whole path.",
+        "/data/tide # big    | log.dirs has \"# big\" after its value: a comment needs a line of its own.",
+        "# set me            | log.dirs has \"# set me\" after its value",
+        "~/data              | log.dirs has \"~/data\", and only a shell expands the ~: write the full path.",
         "/data/a,~/b         | log.dirs has \"~/b\", and only a shell",
-        "${DATA}/tide        | log.dirs has \"${DATA}\", and variables are not replaced in this file",
-        "$HOME/tide          | log.dirs has \"$HOME\", and variables are not replaced",
-        "%DATA%/tide         | log.dirs has \"%DATA%\", and variables are not replaced",
+        "${DATA}/tide        | log.dirs has \"${DATA}\", and variables are not expanded in this file",
+        "$HOME/tide          | log.dirs has \"$HOME\", and variables are not expanded",
+        "%DATA%/tide         | log.dirs has \"%DATA%\", and variables are not expanded",
         "/data/a;/data/b     | log.dirs has \"/data/a;/data/b\", which would be one directory: write a comma",
         "/data/a:/data/b     | log.dirs has \"/data/a:/data/b\", which would be one directory: write a comma",
         "/data/a /data/b     | log.dirs has \"/data/a /data/b\", which would be one directory: write a comma",
         "/data/tide;         | log.dirs has \"/data/tide;\", which would be one directory",
         "[/data/a, /data/b]  | log.dirs has \"[/data/a\" in brackets",
-        "/data/a\u00A0b      | log.dirs has \"/data/a\u00A0b\", in which a character cannot be seen"})
+        "/data/a\u00A0b      | log.dirs has \"/data/a\u00A0b\", which contains an invisible character"})
     void aDirectoryThatAShellOrAnotherFileWouldReadDifferentlyIsRefused(String value, String sentence)
             throws Exception {
         assertThat(problems("log.dirs=" + value, StandardCharsets.UTF_8)).first().asString()
@@ -111,12 +111,12 @@ class PropertiesTextTest {
     void aValueThatCannotBeReadForItsCommentOrQuotesSaysSo() throws Exception {
         assertThat(problems("num.partitions=3 # each\nnode.id=\"1\"\nauto.create.topics.enable=${AUTO}",
                 StandardCharsets.UTF_8)).containsExactlyInAnyOrder(
-                        "num.partitions has \"# each\" behind its value: a comment needs a line of its own.",
-                        "node.id has quotes around its value, which would be a part of it: write 1 without quotes.",
-                        "auto.create.topics.enable has \"${AUTO}\", and variables are not replaced in this file:"
-                                + " write what it stands for.");
+                        "num.partitions has \"# each\" after its value: a comment needs a line of its own.",
+                        "node.id has quotes around its value, which would be part of it: write 1 without quotes.",
+                        "auto.create.topics.enable has \"${AUTO}\", and variables are not expanded in this file:"
+                                + " write the value itself.");
         assertThat(problems("listeners=\"PLAINTEXT://:9092,CONTROLLER://:9093\"", StandardCharsets.UTF_8))
-                .contains("listeners has quotes around its value, which would be a part of it: write"
+                .contains("listeners has quotes around its value, which would be part of it: write"
                         + " PLAINTEXT://:9092,CONTROLLER://:9093 without quotes.");
     }
 
@@ -134,7 +134,7 @@ class PropertiesTextTest {
         "{\"node.id\": 1}"})
     void aDocumentOfAnotherKindIsRefused(String text) throws Exception {
         assertThat(problems(text, StandardCharsets.UTF_8)).singleElement().asString()
-                .contains("is no properties file", "save it as plain text");
+                .contains("is not a properties file", "save it as plain text");
     }
 
     private ConfigLoader.Loaded load(String text, Charset encoding) throws ConfigException, IOException {

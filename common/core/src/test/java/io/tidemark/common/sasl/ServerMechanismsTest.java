@@ -97,7 +97,7 @@ class ServerMechanismsTest {
                 .find("PLAIN").orElseThrow();
         assertThat(logIn(plain, plainClient("ann", "secret"))).isInstanceOfSatisfying(
                 LoginProgress.Complete.class, complete -> assertThat(complete.user()).isEqualTo("ann"));
-        assertRefused(logIn(plain, plainClient("ann", "wrong")), "User:ann has another password");
+        assertRefused(logIn(plain, plainClient("ann", "wrong")), "User:ann sent a wrong password");
         assertRefused(logIn(plain, plainClient("bob", "secret")), "User:bob is not in sasl.jaas.config");
         assertThat(logIn(plain, plainClient("ann", "wrong")))
                 .isInstanceOfSatisfying(LoginProgress.Refused.class, refused -> assertThat(refused.message())
@@ -120,7 +120,7 @@ class ServerMechanismsTest {
         assertRefused(logIn(scram, scramClient(label, "secret")), "User:ann has no credential for " + label);
         access = withUser("ann", "secret", label);
         assertThat(logIn(scram, scramClient(label, "secret"))).isInstanceOf(LoginProgress.Complete.class);
-        assertRefused(logIn(scram, scramClient(label, "wrong")), "User:ann has another password");
+        assertRefused(logIn(scram, scramClient(label, "wrong")), "User:ann sent a wrong password");
         access = ClusterImage.EMPTY.access();
         assertRefused(logIn(scram, scramClient(label, "secret")), "User:ann has no credential for " + label);
     }
@@ -191,16 +191,16 @@ class ServerMechanismsTest {
         JwtClaims other = TokenIssuer.claims("ann");
         other.setIssuer("https://other.example");
         assertRefused(logIn(oauth, tokenClient(directory, ISSUER.sign(other))),
-                "another issuer made it, https://other.example");
+                "its issuer does not match, https://other.example");
         other = TokenIssuer.claims("ann");
         other.setAudience("elsewhere");
         assertRefused(logIn(oauth, tokenClient(directory, ISSUER.sign(other))),
-                "it is for another audience, elsewhere");
+                "its audience does not match, elsewhere");
         other = TokenIssuer.claims("ann");
         other.setExpirationTimeMinutesInTheFuture(-1);
         assertRefused(logIn(oauth, tokenClient(directory, ISSUER.sign(other))), "it has expired");
         String forged = new TokenIssuer().sign(TokenIssuer.claims("ann"));
-        assertRefused(logIn(oauth, tokenClient(directory, forged)), "its signature is wrong");
+        assertRefused(logIn(oauth, tokenClient(directory, forged)), "its signature is invalid");
     }
 
     @Test
@@ -274,7 +274,7 @@ class ServerMechanismsTest {
     @Test
     void insufficientSettingsAreRefusedWithoutQuotingThem() {
         assertThatThrownBy(() -> offered()).isInstanceOf(ConfigException.class)
-                .hasMessageContaining("is GSSAPI, which is not served: set sasl.enabled.mechanisms");
+                .hasMessageContaining("is GSSAPI, which is not supported: set sasl.enabled.mechanisms");
         assertThatThrownBy(() -> offered("sasl.enabled.mechanisms=PLAIN"))
                 .hasMessageContaining("listener.name.client.plain.sasl.jaas.config is not set, but needed");
         assertThatThrownBy(() -> offered("sasl.enabled.mechanisms=PLAIN",

@@ -12,7 +12,7 @@ public final class Backoff {
 
     public Backoff(Randomness randomness, int firstMs, int maxMs) {
         if (firstMs < 1 || maxMs < firstMs)
-            throw new IllegalArgumentException("no backoff: from " + firstMs + " to " + maxMs + " ms");
+            throw new IllegalArgumentException("invalid backoff: from " + firstMs + " to " + maxMs + " ms");
         this.randomness = randomness;
         this.firstMs = firstMs;
         this.maxMs = maxMs;

@@ -76,6 +76,7 @@ public final class BoundedPool implements Executor {
     private RejectedExecutionException refused(boolean closed) {
         return new RejectedExecutionException(closed
                 ? "The pool " + name + " is closed"
-                : "The pool " + name + " is full: " + maxWaiting + " tasks wait already, its bound");
+                : "The pool " + name + " is full: " + maxWaiting
+                        + " tasks are already queued, which is the limit");
     }
 }

@@ -19,7 +19,7 @@ public final class Countdown {
     public void countDown() {
         int rest = remaining.decrementAndGet();
         if (rest < 0)
-            throw new IllegalStateException("a part was done twice");
+            throw new IllegalStateException("a part completed twice");
         if (rest == 0)
             whenAllAreDone.run();
     }

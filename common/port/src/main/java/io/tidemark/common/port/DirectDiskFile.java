@@ -146,12 +146,12 @@ final class DirectDiskFile implements DiskFile {
 
     @Override
     public long transferTo(long position, long count, WritableByteChannel target) {
-        throw new UnsupportedOperationException("a file past the page cache is not sent");
+        throw new UnsupportedOperationException("a file opened for direct I/O cannot be transferred");
     }
 
     @Override
     public void overwrite(ByteBuffer source, long position) {
-        throw new UnsupportedOperationException("a file past the page cache is only appended to");
+        throw new UnsupportedOperationException("a file opened for direct I/O is append-only");
     }
 
     @Override

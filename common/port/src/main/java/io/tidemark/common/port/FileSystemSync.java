@@ -40,7 +40,7 @@ final class FileSystemSync {
         } catch (IOException e) {
             throw e;
         } catch (Throwable impossible) {
-            throw new IllegalStateException("a call of the system threw", impossible);
+            throw new IllegalStateException("a system call failed", impossible);
         }
     }
 

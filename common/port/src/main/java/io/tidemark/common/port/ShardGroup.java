@@ -107,7 +107,7 @@ public final class ShardGroup {
             if (shard.eventLoop() == loop)
                 return shard;
         }
-        throw new IllegalArgumentException(loop + " is no shard of this group");
+        throw new IllegalArgumentException(loop + " is not a shard of this group");
     }
 
     /** All event loops, for accepting connections. */

@@ -33,7 +33,7 @@ final class BoundedPoolTest {
         }
         await(begun);
         assertThatThrownBy(() -> pool.execute(() -> {})).isInstanceOf(RejectedExecutionException.class)
-                .hasMessage("The pool io is full: 3 tasks wait already, its bound");
+                .hasMessage("The pool io is full: 3 tasks are already queued, which is the limit");
         letGo.countDown();
         await(done);
         assertThat(ran).containsExactlyInAnyOrder("io-0", "io-1");

@@ -127,7 +127,7 @@ public final class QuorumController implements QuorumListener {
 
     /** Returns the outcome of a change that was under way when this node stopped being the active controller. */
     public static <R> Outcome<R> deposed() {
-        return new Outcome.Unknown<>("This node stopped being the active controller before it knew.");
+        return new Outcome.Unknown<>("This node lost leadership before the outcome was known.");
     }
 
     /**
@@ -144,7 +144,8 @@ public final class QuorumController implements QuorumListener {
                 && state.hasRoom()) {
             decide(submitted, state);
         } else if (!queue.offer(submitted)) {
-            callback.accept(new Outcome.NotDone<>("As many requests as may wait for the active controller."));
+            callback.accept(
+                    new Outcome.NotDone<>("Too many requests are waiting for the active controller."));
         }
     }
 
@@ -161,7 +162,7 @@ public final class QuorumController implements QuorumListener {
         if (!(role instanceof Active)) {
             callback.accept(notActive());
         } else if (!sweeps.offer(new Running(sweep, Set.copyOf(leaving), callback))) {
-            callback.accept(new Outcome.NotDone<>("As many sweeps as may run already."));
+            callback.accept(new Outcome.NotDone<>("Too many sweeps are running."));
         } else {
             scheduleTurn();
         }
@@ -189,8 +190,8 @@ public final class QuorumController implements QuorumListener {
             claim(term);
         } else {
             // The first batch of a term can be proposed only once: if it was lost, no later one would be replayed.
-            LOG.info("Leads again in term {}, which it gave up", term);
-            quorum.resign(term, "it gave up this term before");
+            LOG.info("Became leader again in term {} after resigning from it", term);
+            quorum.resign(term, "it has resigned from this term before");
         }
     }
 
@@ -215,7 +216,7 @@ public final class QuorumController implements QuorumListener {
     @Override
     public void onLeaderStop() {
         shard.requireOwner(this);
-        stepDown("it no longer leads");
+        stepDown("it is no longer the leader");
     }
 
     @Override
@@ -230,7 +231,7 @@ public final class QuorumController implements QuorumListener {
     public void onSnapshot(ClusterImage image) {
         shard.requireOwner(this);
         if (role.speculativeState() != null)
-            throw faults.handleFault("A snapshot took the place of a leader's image: " + image, null);
+            throw faults.handleFault("A snapshot replaced the leader's image: " + image, null);
         committed = image;
     }
 
@@ -278,7 +279,7 @@ public final class QuorumController implements QuorumListener {
 
     private void activate(SpeculativeState state) {
         role = new Active(state);
-        LOG.info("Is the active controller of epoch {}, at {}", state.term(), committed);
+        LOG.info("Became the active controller of epoch {} at {}", state.term(), committed);
         for (ControllerActivationListener each : activationListeners)
             each.onActive(state.term(), committed);
     }
@@ -298,8 +299,9 @@ public final class QuorumController implements QuorumListener {
         List<DeferredResponse<?>> decided = leading.allDeferred();
         List<Submitted<?>> undecided = queue.removeAll();
         List<Running> unfinished = sweeps.removeAll();
-        LOG.info("Is no longer the active controller of epoch {}, since {}; the outcome of {} batches is "
-                + "not known", leading.term(), why, leading.inFlightBatches());
+        LOG.info(
+                "No longer the active controller of epoch {}, since {}; the outcome of {} batches is unknown",
+                leading.term(), why, leading.inFlightBatches());
         if (wasActive)
             activationListeners.forEach(each -> each.onInactive(leading.term()));
         decided.forEach(DeferredResponse::abandon);
@@ -355,7 +357,7 @@ public final class QuorumController implements QuorumListener {
         try {
             controllerResult = command.decide(state.image(), context());
         } catch (RuntimeException e) {
-            LOG.error("A mistake in {}, which was refused", command, e);
+            LOG.error("Unexpected error in {}; the request was rejected", command, e);
             submitted.callback().accept(new Outcome.NotDone<>(Errors.UNKNOWN_SERVER_ERROR, "" + e));
             return;
         }
@@ -384,7 +386,7 @@ public final class QuorumController implements QuorumListener {
 
     private static <R> void refuse(Object what, Refusal refusal, Consumer<Outcome<R>> callback) {
         if (refusal.error() == Errors.UNKNOWN_SERVER_ERROR)
-            LOG.error("A mistake in {}, which was refused: {}", what, refusal.why());
+            LOG.error("Unexpected error in {}; the request was rejected: {}", what, refusal.why());
         callback.accept(new Outcome.NotDone<>(refusal.error(), refusal.why()));
     }
 
@@ -394,7 +396,7 @@ public final class QuorumController implements QuorumListener {
         try {
             records = sweep.step(state.image(), context());
         } catch (RuntimeException e) {
-            LOG.error("A mistake in {}, which was ended", sweep, e);
+            LOG.error("Unexpected error in {}; it was aborted", sweep, e);
             sweeps.remove(sweep);
             running.callback().accept(new Outcome.NotDone<>(Errors.UNKNOWN_SERVER_ERROR, "" + e));
             return;

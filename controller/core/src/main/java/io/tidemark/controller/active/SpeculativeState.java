@@ -89,14 +89,15 @@ final class SpeculativeState {
         int size = batch.getSerializedSize();
         if (size > MetadataQuorum.MAX_ENTRY_BYTES)
             return new Refusal(Errors.POLICY_VIOLATION,
-                    "It takes a batch of " + size + " bytes of metadata; at most "
+                    "The request needs a batch of " + size + " bytes of metadata; at most "
                             + MetadataQuorum.MAX_ENTRY_BYTES
-                            + " are written at once. Ask for less at a time.");
+                            + " can be written at once. Split it into smaller requests.");
         ReplayedBatch replayed;
         try {
             replayed = image.replay(batch, image.endOffset() + 1);
         } catch (RuntimeException e) {
-            return new Refusal(Errors.UNKNOWN_SERVER_ERROR, "What was decided cannot be: " + e.getMessage());
+            return new Refusal(Errors.UNKNOWN_SERVER_ERROR,
+                    "Failed to apply the decided records: " + e.getMessage());
         }
         if (!replayed.followed())
             throw new IllegalStateException("batch " + nextSequence + " of epoch " + term
@@ -146,8 +147,9 @@ final class SpeculativeState {
         if (!committed.quorum().equals(image.quorum())
                 || committed.brokers().lastEpoch() != image.brokers().lastEpoch()
                 || committed.topics().partitionCount() != image.topics().partitionCount())
-            throw new IllegalStateException("what was committed is not what was decided: " + committed
-                    + ", not " + image);
+            throw new IllegalStateException(
+                    "the committed records differ from the proposed ones: " + committed
+                            + ", not " + image);
         image = committed;
         batchesSinceRebased = 0;
     }

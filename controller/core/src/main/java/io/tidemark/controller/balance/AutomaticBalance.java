@@ -165,7 +165,7 @@ public final class AutomaticBalance implements ControllerActivationListener, Bal
             worker.execute(() -> {
                 BalanceStep step = step(stepped, now);
                 shard.dispatch(() -> onStep(stepped, step),
-                        () -> LOG.debug("The controller has stopped meanwhile"));
+                        () -> LOG.debug("The controller has already stopped"));
             });
         } catch (RejectedExecutionException full) {
             isStepping = false;
@@ -178,7 +178,7 @@ public final class AutomaticBalance implements ControllerActivationListener, Bal
         try {
             return job.step(now);
         } catch (RuntimeException e) {
-            LOG.error("A mistake in the automatic balance, which begins anew in {} ms", PAUSE_MS, e);
+            LOG.error("Unexpected error in the automatic balance; restarting it in {} ms", PAUSE_MS, e);
             return null;
         }
     }
@@ -211,7 +211,7 @@ public final class AutomaticBalance implements ControllerActivationListener, Bal
         BalanceStep step = latest;
         controller.submit(command, outcome -> {
             if (!(outcome instanceof Outcome.Answered<R>))
-                LOG.warn("Automatic balance: a command was not carried out: {}", outcome);
+                LOG.warn("Automatic balance: a command failed: {}", outcome);
             if (step != null)
                 onCommitted(stepped, step);
         });

@@ -37,7 +37,7 @@ final class BalanceJob {
     /** The same while it waits for somebody else, in milliseconds. */
     static final long WAIT_MS = 5_000;
 
-    private static final String LOOKS = "looks at the shares of the brokers";
+    private static final String LOOKS = "checking the load of the brokers";
     private static final double BYTES_PER_MB = 1e6;
     private static final Logger LOG = LoggerFactory.getLogger(BalanceJob.class);
 
@@ -62,14 +62,15 @@ final class BalanceJob {
         if (isAdopting(now))
             adopt(now);
         Ended ended = underWay.observe(now);
-        ended.done().forEach(each -> LOG.debug("Automatic balance: {} has moved", each));
+        ended.done().forEach(each -> LOG.debug("Automatic balance: moved {}", each));
         onSwitch(now);
         List<Move> starts = advance(now, ended);
         if (pace != null && !underWay.isEmpty())
             pace.observe(now);
         List<Move> impossible = underWay.giveUp(now.nowNanos());
         impossible.forEach(each -> LOG.warn(
-                "Automatic balance: cancels the move of {} to brokers {}, since it has had no leader or no target for {} s",
+                "Automatic balance: cancelling the move of {} to brokers {}, since it has had no leader"
+                        + " or no target for {} s",
                 each, each.added(), TimeUnit.NANOSECONDS.toSeconds(MovesUnderWay.PATIENCE_NANOS)));
         return new BalanceStep(starts, impossible.stream().map(Move::partition).toList(),
                 withoutPreferredLeader(ended.done(), now), directive(),
@@ -85,8 +86,8 @@ final class BalanceJob {
         int adopted = underWay.adopt(now);
         if (adopted == 0)
             return;
-        LOG.info("Automatic balance: goes on with {} moves of an earlier active controller", adopted);
-        status = "goes on with moves of an earlier active controller";
+        LOG.info("Automatic balance: resuming {} moves of the previous active controller", adopted);
+        status = "resuming the moves of the previous active controller";
         if (pace == null)
             pace = new BalancePace(now);
     }
@@ -117,9 +118,9 @@ final class BalanceJob {
         int others = ofOthers(now);
         List<Integer> expected = absent.expected(now);
         if (others > 0) {
-            obstacle("waits, since somebody else reassigns " + others + " partitions", "others");
+            obstacle("waiting for a manual reassignment of " + others + " partitions", "others");
         } else if (!expected.isEmpty()) {
-            obstacle("waits for brokers " + expected + ", which are not running", "absent " + expected);
+            obstacle("waiting for brokers " + expected + ", which are not running", "absent " + expected);
         } else {
             status = LOOKS;
             phase = new Looking(now.nowNanos());
@@ -162,8 +163,8 @@ final class BalanceJob {
         if (missing.isEmpty())
             return plan(now);
         if (now.nowNanos() - sinceNanos > REPORT_NANOS)
-            obstacle("waits for brokers " + missing
-                    + ", which do not report what they hold; those of an older release cannot", "" + missing);
+            obstacle("waiting for brokers " + missing
+                    + ", which do not report their load; older releases cannot", "" + missing);
         return List.of();
     }
 
@@ -172,14 +173,14 @@ final class BalanceJob {
         if (balanced.obstacles().isEmpty())
             lastObstacle = "";
         else
-            obstacle("cannot drain all: " + balanced.obstacles().getFirst(), "drain");
+            obstacle("cannot drain all replicas: " + balanced.obstacles().getFirst(), "drain");
         if (balanced.moves().isEmpty()) {
-            status = balanced.obstacles().isEmpty() ? "all brokers have even shares" : status;
+            status = balanced.obstacles().isEmpty() ? "all brokers are balanced" : status;
             phase = new Resting(now.nowNanos() + now.settings().intervalNanos());
             return List.of();
         }
         PlannedMoves plan = new PlannedMoves(balanced, now.image(), now.nowNanos());
-        LOG.info("Automatic balance: moves {} partitions, {} to copy; the first one {}", plan.size(),
+        LOG.info("Automatic balance: moving {} partitions, {} to copy; the first one {}", plan.size(),
                 megabytes(plan.bytes()), balanced.moves().getFirst().reason().text());
         pace = new BalancePace(now);
         phase = new Moving(plan);
@@ -195,14 +196,15 @@ final class BalanceJob {
     private List<Move> move(Observation now, PlannedMoves plan, Ended ended) {
         plan.addMoved(ended.done().size());
         if (!ended.replaced().isEmpty())
-            giveUp(plan, "somebody else has cancelled or replaced that of " + ended.replaced().getFirst());
+            giveUp(plan, "a manual reassignment has cancelled or replaced the move of "
+                    + ended.replaced().getFirst());
         else if (!now.settings().isEnabled())
-            giveUp(plan, "it is switched off");
+            giveUp(plan, "it is disabled");
         else if (plan.waiting() > 0 && ofOthers(now) > 0)
-            giveUp(plan, "somebody else reassigns partitions");
+            giveUp(plan, "a manual reassignment is in progress");
         List<Move> starts = start(now, plan);
         if (underWay.isEmpty() && plan.waiting() == 0) {
-            LOG.info("Automatic balance: {} of {} partitions have moved, in {} s", plan.moved(), plan.size(),
+            LOG.info("Automatic balance: moved {} of {} partitions in {} s", plan.moved(), plan.size(),
                     TimeUnit.NANOSECONDS.toSeconds(now.nowNanos() - plan.beganNanos()));
             status = "has moved " + plan.moved() + " partitions";
             phase = new Resting(now.nowNanos() + now.settings().intervalNanos());
@@ -212,7 +214,7 @@ final class BalanceJob {
 
     private static void giveUp(PlannedMoves plan, String why) {
         if (plan.waiting() > 0)
-            LOG.info("Automatic balance: does not start {} more moves, since {}", plan.waiting(), why);
+            LOG.info("Automatic balance: skipping {} more moves, since {}", plan.waiting(), why);
         plan.drop();
     }
 
@@ -220,7 +222,7 @@ final class BalanceJob {
         List<Move> starts = plan.start(underWay, now);
         for (Move each : starts) {
             if (each.isCopy())
-                LOG.info("Automatic balance: moves {} ({}) from brokers {} to {}, {}", each,
+                LOG.info("Automatic balance: moving {} ({}) from brokers {} to {}, {}", each,
                         megabytes(each.bytes()), each.from(), each.to(), each.why());
         }
         status = "moves " + underWay.size() + " partitions, and " + plan.waiting() + " after them";

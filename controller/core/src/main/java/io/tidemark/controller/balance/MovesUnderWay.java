@@ -99,7 +99,7 @@ final class MovesUnderWay {
             return false;
         List<Integer> before = partition.replicas().stream()
                 .filter(each -> !partition.addingReplicas().contains(each)).boxed().toList();
-        start(new Move(id, before, target(partition), 0, "an earlier active controller began it"),
+        start(new Move(id, before, target(partition), 0, "the previous active controller started it"),
                 now.nowNanos());
         return true;
     }

@@ -67,7 +67,7 @@ final class ActiveControllerSearch {
     private Shard.Timer nextRound = () -> {};
     private boolean searching;
     private int rounds;
-    private String lastError = "nobody was asked yet";
+    private String lastError = "no controller has been contacted yet";
 
     ActiveControllerSearch(Shard shard, ControllerCalls calls, Randomness randomness,
             VoterHandshake handshake, BiConsumer<Integer, HelloResponse> onAnswer) {
@@ -150,7 +150,7 @@ final class ActiveControllerSearch {
             case Outcome.Answered<Message>(HelloResponse response) when response
                     .getStatus() == CallStatus.REFUSED ->
                 response.getRefusal();
-            case Outcome.Answered<Message> _ -> "it is not active, and knows nobody who is";
+            case Outcome.Answered<Message> _ -> "it is not active, and knows no active controller";
             case Outcome.NotDone<Message> notSent -> notSent.reason();
             case Outcome.Unknown<Message> lost -> lost.reason();
         };

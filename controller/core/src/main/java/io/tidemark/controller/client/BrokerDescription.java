@@ -29,7 +29,7 @@ public record BrokerDescription(int nodeId, Uuid incarnationId, List<Listener> l
     public BrokerDescription {
         if (nodeId < 0 || incarnationId.equals(Uuid.ZERO_UUID))
             throw new IllegalArgumentException(
-                    "no broker: node " + nodeId + ", incarnation " + incarnationId);
+                    "invalid broker: node " + nodeId + ", incarnation " + incarnationId);
         listeners = List.copyOf(listeners);
         logDirectories = List.copyOf(logDirectories);
     }

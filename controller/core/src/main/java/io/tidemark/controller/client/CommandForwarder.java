@@ -87,7 +87,7 @@ final class CommandForwarder {
         Command command = new Command(request, deadlineNanos, callback);
         if (closed || waiting.size() >= MAX_WAITING || bytes + command.bytes > MAX_BYTES) {
             shard.execute(() -> callback.accept(closed ? new Outcome.NotDone<>("the node is stopping")
-                    : new Outcome.NotDone<>("as many commands wait for the controllers as may")));
+                    : new Outcome.NotDone<>("too many commands are waiting for the controllers")));
             return;
         }
         bytes += command.bytes;
@@ -162,7 +162,7 @@ final class CommandForwarder {
     private static Outcome<ByteString> body(Message response) {
         return response instanceof ForwardResponse forwarded
                 ? new Outcome.Answered<>(forwarded.getBody())
-                : new Outcome.Unknown<>("it was answered with something else");
+                : new Outcome.Unknown<>("unexpected response type");
     }
 
     /** Queues a command again that was not executed. The same controller is not retried before a pause. */

@@ -9,7 +9,8 @@ package io.tidemark.controller.client;
 public record ControllerAndEpoch(int nodeId, int epoch) {
     public ControllerAndEpoch {
         if (nodeId < 0 || epoch < 1)
-            throw new IllegalArgumentException("no active controller: node " + nodeId + ", epoch " + epoch);
+            throw new IllegalArgumentException(
+                    "invalid active controller: node " + nodeId + ", epoch " + epoch);
     }
 
     @Override

@@ -162,7 +162,7 @@ final class ControllerChannel {
         shard.requireOwner(this);
         if (closed || suspected || !silent.equals(active))
             return;
-        LOG.debug("{} is suspected: {}", silent, why);
+        LOG.debug("{} is suspected to have failed: {}", silent, why);
         suspected = true;
         search.begin();
     }
@@ -198,7 +198,7 @@ final class ControllerChannel {
                     forward.getComplaint(), forward.getActiveController());
             case HelloResponse hello ->
                 toOutcome(from, response, hello.getStatus(), hello.getRefusal(), hello.getActiveController());
-            default -> new Outcome.Unknown<>("an answer of the type " + response.getClass());
+            default -> new Outcome.Unknown<>("unexpected response type " + response.getClass());
         };
     }
 
@@ -210,7 +210,7 @@ final class ControllerChannel {
             String complaint, ActiveController reported) {
         boolean isBecomingActive = status == CallStatus.NOT_ACTIVE && reported.getNodeId() == from.nodeId();
         if (status == CallStatus.NOT_ACTIVE && !isBecomingActive && from.equals(active))
-            onNotActive(from, "it says so itself");
+            onNotActive(from, "it reported that itself");
         onActiveReported(from.nodeId(), reported);
         // A deposed controller refused on the basis of outdated metadata.
         boolean outdated = status == CallStatus.REFUSED && reported.getEpoch() < latestEpoch;
@@ -221,7 +221,7 @@ final class ControllerChannel {
             case UNREADABLE, REFUSED -> new Outcome.NotDone<>(Errors.INVALID_REQUEST, complaint);
             case OUTCOME_UNKNOWN -> new Outcome.Unknown<>(complaint);
             case CALL_STATUS_UNSPECIFIED, UNRECOGNIZED ->
-                new Outcome.Unknown<>("the controller answered with the status " + status);
+                new Outcome.Unknown<>("the controller responded with the status " + status);
         };
     }
 

@@ -178,7 +178,7 @@ public final class ControllerClient {
         @Override
         public void onRefused(int refusing, int asked, String refusal) {
             if (2 * refusing > asked && !(session.state() instanceof SessionState.Stopped))
-                fail("The controllers turn broker " + broker.nodeId() + " away: " + refusal);
+                fail("The controllers rejected broker " + broker.nodeId() + ": " + refusal);
         }
     }
 

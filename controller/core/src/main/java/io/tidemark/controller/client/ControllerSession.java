@@ -83,7 +83,7 @@ final class ControllerSession {
     private Shard.Timer nextTimer = () -> {};
     private Shard.Timer deadlineTimer = () -> {};
     private Shard.Timer silenceTimer = () -> {};
-    private String lastError = "the active controller did not answer";
+    private String lastError = "the active controller did not respond";
     private long heartbeatSentNanos;
     private boolean ready;
     private boolean urgent;
@@ -193,7 +193,7 @@ final class ControllerSession {
         image = latest;
         String imageClusterId = latest.clusterId();
         if (!imageClusterId.isEmpty() && !clusterId.isEmpty() && !imageClusterId.equals(clusterId))
-            fail("The controllers are those of cluster " + imageClusterId
+            fail("The controllers belong to cluster " + imageClusterId
                     + ", this broker belongs to cluster "
                     + clusterId
                     + ".");
@@ -258,7 +258,7 @@ final class ControllerSession {
                             && !hello.getClusterId().isEmpty())
                         onClusterIdFound(hello.getClusterId());
                     else
-                        retry("the controllers do not say which cluster they are: " + outcome);
+                        retry("the controllers did not report their cluster id: " + outcome);
                 });
     }
 
@@ -280,7 +280,7 @@ final class ControllerSession {
     private void startDeadline() {
         deadlineTimer.cancel();
         deadlineTimer = shard.schedule(timing.registrationTimeoutMs(),
-                () -> fail("Broker %d could not register within %d ms: %s".formatted(broker.nodeId(),
+                () -> fail("Broker %d failed to register within %d ms: %s".formatted(broker.nodeId(),
                         timing.registrationTimeoutMs(),
                         withFullStop(channel.active().isEmpty() ? channel.lastError() : lastError))));
     }
@@ -298,7 +298,7 @@ final class ControllerSession {
                         case Outcome.Answered<Message>(Message response) ->
                             onRegistration((ForwardResponse) response);
                         case Outcome.NotDone<Message> declined when !declined.isRetriable() ->
-                            fail("The active controller cannot read what this broker says; it is of another version: "
+                            fail("The active controller cannot parse this broker's requests; it runs an incompatible version: "
                                     + declined.reason());
                         case Outcome.NotDone<Message>(_, String reason) -> retry(reason);
                         case Outcome.Unknown<Message>(_, String reason) -> retry(reason);
@@ -312,7 +312,7 @@ final class ControllerSession {
             response = KafkaCall.REGISTRATION.response(answer.getBody(),
                     BrokerRegistrationResponseData.class);
         } catch (MalformedFrame e) {
-            retry("the answer cannot be read: " + e.getMessage());
+            retry("failed to parse the response: " + e.getMessage());
             return;
         }
         Errors error = Errors.forCode(response.errorCode());
@@ -336,7 +336,7 @@ final class ControllerSession {
         switch (RegistrationRefusal.of(error)) {
             case RETRIABLE -> {
                 if (!why.equals(lastError))
-                    LOG.warn("Broker {} cannot register yet: {}", broker.nodeId(), why);
+                    LOG.warn("Failed to register broker {}; retrying: {}", broker.nodeId(), why);
                 retry(why);
             }
             case FATAL -> fail("Broker " + broker.nodeId() + " cannot register: " + why);
@@ -360,7 +360,8 @@ final class ControllerSession {
     private void heartbeat(long epoch, boolean wantShutDown) {
         Set<Uuid> offline = logDirectoryStatus.offline();
         if (!offline.isEmpty() && offline.containsAll(broker.logDirectories())) {
-            fail("All log directories of broker " + broker.nodeId() + " have failed; the log says why.");
+            fail("All log directories of broker " + broker.nodeId()
+                    + " have failed; see the log for the cause.");
             return;
         }
         if (heartbeatLost) {
@@ -406,10 +407,10 @@ final class ControllerSession {
             switch (error) {
                 case NONE -> onState(response);
                 case STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED -> onEpochUnknown(epoch, error);
-                default -> LOG.warn("A heartbeat was answered with {}", error);
+                default -> LOG.warn("Heartbeat failed with {}", error);
             }
         } catch (MalformedFrame e) {
-            LOG.warn("The answer to a heartbeat cannot be read", e);
+            LOG.warn("Failed to parse a heartbeat response", e);
         }
         long pauseMs = timing.heartbeatIntervalMs() - sinceHeartbeatMs();
         if (!call.isUnderWay())
@@ -452,9 +453,9 @@ final class ControllerSession {
     private void awaitMetadata(Errors error) {
         if (epochUnknown)
             return;
-        LOG.warn("The active controller does not know broker {} by its epoch ({})", broker.nodeId(), error);
+        LOG.warn("The active controller rejected the epoch of broker {} ({})", broker.nodeId(), error);
         epochUnknown = true;
-        lastError = "the active controller answers heartbeats with " + error;
+        lastError = "the active controller rejects heartbeats with " + error;
         startDeadline();
     }
 
@@ -469,7 +470,8 @@ final class ControllerSession {
     // ---- the end
 
     private void completeShutdown(boolean agreed) {
-        stop(agreed ? "the controllers agreed" : "the controllers did not agree in time");
+        stop(agreed ? "the controllers approved the shutdown"
+                : "the controllers did not approve the shutdown in time");
         listener.onShutdownAllowed(agreed);
     }
 

@@ -137,13 +137,13 @@ final class DirectoryAssignmentReporter {
         if (unreported.isEmpty() || inFlight)
             return;
         LOG.warn(
-                "This broker could be elected for {} ({} in all), and has lost records of it: the controllers "
-                        + "are told. Where no other replica is sure to have all records, there is no leader until "
-                        + "kafka-leader-election.sh --election-type unclean makes one of what the others have.",
+                "This broker is electable for {} ({} in all), but has lost records of it; reporting the"
+                        + " loss to the controllers. A partition with no other replica that is known to be"
+                        + " complete has no leader until you run kafka-leader-election.sh --election-type unclean.",
                 unreported.getFirst(), unreported.size());
         DirectoryData nowhere = new DirectoryData().setId(ReplicaDirectories.LOST);
         unreported.stream().limit(MAX_REPLICAS).forEach(each -> add(image, nowhere, each));
-        send(brokerEpoch, List.of(nowhere), "which logs are lost");
+        send(brokerEpoch, List.of(nowhere), "lost logs");
     }
 
     /** Also a replica that is not eligible is reported, so that an unclean election prefers the others. */
@@ -196,7 +196,7 @@ final class DirectoryAssignmentReporter {
             return;
         }
         send(brokerEpoch, outdated.values(),
-                "where replicas are now, or which are damaged or on a full disk");
+                "replicas that have moved, are damaged or are on a full disk");
     }
 
     private boolean isOutdated(Uuid recorded, Uuid directory) {
@@ -221,7 +221,7 @@ final class DirectoryAssignmentReporter {
         sender.send(request, TIMEOUT_MS, outcome -> {
             inFlight = false;
             if (!(outcome instanceof Outcome.Answered))
-                LOG.warn("The controllers were not told {}: {}", what, outcome);
+                LOG.warn("Failed to report {} to the controllers: {}", what, outcome);
         });
     }
 
@@ -235,9 +235,9 @@ final class DirectoryAssignmentReporter {
         }
         for (TopicPartition each : missing)
             add(image, lost, each);
-        LOG.warn("Log directory {} has failed; the controllers are told of {} partitions in it", directory,
+        LOG.warn("Log directory {} has failed; reporting its {} partitions to the controllers", directory,
                 missing.size());
-        send(brokerEpoch, List.of(lost), "what log directory " + directory + " held");
+        send(brokerEpoch, List.of(lost), "the partitions of log directory " + directory);
     }
 
     private boolean isMissing(ClusterImage image, TopicPartition partition, Uuid directory) {

@@ -194,7 +194,7 @@ final class MetadataPuller implements SnapshotLoad.Listener {
         switch (outcome) {
             case Outcome.Answered<Message>(Message response) -> onAnswer((PullResponse) response);
             case Outcome.NotDone<Message> refused when !refused.isRetriable() ->
-                fail("The controllers refuse to send metadata: " + refused.reason());
+                fail("The controllers refused to send metadata: " + refused.reason());
             case Outcome.NotDone<Message> _ -> pullLater();
             case Outcome.Unknown<Message> _ -> pullLater();
         }
@@ -273,13 +273,13 @@ final class MetadataPuller implements SnapshotLoad.Listener {
                         image.endOffset()));
                 return;
             }
-            LOG.info("The metadata up to offset {} comes as a snapshot", chunk.getEndOffset());
+            LOG.info("Loading the metadata up to offset {} from a snapshot", chunk.getEndOffset());
             currentLoad = new SnapshotLoad(shard, pool, image, chunk.getEndOffset(), this);
             load = currentLoad;
         }
         if (currentLoad == null || currentLoad.endOffset() != chunk.getEndOffset()
                 || currentLoad.received() != chunk.getPosition()) {
-            onMalformedResponse("a piece of a snapshot that was not asked for");
+            onMalformedResponse("an unexpected chunk of a snapshot");
             return;
         }
         currentLoad.accept(chunk);
@@ -316,7 +316,7 @@ final class MetadataPuller implements SnapshotLoad.Listener {
 
     /** Drops a malformed response and requests a snapshot; fails after {@value #MAX_MALFORMED_RESPONSES} in a row. */
     private void onMalformedResponse(String reason) {
-        LOG.warn("Metadata from {} makes no sense: {}", channel.active(), reason);
+        LOG.warn("Received invalid metadata from {}: {}", channel.active(), reason);
         toReplay.clear();
         dropLoad();
         lastCall++;
@@ -326,8 +326,8 @@ final class MetadataPuller implements SnapshotLoad.Listener {
         if (malformedResponses < MAX_MALFORMED_RESPONSES)
             pullLater();
         else
-            fail("The metadata that the controllers send makes no sense, " + malformedResponses
-                    + " times in a row; the last time: " + reason);
+            fail("The controllers sent invalid metadata " + malformedResponses
+                    + " times in a row; the last error: " + reason);
     }
 
     private void fail(String sentence) {

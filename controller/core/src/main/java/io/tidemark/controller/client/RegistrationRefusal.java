@@ -35,10 +35,11 @@ enum RegistrationRefusal {
             case DUPLICATE_BROKER_REGISTRATION -> "another process that is registered as broker " + nodeId
                     + " is alive";
             case UNSUPPORTED_VERSION -> "broker " + nodeId
-                    + " cannot work with the feature levels that the cluster has, since it is of another version";
-            case INVALID_REGISTRATION, INVALID_REQUEST -> "the controllers find the registration of broker "
-                    + nodeId + " wrong (" + error + "): their log says why";
-            default -> "the controllers answer the registration of broker " + nodeId + " with " + error;
+                    + " does not support the feature levels of the cluster, since it runs an incompatible version";
+            case INVALID_REGISTRATION, INVALID_REQUEST ->
+                "the controllers rejected the registration of broker "
+                        + nodeId + " as invalid (" + error + "): see their log for the cause";
+            default -> "the controllers responded to the registration of broker " + nodeId + " with " + error;
         };
     }
 }

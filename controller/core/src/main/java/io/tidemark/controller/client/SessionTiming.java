@@ -12,7 +12,7 @@ import io.tidemark.common.config.key.QuorumKeys;
 public record SessionTiming(int heartbeatIntervalMs, int registrationTimeoutMs) {
     public SessionTiming {
         if (heartbeatIntervalMs < 1 || registrationTimeoutMs < 1)
-            throw new IllegalArgumentException("no timing: a heartbeat every " + heartbeatIntervalMs
+            throw new IllegalArgumentException("invalid timing: a heartbeat every " + heartbeatIntervalMs
                     + " ms, registration within " + registrationTimeoutMs + " ms");
     }
 

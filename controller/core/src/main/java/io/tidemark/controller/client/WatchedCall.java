@@ -46,7 +46,7 @@ final class WatchedCall {
         watch = shard.schedule(SUSPECT_AFTER_MS, () -> {
             if (callNumber != lastCallNumber)
                 return;
-            channel.suspect(to, "it has not answered for " + SUSPECT_AFTER_MS + " ms");
+            channel.suspect(to, "it has not responded for " + SUSPECT_AFTER_MS + " ms");
             if (callNumber == lastCallNumber)
                 watch(to, callNumber);
         });

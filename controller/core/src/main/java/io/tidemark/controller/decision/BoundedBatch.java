@@ -58,6 +58,6 @@ public final class BoundedBatch {
     public static Refusal tooLarge() {
         return new Refusal(Errors.POLICY_VIOLATION, "One request may change " + MAX_BYTES
                 + " bytes of metadata and create " + MAX_NEW_PARTITIONS
-                + " partitions at most: send what is beyond in another one.");
+                + " partitions at most: send the rest in another request.");
     }
 }

@@ -98,8 +98,8 @@ public final class AdmissionRound {
         }
         if (rounds % ROUNDS_PER_LINE == 1)
             LOG.info(
-                    "This controller has no metadata log yet. Before it takes part it asks the other voters; of those"
-                            + " of its file, {}, and those that they name, {}, these have answered: {}; errors: {}",
+                    "This controller has no metadata log yet, and is contacting the other voters before it"
+                            + " joins the quorum; configured: {}, discovered: {}, responded: {}; errors: {}",
                     voters, helloVoters.addresses().keySet(), answers.keySet(), errors);
         shard.schedule(ROUND_MS, this::begin);
     }

@@ -175,7 +175,8 @@ public final class BootstrapSearch {
         else {
             if (rounds % ROUNDS_PER_LINE == 1)
                 LOG.info(
-                        "Asking {} who the controllers are; {} of {} have answered, and none of them knows yet; errors: {}",
+                        "Discovering the controllers from {}; {} of {} have responded, and none knows the quorum"
+                                + " yet; errors: {}",
                         servers.stream().map(each -> each.getHostString() + ":" + each.getPort())
                                 .toList(),
                         answers.size(), servers.size(), rejections.errors());

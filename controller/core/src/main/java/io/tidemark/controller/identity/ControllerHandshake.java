@@ -52,11 +52,12 @@ public final class ControllerHandshake implements Handshake {
 
     private @Nullable String validate(String peer, HelloResponse response) {
         if (response.getStatus() != CallStatus.ANSWERED)
-            return peer + " has turned this node away: " + response.getRefusal();
+            return peer + " rejected this node: " + response.getRefusal();
         String other = response.getClusterId();
         if (other.isEmpty() || self.clusterId().isEmpty() || other.equals(self.clusterId()))
             return null;
-        return "Controller %d at %s is of cluster %s, but this one is of cluster %s: correct controller.quorum.voters."
+        return ("Controller %d at %s belongs to cluster %s, but this one to cluster %s: correct"
+                + " controller.quorum.voters.")
                 .formatted(response.getNodeId(), peer, other, self.clusterId());
     }
 }

@@ -77,14 +77,14 @@ public final class ControllerIdentity {
         if (clusterId.isEmpty() || clusterId.equals(known.clusterId()))
             return;
         if (!known.clusterId().isEmpty())
-            throw faults.handleFault("The metadata log in " + directory + " is of cluster " + clusterId
-                    + ", but the directory is of cluster " + known.clusterId(), null);
+            throw faults.handleFault("The metadata log in " + directory + " belongs to cluster " + clusterId
+                    + ", but the directory belongs to cluster " + known.clusterId(), null);
         VoterFile updated = known.of(clusterId);
         file = updated;
         try {
             pool.execute(() -> write(updated));
         } catch (RejectedExecutionException e) {
-            LOG.warn("The cluster id is not written to {} before the next start: {}", directory,
+            LOG.warn("The cluster id will be written to {} at the next start: {}", directory,
                     e.getMessage());
         }
     }
@@ -95,7 +95,7 @@ public final class ControllerIdentity {
             updated.write(disk, directory);
             above.copy(updated, updated.clusterId());
         } catch (IOException e) {
-            LOG.warn("The cluster id could not be written to {}: {}", directory, e.toString());
+            LOG.warn("Failed to write the cluster id to {}: {}", directory, e.toString());
         }
     }
 }

@@ -63,7 +63,7 @@ public final class HelloHandler {
     /** The reason to refuse a hello; empty if it is accepted. */
     private String refusal(HelloRequest hello, Uuid known) {
         if (isForeign(hello.getClusterId()))
-            return "Node %d is of cluster %s, but controller %d is of cluster %s: correct the addresses in %s, or"
+            return "Node %d belongs to cluster %s, but controller %d to cluster %s: correct the addresses in %s, or"
                     .formatted(hello.getNodeId(), hello.getClusterId(), self.nodeId(), self.clusterId(),
                             "controller.quorum.voters")
                     + " use the directories of that cluster.";
@@ -84,7 +84,8 @@ public final class HelloHandler {
 
     /** The refusal of a voter with another directory. */
     private static String lostDirectory(int nodeId, Uuid known, Uuid directory) {
-        return "Voter %d is known by the metadata directory %s, but it comes with %s, and might vote twice: start it "
+        return ("Voter %d is registered with the metadata directory %s, but it presents %s, and might"
+                + " vote twice: start it ")
                 .formatted(nodeId, known, directory)
                 + "with the directory that it had. Only if that is gone for good: Remove voter %d with directory %s "
                         .formatted(nodeId, known)

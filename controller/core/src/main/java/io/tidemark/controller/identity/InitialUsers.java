@@ -82,7 +82,7 @@ public record InitialUsers(List<ScramCredentialChanged> credentials) {
                     config.get(SecurityKeys.INITIAL_SCRAM_CREDENTIALS).map(Secret::reveal).orElse("")));
         } catch (IllegalArgumentException e) {
             throw new IdentityRefused(SecurityKeys.INITIAL_SCRAM_CREDENTIALS.name()
-                    + " is not as 'tidemark security init' has written it; correct or remove it.");
+                    + " is not in the format that 'tidemark security init' writes; correct or remove it.");
         }
         return of(all);
     }

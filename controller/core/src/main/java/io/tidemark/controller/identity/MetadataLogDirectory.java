@@ -69,8 +69,8 @@ public final class MetadataLogDirectory {
         try {
             return MetaProperties.read(disk, path);
         } catch (CorruptStateFileException e) {
-            throw new IdentityRefused("It cannot be told whose the directory " + path + " is: "
-                    + e.getMessage() + ". Put that file back as it was.");
+            throw new IdentityRefused("Failed to identify the directory " + path + ": " + e.getMessage()
+                    + ". Restore that file.");
         }
     }
 
@@ -100,7 +100,8 @@ public final class MetadataLogDirectory {
             if (found != null && id.equals(found.directoryId()))
                 found.withDirectoryId(VoterFile.newId(randomness)).write(disk, other);
         } catch (IOException | CorruptStateFileException e) {
-            LOG.debug("The id of {} is left as it is, the broker will say why: {}", other, e.toString());
+            LOG.debug("Left the id of {} unchanged; the broker will report the cause: {}", other,
+                    e.toString());
         }
     }
 

@@ -71,9 +71,9 @@ public final class MissingLogErrors {
         return new IdentityRefused(
                 "%s is empty. There are partitions in %s, but the metadata log that knows them"
                         .formatted(directory, partitions) + " is gone. "
-                        + (elsewhere.isEmpty() && partitions.equals(directory.getParent()) ? "Put it back."
+                        + (elsewhere.isEmpty() && partitions.equals(directory.getParent()) ? "Restore it."
                                 : whereToLook())
-                        + " Only to begin anew, give the node an empty log directory.");
+                        + " To start a new cluster instead, give the node an empty log directory.");
     }
 
     /**
@@ -88,9 +88,10 @@ public final class MissingLogErrors {
             return "There is a metadata log of this node in %s: set metadata.log.dir to that directory, or move %s."
                     .formatted(elsewhere.get(), directory.getFileName());
         if (Path.of(configured).isAbsolute())
-            return "Look whether its disk is mounted, and whether the node's file names the directory that it named before.";
-        return "The node's file says %s, which begins in the folder where the node is started, now %s: start it where it"
+            return "Check that its disk is mounted, and that the node's file names the same directory as before.";
+        return ("The node's file has the relative path %s, which is resolved against the working"
+                + " directory, now %s: start it where it")
                 .formatted(configured, Path.of("").toAbsolutePath())
-                + " was started before, or write the whole path.";
+                + " was started before, or write the absolute path.";
     }
 }

@@ -91,9 +91,9 @@ public final class Rejections {
     private Optional<String> onRejected(int controller, String foreignReason) {
         String reason = printable(foreignReason);
         if (isOverdue || 2 * refusing.size() > controllers)
-            return Optional.of("The controllers turn this node away: " + reason);
+            return Optional.of("The controllers rejected this node: " + reason);
         if (!reason.equals(errors.put(controller, reason)) && timer == null)
-            LOG.warn("A controller does not accept this node: {}", reason);
+            LOG.warn("A controller rejected this node: {}", reason);
         if (timer == null)
             timer = shard.schedule(timeoutMs, () -> isOverdue = true);
         return Optional.empty();

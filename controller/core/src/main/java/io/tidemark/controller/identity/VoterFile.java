@@ -43,9 +43,8 @@ public record VoterFile(int nodeId, Uuid directoryId, String clusterId) {
     private static final String DIRECTORY_ID = "directory.id";
     private static final String SEGMENT = ".log";
     private static final String SNAPSHOTS = "snapshots";
-    private static final String REMEDY = " Put back what is missing there, or look whether the right disk is mounted. Only"
-            + " if it is gone for good: to go on with this node, remove it from the voters, and add it again with an empty"
-            + " directory.";
+    private static final String REMEDY = " Restore the missing files, or check that the right disk is mounted. Only if they are"
+            + " gone for good: remove this node from the voters, and add it again with an empty directory.";
 
     /**
      * Reads the file, or creates it in a new directory. Makes the directory private to its owner. Blocks.
@@ -62,7 +61,7 @@ public record VoterFile(int nodeId, Uuid directoryId, String clusterId) {
         if (found == null) {
             if (hasLog(disk, directory))
                 throw new IdentityRefused("There is a metadata log in " + directory + ", but no "
-                        + MetaProperties.FILE_NAME + ", so it is not known whose votes it has." + REMEDY);
+                        + MetaProperties.FILE_NAME + ", so its voter cannot be identified." + REMEDY);
             VoterFile created = new VoterFile(nodeId, newId(randomness), "");
             created.write(disk, directory);
             return created;
@@ -88,7 +87,7 @@ public record VoterFile(int nodeId, Uuid directoryId, String clusterId) {
             disk.delete(directory.resolve(MetaProperties.FILE_NAME));
             disk.delete(directory);
         } catch (IOException e) {
-            LOG.debug("{} stays: {}", directory, e.toString());
+            LOG.debug("Failed to delete {}: {}", directory, e.toString());
         }
     }
 
@@ -132,8 +131,8 @@ public record VoterFile(int nodeId, Uuid directoryId, String clusterId) {
             String text = file.readText(MAX_BYTES);
             return text == null ? null : parse(text);
         } catch (CorruptStateFileException | IllegalArgumentException e) {
-            throw new IdentityRefused("It cannot be told whose the metadata log in " + directory + " is: "
-                    + e.getMessage() + "." + REMEDY);
+            throw new IdentityRefused("Failed to identify the voter of the metadata log in " + directory
+                    + ": " + e.getMessage() + "." + REMEDY);
         }
     }
 

@@ -143,7 +143,7 @@ public final class BrokerLifecycle implements ControllerActivationListener {
         if (started)
             tracker.end(broker.id());
         else
-            callback.accept(new Outcome.NotDone<>("Another change of the broker came first."));
+            callback.accept(new Outcome.NotDone<>("A concurrent change of the broker was applied first."));
     }
 
     /** Handles the end of a connection; if a broker used it, that broker may be gone. */

@@ -100,7 +100,7 @@ final class Fencing {
     private void check() {
         nextCheck = null;
         for (BrokerHeartbeatState each : tracker.expire(clock.monotonicNanos()))
-            fence(each.brokerId(), each.brokerEpoch(), "it is silent", _ -> {});
+            fence(each.brokerId(), each.brokerEpoch(), "its heartbeats have stopped", _ -> {});
         scheduleCheck();
     }
 
@@ -142,7 +142,7 @@ final class Fencing {
 
     private void giveUp(BrokerHeartbeatState state) {
         tracker.end(state.brokerId());
-        fence(state.brokerId(), state.brokerEpoch(), "its port refuses", _ -> {});
+        fence(state.brokerId(), state.brokerEpoch(), "its port refuses connections", _ -> {});
     }
 
     /**
@@ -156,13 +156,14 @@ final class Fencing {
         if (broker == null || broker.epoch() != brokerEpoch || isFencedForGood(broker))
             return false;
         boolean started = sweeps.begin(Kind.FENCE, brokerId, new FenceBrokerSweep(brokerId, brokerEpoch),
-                () -> callback.accept(new Outcome.NotDone<>("Another change of the broker came first.")),
+                () -> callback.accept(
+                        new Outcome.NotDone<>("A concurrent change of the broker was applied first.")),
                 outcome -> {
                     fenced(brokerId, brokerEpoch, outcome);
                     callback.accept(outcome);
                 });
         if (started)
-            LOG.info("Fencing broker {} of epoch {}, since {}", brokerId, brokerEpoch, why);
+            LOG.info("Fencing broker {} with epoch {}, since {}", brokerId, brokerEpoch, why);
         return started;
     }
 
@@ -170,7 +171,7 @@ final class Fencing {
     private void fenced(int brokerId, long brokerEpoch, Outcome<ClusterImage> outcome) {
         if (outcome instanceof Outcome.Answered || !controller.isActive())
             return;
-        LOG.warn("Broker {} of epoch {} is not fenced yet: {}", brokerId, brokerEpoch, outcome);
+        LOG.warn("Failed to fence broker {} with epoch {}; retrying: {}", brokerId, brokerEpoch, outcome);
         if (tracker.find(brokerId, brokerEpoch) == null) {
             tracker.begin(brokerId, brokerEpoch, controller.committed().endOffset(), clock.monotonicNanos());
             scheduleCheck();

@@ -85,7 +85,7 @@ final class Heartbeats {
         switch (action) {
             case UNFENCE -> sweeps.begin(Kind.UNFENCE, broker.id(),
                     new UnfenceSweep(broker.id(), broker.epoch()), () -> {}, _ -> {});
-            case FENCE -> fencing.fence(broker.id(), broker.epoch(), "it asks for it", _ -> {});
+            case FENCE -> fencing.fence(broker.id(), broker.epoch(), "it requested it", _ -> {});
             case CONTROLLED_SHUTDOWN -> handOver(broker);
             case NONE, SHUT_DOWN -> {
                 // Nothing to do.
@@ -107,7 +107,8 @@ final class Heartbeats {
         long ownEndOffset = own == null ? BrokerHeartbeatState.NO_HEARTBEAT : own.metadataOffset();
         switch (shutdown.next(ownEndOffset, leastOfOthers(broker.id()), now)) {
             case SWEEP -> sweep(broker, shutdown);
-            case LEAVE -> fencing.fence(broker.id(), broker.epoch(), "it has handed over", _ -> {});
+            case LEAVE ->
+                fencing.fence(broker.id(), broker.epoch(), "its controlled shutdown is complete", _ -> {});
             case WAIT -> {
                 // The next heartbeat checks again.
             }

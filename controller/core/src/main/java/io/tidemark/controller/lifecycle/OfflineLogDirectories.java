@@ -41,7 +41,7 @@ final class OfflineLogDirectories {
                 && last.directories.containsAll(all);
         if (isKnown || sweeps.kind(broker.id()) != null)
             return;
-        LOG.warn("Broker {} has lost the log directories {}", broker.id(), all);
+        LOG.warn("Broker {} reported the log directories {} as offline", broker.id(), all);
         sweeps.begin(Kind.LOSE_DIRECTORIES, broker.id(),
                 new LoseDirectoriesSweep(broker.id(), broker.epoch(), all), () -> {}, outcome -> {
                     if (outcome instanceof Answered<?>)

@@ -74,14 +74,15 @@ final class RegistrationRules {
         if (request.incarnationId().equals(Uuid.ZERO_UUID))
             return refused(Errors.INVALID_REQUEST, "it has no incarnation id.");
         if (request.isMigratingZkBroker())
-            return refused(Errors.BROKER_ID_NOT_REGISTERED, "it comes from ZooKeeper, which is not served.");
+            return refused(Errors.BROKER_ID_NOT_REGISTERED,
+                    "it is migrating from ZooKeeper, which is not supported.");
         return Optional.empty();
     }
 
     private Optional<Refusal> listeners() {
         if (request.listeners().isEmpty() || request.listeners().size() > MAX_PARTS)
             return invalid("it has " + request.listeners().size() + " listeners, not 1 to " + MAX_PARTS
-                    + ": nobody could reach it.");
+                    + ": it would be unreachable.");
         Set<String> names = new HashSet<>();
         for (BrokerRegistrationRequestData.Listener each : request.listeners()) {
             if (!names.add(each.name()))
@@ -90,7 +91,7 @@ final class RegistrationRules {
                 return invalid("its listener '" + each.name() + "' lacks a name, a host or a port.");
             if (!isSecurityProtocol(each.securityProtocol()))
                 return invalid("its listener " + each.name() + " has the security protocol "
-                        + each.securityProtocol() + ", which does not exist.");
+                        + each.securityProtocol() + ", which is unknown.");
         }
         return Optional.empty();
     }
@@ -130,7 +131,7 @@ final class RegistrationRules {
             return invalid("it has more than " + MAX_PARTS + " features.");
         for (BrokerRegistrationRequestData.Feature each : request.features()) {
             if (each.minSupportedVersion() > each.maxSupportedVersion() || each.minSupportedVersion() < 0)
-                return invalid("it knows feature " + each.name() + " from level "
+                return invalid("it supports feature " + each.name() + " from level "
                         + each.minSupportedVersion() + " to level " + each.maxSupportedVersion() + ".");
         }
         for (FeatureLevelChanged feature : image.features().byName().values()) {
@@ -139,9 +140,9 @@ final class RegistrationRules {
             int max = known == null ? 0 : known.maxSupportedVersion();
             if (feature.getLevel() < min || feature.getLevel() > max)
                 return refused(Errors.UNSUPPORTED_VERSION,
-                        "the cluster works at level " + feature.getLevel() + " of " + feature.getName()
-                                + ", and it knows " + (known == null ? "none" : min + " to " + max)
-                                + ": it has another version of Tidemark.");
+                        "the cluster is at level " + feature.getLevel() + " of " + feature.getName()
+                                + ", and it supports " + (known == null ? "none" : min + " to " + max)
+                                + ": it runs an incompatible version of Tidemark.");
         }
         return Optional.empty();
     }

@@ -70,7 +70,7 @@ final class Registrations {
                 .orElseGet(() -> refusalForDuplicate(request));
         if (refusal != null) {
             refusals.log("Broker " + request.brokerId() + " at " + connection.remote()
-                    + " is not let in: " + refusal.why());
+                    + " cannot register: " + refusal.why());
             callback.accept(new Outcome.NotDone<>(refusal.error(), refusal.why()));
             return;
         }
@@ -83,7 +83,7 @@ final class Registrations {
         else if (same == null)
             callback.accept(registered(connection, registered, image.endOffset()));
         else
-            callback.accept(new Outcome.NotDone<>("A sweep removes the broker from ISRs and leadership."));
+            callback.accept(new Outcome.NotDone<>("The broker is being removed from ISRs and leadership."));
     }
 
     /** Returns a refusal if another process with that id is running, or may be. */
@@ -99,7 +99,7 @@ final class Registrations {
             return null;
         BrokerHeartbeatState brokerHeartbeatState = tracker.find(id, registered.epoch());
         return brokerHeartbeatState == null || !brokerHeartbeatState.blocksRegistration() ? null
-                : duplicate(id, "another process with that id lives.");
+                : duplicate(id, "another process with that id is alive.");
     }
 
     private static Refusal duplicate(int id, String why) {
@@ -111,7 +111,7 @@ final class Registrations {
     private static void join(Pending same, CallerConnection connection,
             Consumer<Outcome<BrokerRegistrationResponseData>> callback) {
         if (same.waiting.size() >= MAX_WAITING) {
-            callback.accept(new Outcome.NotDone<>("As many requests as may wait for this registration."));
+            callback.accept(new Outcome.NotDone<>("Too many requests are waiting for this registration."));
             return;
         }
         same.connection = connection;
@@ -133,10 +133,11 @@ final class Registrations {
         pending.put(id, now);
         tracker.end(id);
         boolean started = sweeps.begin(Kind.REGISTER, id, sweep,
-                () -> end(id, now, new Outcome.NotDone<>("Another change of the broker came first.")),
+                () -> end(id, now,
+                        new Outcome.NotDone<>("A concurrent change of the broker was applied first.")),
                 outcome -> end(id, now, outcome.flatMap(after -> swept(id, now, sweep, after))));
         if (!started)
-            end(id, now, new Outcome.NotDone<>("Another change of the broker came first."));
+            end(id, now, new Outcome.NotDone<>("A concurrent change of the broker was applied first."));
     }
 
     private void end(int brokerId, Pending ended, Outcome<BrokerRegistrationResponseData> outcome) {
@@ -149,7 +150,7 @@ final class Registrations {
             RegisterBrokerSweep sweep, ClusterImage after) {
         BrokerImage registered = after.brokers().broker(brokerId);
         return registered == null || registered.epoch() != sweep.brokerEpoch()
-                ? new Outcome.NotDone<>("The broker was unregistered meanwhile.")
+                ? new Outcome.NotDone<>("The broker was unregistered concurrently.")
                 : registered(now.connection, registered, after.endOffset());
     }
 

@@ -42,7 +42,7 @@ final class VoterChange {
     /** Sends a timeout error if there is no other response within that time. */
     void startTimeout(Shard shard, long ms) {
         timeout = shard.schedule(ms, () -> answer(Errors.REQUEST_TIMED_OUT,
-                "The change takes longer than " + ms + " ms; it may still be done."));
+                "The change did not complete within " + ms + " ms; it may still be applied."));
     }
 
     /** Returns whether the response was sent. */

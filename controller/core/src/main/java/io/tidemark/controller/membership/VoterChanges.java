@@ -90,14 +90,13 @@ public final class VoterChanges {
             return;
         ClusterImage image = controller.committed();
         if (image.quorum().voter(request.voterId()) != null) {
-            change.answer(Errors.DUPLICATE_VOTER, "Node " + request.voterId() + " is a voter already.");
+            change.answer(Errors.DUPLICATE_VOTER, "Node " + request.voterId() + " is already a voter.");
             return;
         }
         Voter voter = voter(request);
         if (voter == null) {
             change.answer(Errors.INVALID_REQUEST,
-                    "A voter has a node id, a directory id, and a host and a port"
-                            + " on which controllers reach it.");
+                    "A voter needs a node id, a directory id, and the host and port of its controller listener.");
             return;
         }
         begin(change, request.timeoutMs());
@@ -118,7 +117,7 @@ public final class VoterChanges {
      */
     private void onHello(Voter voter, Uuid directoryId, Outcome<Message> reply, VoterChange change) {
         if (!(reply instanceof Outcome.Answered<Message>(HelloResponse hello))) {
-            end(change, Errors.REQUEST_TIMED_OUT, "The new voter " + voter + " does not answer.");
+            end(change, Errors.REQUEST_TIMED_OUT, "The new voter " + voter + " is not responding.");
             return;
         }
         Uuid found = DirectoryIds.toUuid(hello.getDirectoryId());
@@ -179,7 +178,7 @@ public final class VoterChanges {
     private void handOver(VoterChange change) {
         inProgress = false;
         if (controller.isActive())
-            quorum.resign(controller.leader().epoch(), "it is to be removed from the voters");
+            quorum.resign(controller.leader().epoch(), "it is being removed from the voters");
         change.notActive();
     }
 
@@ -196,7 +195,7 @@ public final class VoterChanges {
             return false;
         }
         if (inProgress) {
-            change.answer(Errors.REQUEST_TIMED_OUT, "Another voter is just being added or removed.");
+            change.answer(Errors.REQUEST_TIMED_OUT, "Another voter change is in progress.");
             return false;
         }
         return true;
@@ -214,7 +213,7 @@ public final class VoterChanges {
 
     /** Handles the end of raft's change. The image is updated before the response is sent. */
     private void onChanged(String what, Change outcome, VoterChange change) {
-        LOG.info("A voter is to be {}: {}", what, outcome);
+        LOG.info("A voter is being {}: {}", what, outcome);
         registrar.onChange();
         registrar.reconcile(() -> {
             inProgress = false;

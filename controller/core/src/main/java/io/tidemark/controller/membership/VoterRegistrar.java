@@ -126,7 +126,7 @@ public final class VoterRegistrar implements ControllerActivationListener {
             if (outcome instanceof Outcome.Answered<Integer>)
                 reconcile();
             else
-                LOG.debug("The voters were not registered: {}", outcome);
+                LOG.debug("Failed to register the voters: {}", outcome);
         });
     }
 

@@ -35,9 +35,10 @@ public final class BootstrapConfigWriter implements ControllerActivationListener
     private static void onOutcome(Outcome<Optional<Refusal>> outcome) {
         if (outcome instanceof Outcome.Answered<Optional<Refusal>>(Optional<Refusal> refusal)
                 && refusal.isEmpty())
-            LOG.info("min.insync.replicas of this node's file counts for the cluster from now on");
+            LOG.info("Set min.insync.replicas of this node's file as the cluster default");
         else
-            LOG.warn("min.insync.replicas of this node's file could not be set for the cluster: {}", outcome);
+            LOG.warn("Failed to set min.insync.replicas of this node's file as the cluster default: {}",
+                    outcome);
     }
 
     @Override

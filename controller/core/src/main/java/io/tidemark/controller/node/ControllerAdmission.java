@@ -113,7 +113,7 @@ final class ControllerAdmission {
             throw new IdentityRefused(String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IdentityRefused("Interrupted while the other controllers were asked who this one is.");
+            throw new IdentityRefused("Interrupted while contacting the other controllers.");
         }
     }
 

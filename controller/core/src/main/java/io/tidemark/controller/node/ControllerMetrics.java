@@ -70,7 +70,7 @@ final class ControllerMetrics implements MetricSource {
                 state.isActive ? 1 : 0);
         gauge(page, "activebrokercount", "Brokers that serve clients.",
                 image.brokers().all().size() - fenced);
-        gauge(page, "fencedbrokercount", "Brokers that are registered, but silent or stopped.", fenced);
+        gauge(page, "fencedbrokercount", "Brokers that are registered, but fenced or stopped.", fenced);
         gauge(page, "globaltopiccount", "Topics of the cluster.", image.topics().size());
         gauge(page, "globalpartitioncount", "Partitions of the cluster.", image.topics().partitionCount());
         gauge(page, "offlinepartitionscount", "Partitions without a leader.", partitions.offline);

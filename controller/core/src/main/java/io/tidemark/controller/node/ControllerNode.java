@@ -297,7 +297,7 @@ public final class ControllerNode implements AutoCloseable {
             if (LogDirectory.holdsLogs(disk, directory))
                 throw missing.ofPartitions(directory);
         }
-        LOG.info("{} is empty, and a new cluster is formed there", RaftSettings.directory(config));
+        LOG.info("{} is empty; bootstrapping a new cluster", RaftSettings.directory(config));
     }
 
     /** The shard to which all of the controller's state is confined. */

@@ -72,7 +72,7 @@ final class MetadataDisk implements MetricSource {
         try {
             io.execute(this::look);
         } catch (RejectedExecutionException busy) {
-            LOG.debug("The disk of the metadata log is not looked at: {}", busy.getMessage());
+            LOG.debug("Skipped the check of the metadata log's disk: {}", busy.getMessage());
         }
         shard.schedule(CHECK_MS, this::check);
     }
@@ -91,7 +91,7 @@ final class MetadataDisk implements MetricSource {
             if (now.isFull() != wasFull)
                 report(now);
         } catch (IOException e) {
-            LOG.warn("The disk of the metadata log, {}, cannot be looked at: {}", directory, e.toString());
+            LOG.warn("Failed to check the disk of the metadata log, {}: {}", directory, e.toString());
         }
     }
 
@@ -104,11 +104,11 @@ final class MetadataDisk implements MetricSource {
     private void report(Space now) {
         if (now.isFull())
             LOG.error(
-                    "The disk of the metadata log, {}, is full: {} MiB of {} are free. The controller goes on "
-                            + "in the space of its ballast; when that is used up, it ends. Make room, or enlarge the disk",
+                    "The disk of the metadata log, {}, is full: {} MiB of {} are free. The controller is"
+                            + " using its ballast, and will stop when that is exhausted. Free up space, or enlarge the disk",
                     directory, now.freeBytes() >> 20, now.totalBytes() >> 20);
         else
-            LOG.info("The disk of the metadata log, {}, has room again: {} MiB are free", directory,
+            LOG.info("The disk of the metadata log, {}, has free space again: {} MiB", directory,
                     now.freeBytes() >> 20);
     }
 

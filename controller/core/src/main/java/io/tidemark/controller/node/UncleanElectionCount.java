@@ -31,7 +31,8 @@ final class UncleanElectionCount {
             elections.add(partitions.length);
             if (partitions.length > 0)
                 LOG.warn(
-                        "Acknowledged records of {} may be lost: a replica that was out of sync leads partitions {}",
+                        "Unclean leader election: acknowledged records of {} may be lost, since an out-of-sync"
+                                + " replica leads partitions {}",
                         topic.name(), Arrays.toString(partitions));
         }
     }

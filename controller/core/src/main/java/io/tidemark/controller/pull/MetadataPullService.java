@@ -202,8 +202,8 @@ public final class MetadataPullService implements PullService {
             return refused(connection, "a pull with a negative node id, offset or position");
         if (request.getEndOffset() > image.endOffset())
             return refused(connection,
-                    ("node %d has metadata up to offset %d, but only %d are committed here:"
-                            + " it is of another cluster, or this one has lost what it once had").formatted(
+                    ("node %d has metadata up to offset %d, but only %d are committed here: it belongs to"
+                            + " another cluster, or this one has lost metadata").formatted(
                                     request.getNodeId(), request.getEndOffset(), image.endOffset()));
         tracker.onPull(request.getNodeId(), request.getEndOffset(), image.endOffset());
         clocks.onPull(request.getNodeId(), request.getWallClockMs());
@@ -226,7 +226,7 @@ public final class MetadataPullService implements PullService {
                 ? sessions.chunk(request.getNodeId(), image.endOffset(), 0, request.getMaxBytes())
                 : null;
         return chunk == null
-                ? response(CallStatus.OVERLOADED).setComplaint("as many snapshots as may be are being sent")
+                ? response(CallStatus.OVERLOADED).setComplaint("too many snapshots are being sent")
                         .build()
                 : answered().setSnapshot(chunk).build();
     }
@@ -244,7 +244,7 @@ public final class MetadataPullService implements PullService {
             return;
         }
         if (held.size() >= MAX_WAITING) {
-            reply.accept(response(CallStatus.OVERLOADED).setComplaint("as many pulls as may wait already")
+            reply.accept(response(CallStatus.OVERLOADED).setComplaint("too many pulls are waiting")
                     .build());
             return;
         }
@@ -311,7 +311,7 @@ public final class MetadataPullService implements PullService {
     private PullResponse refused(CallerConnection connection, String complaint) {
         long now = clock.monotonicNanos();
         if (!refusalLogged || now - refusalLoggedAtNanos > TimeUnit.MILLISECONDS.toNanos(REFUSAL_LOG_MS)) {
-            LOG.warn("A pull from {} is refused: {}", connection.remote(), complaint);
+            LOG.warn("Rejected a metadata pull from {}: {}", connection.remote(), complaint);
             refusalLogged = true;
             refusalLoggedAtNanos = now;
         }

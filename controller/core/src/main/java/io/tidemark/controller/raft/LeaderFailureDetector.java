@@ -75,7 +75,7 @@ final class LeaderFailureDetector {
         order.votersBefore().ifPresent(before -> schedule(before * TURN_MS, () -> {
             if (!lost.equals(order.followedLeader()))
                 return;
-            LOG.info("The leader of term {} is gone: this node stands for election", lost.term());
+            LOG.info("Lost the leader of term {}; starting an election", lost.term());
             timers.startElection();
         }));
     }

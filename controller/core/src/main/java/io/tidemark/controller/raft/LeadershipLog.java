@@ -49,7 +49,7 @@ final class LeadershipLog {
 
     /** Called when this node no longer leads a term. */
     void onLeaderStop(int term, Status status) {
-        LOG.info("No longer leads term {}: {}", term, reason(status));
+        LOG.info("Lost the leadership of term {}: {}", term, reason(status));
         awaitLeader("this node lost term " + term);
     }
 
@@ -60,7 +60,7 @@ final class LeadershipLog {
         if (leader.equals(last))
             return;
         last = leader;
-        LOG.info("Controller {} leads term {}", leader.leader().getIdx(), leader.term());
+        LOG.info("Controller {} is the leader of term {}", leader.leader().getIdx(), leader.term());
     }
 
     void onStopFollowing(LeaderChangeContext context) {
@@ -85,7 +85,7 @@ final class LeadershipLog {
         if (now.equals(voters))
             return;
         voters = now;
-        LOG.info("The controllers with a vote are {}", now);
+        LOG.info("The voters are {}", now);
     }
 
     private static String reason(Status status) {

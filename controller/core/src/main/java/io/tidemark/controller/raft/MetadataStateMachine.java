@@ -126,7 +126,7 @@ final class MetadataStateMachine extends StateMachineAdapter {
         try {
             return MetadataBatch.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
-            throw faults.handleFault("The committed entry at offset " + offset + " is no batch of records",
+            throw faults.handleFault("The committed entry at offset " + offset + " is not a record batch",
                     e);
         }
     }
@@ -242,7 +242,7 @@ final class MetadataStateMachine extends StateMachineAdapter {
     /** Called when JRaft has stopped this node because of an error. */
     @Override
     public void onError(RaftException error) {
-        refuse("The raft node cannot go on: " + error);
+        refuse("Fatal error in the raft node: " + error);
     }
 
     private void refuse(String why) {

@@ -84,7 +84,7 @@ final class QuorumEventQueue {
             });
         } catch (RejectedExecutionException e) {
             if (!closing)
-                throw faults.handleFault("The controller's shard does not hear of its quorum any more", e);
+                throw faults.handleFault("The controller's shard no longer accepts quorum events", e);
         }
     }
 
@@ -102,7 +102,7 @@ final class QuorumEventQueue {
             return;
         }
         if (!completed.await(LAST_TASK_MS, TimeUnit.MILLISECONDS))
-            LOG.warn("The controller's shard hangs while its raft node stops");
+            LOG.warn("Timed out waiting for the controller's shard while stopping the raft node");
     }
 
     /** Whether the raft node is stopping and accepts no more proposals. */

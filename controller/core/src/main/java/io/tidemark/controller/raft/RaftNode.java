@@ -141,7 +141,8 @@ public final class RaftNode implements AutoCloseable {
         String refusal = machine.refusal();
         if (refusal == null)
             refusal = storage.refusal();
-        throw new RaftRefused(refusal == null ? "The raft node did not start; the log says why." : refusal);
+        throw new RaftRefused(
+                refusal == null ? "Failed to start the raft node; see the log for the cause." : refusal);
     }
 
     /**
@@ -262,7 +263,7 @@ public final class RaftNode implements AutoCloseable {
             storage.close();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            LOG.warn("Interrupted while the raft node stops");
+            LOG.warn("Interrupted while stopping the raft node");
         } finally {
             SharedRaftTimers.unregister(node.getNodeId());
             NodeManager.getInstance().removeAddress(node.getNodeId().getPeerId().getEndpoint());

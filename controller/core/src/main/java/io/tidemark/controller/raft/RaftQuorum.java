@@ -57,7 +57,7 @@ final class RaftQuorum implements MetadataQuorum {
             node.apply(task);
         } catch (IllegalStateException shuttingDown) {
             // JRaft has already called the proposal's closure with this failure.
-            LOG.debug("A proposal came too late", shuttingDown);
+            LOG.debug("Dropped a late proposal", shuttingDown);
         }
     }
 

@@ -38,7 +38,7 @@ public record RaftSettings(Voter self, Path directory, Elections elections, Send
     public record Elections(int timeoutMs, int delayMs) {
         public Elections {
             if (timeoutMs < 1 || delayMs < 1)
-                throw new IllegalArgumentException("no time for an election");
+                throw new IllegalArgumentException("invalid election timeout");
         }
     }
 
@@ -54,15 +54,15 @@ public record RaftSettings(Voter self, Path directory, Elections elections, Send
 
         public Sending {
             if (timeoutMs < 1 || entryBytes < 1 || snapshotBytes < 1)
-                throw new IllegalArgumentException("no time, or no bytes");
+                throw new IllegalArgumentException("invalid timeout or size");
         }
     }
 
     public RaftSettings {
         if (bytesBetweenSnapshots < 1)
-            throw new IllegalArgumentException("no bytes between snapshots");
+            throw new IllegalArgumentException("invalid snapshot interval");
         if (!directory.endsWith(SegmentLogStorage.DIRECTORY_NAME))
-            throw new IllegalArgumentException(directory + " is no directory of a metadata log");
+            throw new IllegalArgumentException(directory + " is not a metadata log directory");
     }
 
     /**

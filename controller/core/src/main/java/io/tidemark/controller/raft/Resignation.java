@@ -37,7 +37,7 @@ final class Resignation {
         if (term != 0) {
             resign(term, false);
         } else if (node.isLeader(false)) {
-            LOG.info("Leadership is ended before it has begun");
+            LOG.info("Resigning before leadership has started");
             RaftTerms.endTerm(node, RaftTerms.currentTerm(node));
         }
     }
@@ -72,11 +72,12 @@ final class Resignation {
     void resign(int term, boolean noHandOver) {
         if (leadingTerm.getAsInt() != term)
             return;
-        Status transfer = noHandOver ? new Status(-1, "the last one did not take it")
+        Status transfer = noHandOver ? new Status(-1, "the previous transfer failed")
                 : node.transferLeadershipTo(transferTarget(node));
         if (transfer.isOk())
             return;
-        LOG.info("Leadership of epoch {} is not handed over, but ended: {}", term, transfer.getErrorMsg());
+        LOG.info("Stepping down from epoch {} without a leadership transfer: {}", term,
+                transfer.getErrorMsg());
         RaftTerms.endTerm(node, term);
     }
 }

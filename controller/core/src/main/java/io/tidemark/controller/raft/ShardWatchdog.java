@@ -73,14 +73,14 @@ final class ShardWatchdog {
                 leave();
             }
         } catch (RejectedExecutionException e) {
-            LOG.debug("No pulse: {}", e.getMessage());
+            LOG.debug("Failed to probe the controller's shard: {}", e.getMessage());
         }
     }
 
     private void leave() {
         if (!resignation.isLeader())
             return;
-        LOG.warn("The controller's shard has taken nothing for {} ms: leadership goes elsewhere",
+        LOG.warn("The controller's shard has been unresponsive for {} ms; transferring leadership",
                 PROBE_MS * (MAX_MISSED + 1));
         workers.execute(resignation::resign);
     }

@@ -152,7 +152,7 @@ public final class SharedRaftTimers implements RaftTimerFactory {
             try {
                 task.run(this);
             } catch (Exception e) {
-                LOG.error("A timer of the raft node threw", e);
+                LOG.error("Unexpected error in a timer of the raft node", e);
             }
         }
 

@@ -45,7 +45,7 @@ final class SilentVoters implements ReplicatorStateListener {
             Silence silence = previous == null ? new Silence(nowNanos, false) : previous;
             if (silence.logged || msBetween(silence.sinceNanos, nowNanos) < SILENT_MS)
                 return silence;
-            LOG.warn("{} does not answer", name(peer));
+            LOG.warn("{} is not responding", name(peer));
             return new Silence(silence.sinceNanos, true);
         });
     }
@@ -53,7 +53,7 @@ final class SilentVoters implements ReplicatorStateListener {
     void onResponse(PeerId peer) {
         Silence ended = silences.remove(peer);
         if (ended != null && ended.logged)
-            LOG.info("{} answers again, after {} ms", name(peer),
+            LOG.info("{} is responding again after {} ms", name(peer),
                     msBetween(ended.sinceNanos, clock.monotonicNanos()));
     }
 

@@ -70,7 +70,7 @@ final class SnapshotGenerator {
         inProgress.set(false);
         if (!status.isOk())
             LOG.warn(
-                    "A snapshot of the metadata was not taken, and will be tried again after {} bytes more: {}",
+                    "Failed to take a snapshot of the metadata; retrying after {} more bytes: {}",
                     bytesToNext(), status);
     }
 

@@ -45,7 +45,7 @@ public final class ConfiguredTls {
         TlsSettings settings = TlsSettings.of(config, listener, SecurityProtocol.SSL);
         if (settings.hasKeys() && !settings.hasAuthorities())
             throw new IOException("The controllers' listener " + listener
-                    + " speaks SSL, but it has no authority: set ssl.truststore.location, or let it speak PLAINTEXT.");
+                    + " uses SSL, but has no trust store: set ssl.truststore.location, or use PLAINTEXT.");
         return ListenerTls.load(config,
                 newest -> TlsSettings.of(newest, listener, SecurityProtocol.SSL).mutual(),
                 ListenerPeers.NODES);

@@ -87,7 +87,7 @@ public final class PeerAccess {
             return Optional.of(new PeerAccess(settings.get(), committed, listener, mapper));
         } catch (IllegalArgumentException e) {
             throw new IOException(
-                    "The controllers' listener %s cannot be opened: %s; correct %s.".formatted(listener,
+                    "Failed to open the controller listener %s: %s; correct %s.".formatted(listener,
                             e.getMessage(), SecurityKeys.SSL_PRINCIPAL_MAPPING_RULES),
                     e);
         }
@@ -122,7 +122,8 @@ public final class PeerAccess {
             return PERMITTED;
         ClusterImage image = committed.get();
         if (image.clusterId().isEmpty())
-            return new Verdict.TooEarly(principal + " is no super user, and this controller has no ACLs yet");
+            return new Verdict.TooEarly(
+                    principal + " is not a super user, and this controller has no ACLs yet");
         return authorizer(image.access()).isAllowed(principal, host, NEEDED.operation(), NEEDED.type(),
                 NEEDED.name())
                         ? PERMITTED

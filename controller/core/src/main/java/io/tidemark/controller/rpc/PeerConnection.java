@@ -66,7 +66,7 @@ final class PeerConnection {
     static PeerConnection open(Endpoint endpoint, RpcTransport transport, Handshake greeting, int timeoutMs) {
         PeerConnection connection = new PeerConnection(endpoint, transport, greeting, timeoutMs);
         if (endpoint.getIp().endsWith(VoterRoutes.NO_ADDRESS)) {
-            connection.connected.tryFailure(new RemotingException("its address is not known"));
+            connection.connected.tryFailure(new RemotingException("its address is unknown"));
             return connection;
         }
         if (NetUtil.isValidIpV4Address(endpoint.getIp()) || NetUtil.isValidIpV6Address(endpoint.getIp())) {
@@ -194,7 +194,7 @@ final class PeerConnection {
             if (result.isSuccess())
                 send(call, connected.getNow(), NO_TIMER);
             else
-                call.fail(new CallNotSent(endpoint + " cannot be reached: " + result.cause().getMessage(),
+                call.fail(new CallNotSent(endpoint + " is unreachable: " + result.cause().getMessage(),
                         result.cause()));
         });
     }
@@ -225,7 +225,7 @@ final class PeerConnection {
     private void send(PendingCall call, Channel channel, long timeoutMs) {
         if (pending.size() >= RpcTransport.MAX_PENDING_CALLS
                 || (channel.isActive() && !channel.isWritable())) {
-            call.fail(new CallNotSent(endpoint + " does not keep up", (Throwable) null));
+            call.fail(new CallNotSent(endpoint + " is not reading fast enough", (Throwable) null));
             return;
         }
         long id = lastCorrelationId.incrementAndGet();

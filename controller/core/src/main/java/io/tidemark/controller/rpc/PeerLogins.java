@@ -53,9 +53,8 @@ public final class PeerLogins {
         String mechanism = config.get(SecurityKeys.SASL_MECHANISM_CONTROLLER_PROTOCOL);
         if (isRequired && !mechanism.equals(SaslMechanism.PLAIN.label()))
             throw new IOException(
-                    ("Nodes log in to controllers by PLAIN alone, not by %s: the credentials of SCRAM"
-                            + " are in the metadata, which a node gets from the controllers only after its login."
-                            + " Set %s=PLAIN.")
+                    ("Nodes authenticate to controllers with PLAIN only, not %s: SCRAM credentials are in the"
+                            + " metadata, which a node receives only after it has authenticated. Set %s=PLAIN.")
                             .formatted(mechanism, SecurityKeys.SASL_MECHANISM_CONTROLLER_PROTOCOL));
         try {
             return new PeerLogins(isRequired ? ServerMechanisms.plain(settings, listener) : null,
@@ -82,11 +81,11 @@ public final class PeerLogins {
         if (required == null)
             return new PeerLogin.Accepted("");
         if (hello.getPlainToken().isEmpty())
-            return new PeerLogin.Refused("node " + hello.getNodeId() + " does not log in");
+            return new PeerLogin.Refused("node " + hello.getNodeId() + " did not authenticate");
         return switch (required.begin().evaluate(hello.getPlainToken().toByteArray())) {
             case LoginProgress.Complete complete -> new PeerLogin.Accepted(complete.user());
             case LoginProgress.Refused refused -> new PeerLogin.Refused(refused.objection().sentence());
-            case LoginProgress.Challenge _ -> new PeerLogin.Refused("its login is not complete");
+            case LoginProgress.Challenge _ -> new PeerLogin.Refused("its authentication is incomplete");
         };
     }
 }

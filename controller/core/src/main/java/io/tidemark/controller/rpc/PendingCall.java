@@ -66,7 +66,7 @@ final class PendingCall {
     void timeOut(String peer, long timeoutMs) {
         if (!done.compareAndSet(false, true))
             return;
-        String message = peer + " did not answer within " + timeoutMs + " ms";
+        String message = peer + " did not respond within " + timeoutMs + " ms";
         finish(null, sent ? new InvokeTimeoutException(message) : new CallNotSent(message, (Throwable) null));
     }
 

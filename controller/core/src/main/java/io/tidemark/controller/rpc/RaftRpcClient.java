@@ -160,7 +160,8 @@ final class RaftRpcClient implements RpcClient {
         try {
             transport().workers().execute(() -> group.checkReplicator(peer, true));
         } catch (RejectedExecutionException full) {
-            LOG.warn("The replicator to {} was not told that it is back: {}", peer, full.getMessage());
+            LOG.warn("Failed to notify the replicator to {} of the reconnection: {}", peer,
+                    full.getMessage());
         }
     }
 

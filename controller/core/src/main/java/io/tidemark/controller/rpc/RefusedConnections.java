@@ -44,7 +44,7 @@ final class RefusedConnections {
             lastReason = remote + ", " + printable(String.valueOf(reason));
             return;
         }
-        LOG.warn("A connection to the controllers' port was closed (1 {}): {}, {}", refusal, remote,
+        LOG.warn("Closed a connection to the controller listener (1 {}): {}, {}", refusal, remote,
                 printable(String.valueOf(reason)));
         reportScheduled = true;
         loop.schedule(this::report, EVERY_MS, TimeUnit.MILLISECONDS);
@@ -55,7 +55,7 @@ final class RefusedConnections {
             reportScheduled = false;
             return;
         }
-        LOG.warn("Connections to the controllers' port were closed, in {} s ({}); the last one: {}",
+        LOG.warn("Closed connections to the controller listener in the last {} s ({}); the last one: {}",
                 EVERY_MS / 1_000,
                 unreported.entrySet().stream().map(each -> each.getValue() + " " + each.getKey())
                         .collect(Collectors.joining(", ")),

@@ -60,7 +60,7 @@ final class RpcFrameDecoder extends LengthFieldBasedFrameDecoder {
         countedBytes = incomplete;
         if (!fits)
             throw new RefusedFrame(Refusal.OVERLOADED,
-                    "more than " + PartialFrames.MAX_BYTES + " bytes of frames that are not whole");
+                    "more than " + PartialFrames.MAX_BYTES + " bytes of incomplete frames");
         if (incomplete > 0 && !checkScheduled)
             scheduleCheck(context);
     }
@@ -74,7 +74,7 @@ final class RpcFrameDecoder extends LengthFieldBasedFrameDecoder {
                 return;
             if (frames == framesBefore)
                 context.fireExceptionCaught(new RefusedFrame(Refusal.MALFORMED,
-                        "a frame that is not whole after " + FRAME_TIMEOUT_MS + " ms"));
+                        "a frame is incomplete after " + FRAME_TIMEOUT_MS + " ms"));
             else
                 scheduleCheck(context);
         }, FRAME_TIMEOUT_MS, TimeUnit.MILLISECONDS);

@@ -104,8 +104,9 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
             }
             case PeerLogin.Refused(String sentence) -> {
                 server.refused().add(Refusal.NOT_AUTHENTICATED, channel.remoteAddress(), sentence);
-                turnAway(frame, "The controller does not accept this node's login:"
-                        + " correct the sasl.jaas.config of the controllers' listener.");
+                turnAway(frame,
+                        "The controller rejected this node's credentials: correct sasl.jaas.config of the"
+                                + " controller listener.");
                 return false;
             }
         }

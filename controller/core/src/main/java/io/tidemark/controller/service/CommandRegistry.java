@@ -52,7 +52,7 @@ public final class CommandRegistry {
 
     private CommandRegistry add(ApiKeys key, Handler handler) {
         if (handlers.putIfAbsent(key, handler) != null)
-            throw new IllegalArgumentException(key + " is served already");
+            throw new IllegalArgumentException(key + " is already registered");
         return this;
     }
 

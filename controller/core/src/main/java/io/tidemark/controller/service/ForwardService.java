@@ -45,14 +45,14 @@ public final class ForwardService {
     public void onForward(CallerConnection connection, ForwardRequest request,
             Consumer<ForwardResponse> reply) {
         if (!ForwardedRequest.isKnown(request)) {
-            reply.accept(unreadable("There is no version " + request.getApiVersion() + " of API key "
+            reply.accept(unreadable("Unsupported version " + request.getApiVersion() + " of API key "
                     + request.getApiKey() + " here."));
             return;
         }
         ForwardedRequest forwarded = ForwardedRequest.of(request);
         CommandRegistry.Handler handler = commandRegistry.handler(forwarded.key());
         if (handler == null) {
-            reply.accept(unreadable("A controller does not serve " + forwarded.key().name + "."));
+            reply.accept(unreadable("A controller does not support " + forwarded.key().name + "."));
             return;
         }
         switch (handler) {
@@ -115,7 +115,7 @@ public final class ForwardService {
     }
 
     private static String complaint(ForwardedRequest request, MalformedFrame e) {
-        return "The bytes are no " + request + ": " + e.getMessage();
+        return "Failed to parse " + request + ": " + e.getMessage();
     }
 
     private ForwardResponse served(ForwardedRequest request, Outcome<ApiMessage> outcome) {
@@ -124,7 +124,7 @@ public final class ForwardService {
                 return answered(request, response);
             } catch (RuntimeException e) {
                 // The request was executed already; a response that its version cannot represent is no reason to halt.
-                LOG.error("The response to {} cannot be written", request, e);
+                LOG.error("Failed to encode the response to {}", request, e);
                 return refused(request, Errors.UNKNOWN_SERVER_ERROR, "" + e);
             }
         }));
@@ -147,7 +147,7 @@ public final class ForwardService {
             return ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED)
                     .setBody(request.serializeError(error, why)).setComplaint(why).build();
         } catch (RuntimeException e) {
-            LOG.error("There is no error response for {}, which was refused: {}", request, why, e);
+            LOG.error("Failed to build an error response for the rejected {}: {}", request, why, e);
             return unreadable(why);
         }
     }

@@ -42,7 +42,7 @@ final class DiskFileInput extends InputStream {
             return length == 0 ? 0 : -1;
         int read = file.read(ByteBuffer.wrap(target, offset, count), position);
         if (read < count)
-            throw new EOFException("a file became shorter while it was read");
+            throw new EOFException("a file was truncated while it was read");
         checksum.update(target, offset, count);
         position += count;
         return count;

@@ -41,7 +41,7 @@ final class EntryChunk {
             ends[count++] = at;
         }
         if (count == 0)
-            throw new InvalidRecordException("no whole batch at entry " + firstIndex);
+            throw new InvalidRecordException("incomplete batch at entry " + firstIndex);
         return new EntryChunk(firstIndex, bytes, Arrays.copyOf(ends, count));
     }
 

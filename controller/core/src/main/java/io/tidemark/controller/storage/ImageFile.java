@@ -105,21 +105,22 @@ public final class ImageFile {
         int common = Math.min(header.remaining(), MAGIC.length);
         if (!header.slice(0, common).equals(ByteBuffer.wrap(MAGIC, 0, common)))
             throw new MalformedImageFile(MalformedImageFile.Flaw.NO_IMAGE,
-                    path + " is no image of a cluster: it does not begin with TMIMAGE", null);
+                    path + " is not a metadata image: it does not begin with TMIMAGE", null);
         if (header.remaining() < HEADER_BYTES)
             throw truncated(path, header.remaining());
         int version = header.getInt(MAGIC.length);
         if (version != VERSION)
             throw new MalformedImageFile(MalformedImageFile.Flaw.UNKNOWN_VERSION,
-                    "%s has version %d of the format of images, and only version %d can be read".formatted(
+                    "%s has image format version %d, but only version %d is supported".formatted(
                             path,
                             version, VERSION),
                     null);
     }
 
     private static MalformedImageFile truncated(Path path, long size) {
-        return new MalformedImageFile(MalformedImageFile.Flaw.CUT_SHORT, path + " is cut short, or was never "
-                + "finished: the end of its " + size + " bytes is not that of an image", null);
+        return new MalformedImageFile(MalformedImageFile.Flaw.CUT_SHORT, path
+                + " is truncated or incomplete: the end of its " + size + " bytes is not that of an image",
+                null);
     }
 
     /**
@@ -142,7 +143,7 @@ public final class ImageFile {
                     path + " is damaged: its checksum is wrong", parseError);
         if (image == null)
             throw new MalformedImageFile(MalformedImageFile.Flaw.RECORDS,
-                    path + " is as it was written, yet no image can be made of it"
+                    path + " has a valid checksum, but contains no valid image"
                             + (parseError == null ? "" : ": " + parseError.getMessage()),
                     parseError);
         return image;

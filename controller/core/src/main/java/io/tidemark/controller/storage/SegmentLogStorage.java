@@ -137,7 +137,7 @@ public final class SegmentLogStorage implements LogStorage {
             return true;
         } catch (LogDirectoryRefusedException | IOException | LogOfflineException
                 | InvalidRecordException e) {
-            refusal = "The raft log cannot be opened: " + e.getMessage();
+            refusal = "Failed to open the raft log: " + e.getMessage();
             LOG.error("{}", refusal);
             return false;
         } finally {
@@ -161,7 +161,7 @@ public final class SegmentLogStorage implements LogStorage {
             if (previous != null)
                 previous.standalone().close();
         } catch (IOException | LogOfflineException e) {
-            LOG.error("The raft log was not closed in an orderly way: {}", e.getMessage());
+            LOG.error("Failed to close the raft log cleanly: {}", e.getMessage());
         } finally {
             lock.unlock();
         }
@@ -199,7 +199,7 @@ public final class SegmentLogStorage implements LogStorage {
                 return null;
             return current.reader().entry(index);
         } catch (LogOfflineException | InvalidRecordException | IOException e) {
-            LOG.error("The raft entry {} cannot be read: {}", index, e.getMessage());
+            LOG.error("Failed to read raft entry {}: {}", index, e.getMessage());
             return null;
         } finally {
             lock.unlock();
@@ -243,7 +243,7 @@ public final class SegmentLogStorage implements LogStorage {
             return entries.size();
         } catch (LogOfflineException | IOException | IllegalArgumentException | IllegalStateException
                 | ArithmeticException e) {
-            LOG.error("{} raft entries from {} on could not be appended: {}", entries.size(),
+            LOG.error("Failed to append {} raft entries from index {}: {}", entries.size(),
                     entries.getFirst().getId(), e.getMessage());
             return 0;
         }
@@ -254,7 +254,7 @@ public final class SegmentLogStorage implements LogStorage {
         try {
             AppendOutcome outcome = current.log().appendAsFollower(encoded);
             if (!(outcome instanceof AppendOutcome.Appended))
-                throw new IllegalArgumentException("the log refused them: " + outcome);
+                throw new IllegalArgumentException("the log rejected them: " + outcome);
             current.log().write();
             return current.log().flushing().prepare();
         } finally {
@@ -347,7 +347,7 @@ public final class SegmentLogStorage implements LogStorage {
             change.apply(opened());
             return true;
         } catch (LogOfflineException | IOException | IllegalArgumentException | IllegalStateException e) {
-            LOG.error("The raft log could not {}: {}", what, e.getMessage());
+            LOG.error("The raft log failed to {}: {}", what, e.getMessage());
             return false;
         } finally {
             lock.unlock();
@@ -369,7 +369,7 @@ public final class SegmentLogStorage implements LogStorage {
             deletion.mark();
             deletion.remove();
         } catch (IOException e) {
-            LOG.warn("Old segments of the raft log could not be deleted: {}", e.getMessage());
+            LOG.warn("Failed to delete old segments of the raft log: {}", e.getMessage());
         }
     }
 }

@@ -31,7 +31,7 @@ record SpareRoom(Disk disk, Path file) {
             }
         } catch (IOException e) {
             // JRaft reports the failure, if it needs the space.
-            LOG.debug("There is no spare room for {}", file, e);
+            LOG.debug("Failed to reserve space for {}", file, e);
         }
     }
 }

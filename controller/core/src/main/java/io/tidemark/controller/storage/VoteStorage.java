@@ -50,7 +50,7 @@ final class VoteStorage extends LocalRaftMetaStorage {
         if (validate == null)
             return super.init(options);
         refusal = "The votes of this node are lost: " + validate
-                + "; put the file back, or remove this voter from the quorum and add it again with an empty directory.";
+                + "; restore the file, or remove this voter from the quorum and add it again with an empty directory.";
         LOG.error("{}", refusal);
         return false;
     }

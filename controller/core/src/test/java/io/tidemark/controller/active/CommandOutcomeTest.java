@@ -278,7 +278,7 @@ class CommandOutcomeTest {
 
         assertThat(outcomes.getFirst()).isInstanceOfSatisfying(NotDone.class, refused -> {
             assertThat(refused.error()).isEqualTo(Errors.POLICY_VIOLATION);
-            assertThat(refused.reason()).contains("Ask for less");
+            assertThat(refused.reason()).contains("Split it");
         });
         assertThat(fixture.inFlight()).isEmpty();
     }

@@ -71,10 +71,10 @@ class BalanceJobTest {
         assertThat(cluster.replicasOn(0)).isZero();
         cluster.stepAfterMs(300_000);
         assertThat(cluster.step().starts()).isEmpty();
-        assertThat(cluster.step().directive().getStatus()).contains("even shares");
+        assertThat(cluster.step().directive().getStatus()).contains("are balanced");
         cluster.image = ClusterImages.fenced(cluster.image, 0);
         cluster.stepAfterMs(300_000);
-        assertThat(cluster.step().directive().getStatus()).as("nobody waits for it").contains("even shares");
+        assertThat(cluster.step().directive().getStatus()).as("nobody waits for it").contains("are balanced");
     }
 
     @Test
@@ -134,10 +134,10 @@ class BalanceJobTest {
     void waitsForBrokersThatDoNotReport() {
         cluster.silent.add(1);
         cluster.step();
-        assertThat(cluster.stepAfterMs(5_000).directive().getStatus()).contains("looks at");
+        assertThat(cluster.stepAfterMs(5_000).directive().getStatus()).contains("checking the load");
         BalanceStep waiting = cluster.stepAfterMs(30_000);
         assertThat(waiting.starts()).isEmpty();
-        assertThat(waiting.directive().getStatus()).contains("waits for brokers [1]");
+        assertThat(waiting.directive().getStatus()).contains("waiting for brokers [1]");
         cluster.silent.clear();
         assertThat(begin().starts()).isNotEmpty();
     }
@@ -147,7 +147,7 @@ class BalanceJobTest {
         cluster.image = ClusterImages.fenced(cluster.image, 1);
         cluster.step();
         BalanceStep waiting = cluster.stepAfterMs(BalanceJob.WAIT_MS);
-        assertThat(waiting.directive().getStatus()).contains("waits for brokers [1]");
+        assertThat(waiting.directive().getStatus()).contains("waiting for brokers [1]");
         assertThat(waiting.wantsReplicasSince()).isEmpty();
         cluster.stepAfterMs(TimeUnit.NANOSECONDS.toMillis(
                 AbsentBrokers.PATIENCE_INTERVALS * cluster.settings.intervalNanos()));
@@ -188,7 +188,7 @@ class BalanceJobTest {
         Move ofOperator = new Move(cluster.id(0), List.of(0, 1, 2), List.of(3, 1, 2), 0, "");
         cluster.decide(BalanceCommands.start(List.of(ofOperator)));
         BalanceStep waiting = cluster.step();
-        assertThat(waiting.directive().getStatus()).contains("somebody else reassigns 1 partitions");
+        assertThat(waiting.directive().getStatus()).contains("a manual reassignment of 1 partitions");
         assertThat(waiting.directive().getCopiesList()).as("it does not limit them").isEmpty();
         assertThat(cluster.stepAfterMs(BalanceJob.WAIT_MS).starts()).isEmpty();
         cluster.copyAll();

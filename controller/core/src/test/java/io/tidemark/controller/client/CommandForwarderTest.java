@@ -17,7 +17,7 @@ class CommandForwarderTest {
     private static final ForwardRequest COMMAND = ForwardRequest.newBuilder().setApiKey(19)
             .setBody(ByteString.copyFromUtf8("command")).build();
     private static final Outcome<ByteString> FULL = new Outcome.NotDone<>(
-            "as many commands wait for the controllers as may");
+            "too many commands are waiting for the controllers");
     private static final Outcome<ByteString> DONE = new Outcome.Answered<>(ByteString.copyFromUtf8("done"));
 
     private final PullerWorld world = new PullerWorld(1);

@@ -101,12 +101,13 @@ class ControllerSessionTest {
     void theControllersReasonForARefusalIsReported() {
         world.lead(1);
         lifecycle.registrationError = Errors.UNSUPPORTED_VERSION;
-        lifecycle.registrationComplaint = "the cluster works at level 2 of metadata.version, and it knows 1 to 1.";
+        lifecycle.registrationComplaint = "the cluster is at level 2 of metadata.version, and it supports 1 to 1.";
         world.begin();
         world.runForMs(100);
         assertThat(world.events)
-                .containsExactly("fatal: Broker 11 cannot register: the cluster works at level 2 of "
-                        + "metadata.version, and it knows 1 to 1.");
+                .containsExactly(
+                        "fatal: Broker 11 cannot register: the cluster is at level 2 of metadata.version, and it"
+                                + " knows 1 to 1.");
     }
 
     @Test
@@ -115,7 +116,7 @@ class ControllerSessionTest {
         world.begin();
         world.runForMs(100);
         assertThat(world.events)
-                .containsExactly("fatal: The controllers turn broker 11 away: another cluster");
+                .containsExactly("fatal: The controllers rejected broker 11: another cluster");
     }
 
     @Test
@@ -155,8 +156,9 @@ class ControllerSessionTest {
         world.begin();
         world.runForMs(SessionWorld.REGISTRATION_TIMEOUT_MS + 10);
         assertThat(world.events)
-                .containsExactly("fatal: Broker 11 could not register within 60000 ms: another "
-                        + "process that is registered as broker 11 is alive.");
+                .containsExactly(
+                        "fatal: Broker 11 failed to register within 60000 ms: another process that is registered"
+                                + " as broker 11 is alive.");
     }
 
     @Test
@@ -167,9 +169,8 @@ class ControllerSessionTest {
         world.runForMs(10);
         assertThat(world.events).singleElement().asString()
                 .startsWith(
-                        "fatal: Broker 11 could not register within 60000 ms: no active controller was found; "
-                                + "controller ")
-                .endsWith("says: it is not active, and knows nobody who is.");
+                        "fatal: Broker 11 failed to register within 60000 ms: no active controller was found; controller ")
+                .endsWith("says: it is not active, and knows no active controller.");
     }
 
     @Test
@@ -344,6 +345,6 @@ class ControllerSessionTest {
         other.begin();
         other.runForMs(1_000);
         assertThat(other.events.getLast()).isEqualTo(
-                "fatal: The controllers are those of cluster the-cluster, this broker belongs to cluster another.");
+                "fatal: The controllers belong to cluster the-cluster, this broker belongs to cluster another.");
     }
 }

@@ -199,7 +199,7 @@ class MetadataPullerTest {
         world.begin();
         world.runForMs(10_000);
         assertThat(world.fatal).singleElement().asString()
-                .contains("makes no sense, " + MetadataPuller.MAX_MALFORMED_RESPONSES + " times in a row");
+                .contains("invalid metadata " + MetadataPuller.MAX_MALFORMED_RESPONSES + " times in a row");
         assertThat(world.deltas).isEmpty();
         int calls = world.calls.sent().size();
         world.runForMs(10_000);
@@ -240,7 +240,7 @@ class MetadataPullerTest {
                 .setComplaint("another cluster").build());
         world.begin();
         world.runForMs(100);
-        assertThat(world.fatal).containsExactly("The controllers refuse to send metadata: another cluster");
+        assertThat(world.fatal).containsExactly("The controllers refused to send metadata: another cluster");
     }
 
     @Test

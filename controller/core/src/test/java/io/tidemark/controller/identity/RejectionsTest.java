@@ -40,7 +40,7 @@ class RejectionsTest {
         assertThat(onOutcome(1, REFUSED)).isEmpty();
         assertThat(onOutcome(1, REFUSED)).isEmpty();
         assertThat(onOutcome(2, REFUSED))
-                .contains("The controllers turn this node away: User:other may not?ClusterAction.");
+                .contains("The controllers rejected this node: User:other may not?ClusterAction.");
     }
 
     @Test

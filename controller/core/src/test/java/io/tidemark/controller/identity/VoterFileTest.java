@@ -58,7 +58,7 @@ class VoterFileTest {
         assertThat(MetaProperties.read(disk, DIRECTORY))
                 .isEqualTo(new MetaProperties(3, "a-cluster", made.directoryId()));
         assertThatThrownBy(() -> identity.onClusterId("another"))
-                .hasMessageContaining("is of cluster another");
+                .hasMessageContaining("belongs to cluster another");
     }
 
     @Test
@@ -80,12 +80,12 @@ class VoterFileTest {
         VoterFile made = open(3);
         made.of("a-cluster").write(disk, DIRECTORY);
         assertThatThrownBy(() -> open(3)).isInstanceOf(IdentityRefused.class).hasMessageContaining("is gone")
-                .hasMessageContaining("remove it from the voters");
+                .hasMessageContaining("remove this node from the voters");
         write("00000000000000000001.log", "entries");
         assertThat(VoterFile.hasLog(disk, DIRECTORY)).isTrue();
         disk.delete(DIRECTORY.resolve("meta.properties"));
         assertThatThrownBy(() -> open(3)).isInstanceOf(IdentityRefused.class)
-                .hasMessageContaining("not known whose votes");
+                .hasMessageContaining("its voter cannot be identified");
     }
 
     @Test
@@ -106,7 +106,7 @@ class VoterFileTest {
             "version=1\nnode.id=3\ndirectory.id=AAAAAAAAAAAAAAAAAAAAAA\n", "version=1\nnode.id=\\u00\n"}) {
             write("meta.properties", text);
             assertThatThrownBy(() -> open(3)).as(text).isInstanceOf(IdentityRefused.class)
-                    .hasMessageContaining("cannot be told whose");
+                    .hasMessageContaining("Failed to identify the voter");
         }
     }
 }

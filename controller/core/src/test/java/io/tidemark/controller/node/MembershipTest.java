@@ -49,7 +49,7 @@ class MembershipTest {
     private Uuid directory(int id) {
         HelloResponse hello = controllers.hello(id);
         if (hello == null)
-            throw new AssertionError(id + " does not answer");
+            throw new AssertionError(id + " is not responding");
         return DirectoryIds.toUuid(hello.getDirectoryId());
     }
 
@@ -149,7 +149,7 @@ class MembershipTest {
         CompletableFuture<ControllerNode> refused = controllers.start(1, 1);
         assertThatThrownBy(() -> refused.get(20, TimeUnit.SECONDS)).rootCause()
                 .isInstanceOf(IdentityRefused.class).hasMessageContaining("There are partitions in ")
-                .hasMessageContaining("to begin anew, give the node an empty log directory");
+                .hasMessageContaining("To start a new cluster instead, give the node an empty log directory");
         Files.delete(partition);
         controllers.startAll(1);
     }
@@ -253,7 +253,7 @@ class MembershipTest {
         awaitRegistered(1);
         HelloResponse hello = controllers.hello(1);
         if (hello == null)
-            throw new AssertionError("it does not answer");
+            throw new AssertionError("it is not responding");
         controllers.stop(1);
         assertThat(controllers.logDirectory(1).resolve("meta.properties")).content().contains(
                 "cluster.id=" + hello.getClusterId(),

@@ -86,7 +86,7 @@ class MetadataDiskTest {
         below.delete(DATA.resolve("other"));
         checkAgain();
         assertThat(below.exists(BALLAST)).isTrue();
-        assertThat(log.messages()).hasSize(2).last().asString().contains("has room again");
+        assertThat(log.messages()).hasSize(2).last().asString().contains("has free space again");
     }
 
     @Test

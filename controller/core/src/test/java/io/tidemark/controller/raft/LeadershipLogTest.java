@@ -39,8 +39,8 @@ class LeadershipLogTest {
         log.onStopFollowing(leader(2, 5));
         log.onStartFollowing(leader(1, 6));
         timers.forEach(Runnable::run);
-        assertThat(lines.messages()).containsExactly("Controller 2 leads term 5",
-                "Controller 1 leads term 6");
+        assertThat(lines.messages()).containsExactly("Controller 2 is the leader of term 5",
+                "Controller 1 is the leader of term 6");
     }
 
     @Test
@@ -56,7 +56,7 @@ class LeadershipLogTest {
         log.onConfigurationCommitted(new Configuration(List.of(peer(1), peer(2))));
         log.onStopFollowing(leader(2, 5));
         timers.forEach(Runnable::run);
-        assertThat(lines.messages()).containsExactly("The controllers with a vote are [1, 2]");
+        assertThat(lines.messages()).containsExactly("The voters are [1, 2]");
     }
 
     @Test
@@ -72,7 +72,8 @@ class LeadershipLogTest {
         log.onLeaderStop(6, new Status(RaftError.ERAFTTIMEDOUT, "Majority of the group dies"));
         log.onLeaderStart();
         timers.forEach(Runnable::run);
-        assertThat(lines.messages()).containsExactly("No longer leads term 6: Majority of the group dies");
+        assertThat(lines.messages())
+                .containsExactly("Lost the leadership of term 6: Majority of the group dies");
     }
 
     @Test
@@ -81,6 +82,6 @@ class LeadershipLogTest {
         log.onConfigurationCommitted(new Configuration(List.of(peer(1), peer(3))));
         log.onConfigurationCommitted(new Configuration(List.of(peer(1))));
         assertThat(lines.messages()).containsExactly(
-                "The controllers with a vote are [1, 3]", "The controllers with a vote are [1]");
+                "The voters are [1, 3]", "The voters are [1]");
     }
 }

@@ -442,7 +442,7 @@ class RaftQuorumTest {
                 .resolve("00000000000000000000.log");
         Files.createDirectories(segment);
         assertThatThrownBy(() -> start(1)).isInstanceOf(RaftRefused.class)
-                .hasMessageContaining("The raft log cannot be opened").hasMessageContaining("it is missing");
+                .hasMessageContaining("Failed to open the raft log").hasMessageContaining("it is missing");
     }
 
     /** JRaft would treat it as a node that never voted, and it could vote twice in one term. */

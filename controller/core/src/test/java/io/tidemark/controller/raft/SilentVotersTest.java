@@ -39,7 +39,7 @@ class SilentVotersTest {
         voters.onResponse(PEER);
         voters.onResponse(PEER);
         assertThat(lines.messages()).containsExactly(
-                "Controller 3 at somewhere:7 does not answer",
-                "Controller 3 at somewhere:7 answers again, after 3600000 ms");
+                "Controller 3 at somewhere:7 is not responding",
+                "Controller 3 at somewhere:7 is responding again after 3600000 ms");
     }
 }

@@ -101,7 +101,7 @@ class ConfiguredTlsTest {
         requireRefused("""
                 ssl.keystore.type=PEM
                 ssl.keystore.location=DIR/keys.pem
-                """, "no authority: set ssl.truststore.location");
+                """, "no trust store: set ssl.truststore.location");
         requireRefused("""
                 ssl.keystore.type=PKCS12
                 ssl.keystore.location=DIR/keys.p12
@@ -120,6 +120,6 @@ class ConfiguredTlsTest {
                 ssl.keystore.location=DIR/trust.pem
                 ssl.truststore.type=PEM
                 ssl.truststore.location=DIR/trust.pem
-                """, "cannot be used");
+                """, "Failed to load the keys");
     }
 }

@@ -115,7 +115,7 @@ class PeerLoginsTest {
                 "log.dirs=/data", "listener.security.protocol.map=CONTROLLER:SASL_SSL",
                 "sasl.mechanism.controller.protocol=SCRAM-SHA-512");
         assertThatThrownBy(() -> PeerLogins.of(scram)).isInstanceOf(IOException.class)
-                .hasMessageContaining("the credentials of SCRAM are in the metadata")
+                .hasMessageContaining("SCRAM credentials are in the metadata")
                 .hasMessageContaining("Set sasl.mechanism.controller.protocol=PLAIN");
     }
 }

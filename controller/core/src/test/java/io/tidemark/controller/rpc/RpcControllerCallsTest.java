@@ -176,7 +176,7 @@ class RpcControllerCallsTest {
             address = new InetSocketAddress(InetAddress.getLoopbackAddress(), free.getLocalPort());
         }
         call(forward("x"), PATIENCE_MS);
-        requireNotDone("cannot be reached");
+        requireNotDone("is unreachable");
     }
 
     @Test

@@ -182,7 +182,7 @@ class ForwardServiceTest {
             assertThat(call(allocate(1).toBuilder().setApiVersion(version).build()).getFirst().getStatus())
                     .isEqualTo(CallStatus.UNREADABLE);
         assertThat(call(allocate(1).toBuilder().setApiKey(ApiKeys.METADATA.id).build()).getFirst()
-                .getComplaint()).contains("does not serve Metadata");
+                .getComplaint()).contains("does not support Metadata");
     }
 
     @Test
@@ -214,7 +214,7 @@ class ForwardServiceTest {
                 CreateTopicsResponseData.class);
 
         assertThat(response.topics().find("orders").errorCode()).isEqualTo(Errors.POLICY_VIOLATION.code());
-        assertThat(response.topics().find("orders").errorMessage()).contains("Ask for less");
+        assertThat(response.topics().find("orders").errorMessage()).contains("Split it");
         assertThat(fixture.inFlight()).isEmpty();
     }
 
@@ -241,7 +241,7 @@ class ForwardServiceTest {
                 CreateTopicsRequestData.class, ForwardServiceTest::tooLarge);
 
         assertThatThrownBy(() -> commandRegistry.decide(ApiKeys.CREATE_TOPICS, CreateTopicsRequestData.class,
-                ForwardServiceTest::tooLarge)).hasMessageContaining("served already");
+                ForwardServiceTest::tooLarge)).hasMessageContaining("already registered");
         assertThatThrownBy(() -> commandRegistry.decide(ApiKeys.DELETE_TOPICS, CreateTopicsRequestData.class,
                 ForwardServiceTest::tooLarge)).isInstanceOf(IllegalArgumentException.class);
     }

@@ -125,22 +125,22 @@ class ImageFileTest {
         byte[] whole = contents();
         for (int more = 1; more < 40; more++) {
             put(Arrays.copyOf(whole, whole.length + more));
-            assertThat(refused()).hasMessageContaining("is cut short, or was never finished");
+            assertThat(refused()).hasMessageContaining("is truncated or incomplete");
         }
     }
 
     @Test
     void aFileThatIsNotAnImageIsRefusedInASentence() throws Exception {
         put(new byte[4096]);
-        assertThat(refused()).hasMessage("/snapshot/image is no image of a cluster: it does not begin with "
-                + "TMIMAGE");
+        assertThat(refused())
+                .hasMessage("/snapshot/image is not a metadata image: it does not begin with TMIMAGE");
     }
 
     @Test
     void anUnknownVersionIsRefusedInASentence() throws Exception {
         put(sealed(2, new byte[0]));
-        assertThat(refused()).hasMessage("/snapshot/image has version 2 of the format of images, and only "
-                + "version 1 can be read");
+        assertThat(refused())
+                .hasMessage("/snapshot/image has image format version 2, but only version 1 is supported");
     }
 
     @Test
@@ -153,8 +153,10 @@ class ImageFileTest {
         put(sealed(1, stream(records)));
         MalformedImageFile refused = refused();
         assertThat(refused.flaw()).isEqualTo(Flaw.RECORDS);
-        assertThat(refused).hasMessageStartingWith("/snapshot/image is as it was written, yet no image can "
-                + "be made of it: record ").hasMessageContaining("contradicts those before it");
+        assertThat(refused)
+                .hasMessageStartingWith(
+                        "/snapshot/image has a valid checksum, but contains no valid image: record ")
+                .hasMessageContaining("contradicts those before it");
     }
 
     @Test
@@ -163,7 +165,7 @@ class ImageFileTest {
         new ImageWriter(image).forEachRemaining(records::add);
         records.add(Events.barrier(9));
         put(sealed(1, stream(records)));
-        assertThat(refused()).hasMessageContaining("behind its footer");
+        assertThat(refused()).hasMessageContaining("after its footer");
     }
 
     @Test

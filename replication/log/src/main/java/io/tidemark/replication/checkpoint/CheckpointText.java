@@ -76,7 +76,7 @@ public final class CheckpointText {
             // Falls through: neither is a number of zero or more.
         }
         throw new CorruptStateFileException(file, line,
-                what + " '" + abbreviate(field) + "' is no number of zero or more");
+                what + " '" + abbreviate(field) + "' is not a non-negative number");
     }
 
     /** As {@link #number}, within the range of an int. */

@@ -62,7 +62,7 @@ final class KeyScan {
             metadata.isObsoleteMarker(batch);
         } else if (!newest.hasRoomFor(batch.recordCount())) {
             if (newest.count() == 0)
-                throw new LogCleaningAbortedException("log.cleaner.dedupe.buffer.size has no room for the "
+                throw new LogCleaningAbortedException("log.cleaner.dedupe.buffer.size is too small for the "
                         + batch.recordCount() + " keys of one batch");
             ended = true;
             endOffset = batch.baseOffset();

@@ -58,7 +58,7 @@ final class BrokerEpochMarker {
                 return CleanShutdownMarker.NO_EPOCH;
             return Long.parseLong(text.substring(0, text.indexOf(' ')));
         } catch (CorruptStateFileException | NumberFormatException e) {
-            LOG.warn("The broker counts as stopped by a power failure, {} cannot be read: {}",
+            LOG.warn("Failed to read {}; assuming that the broker lost power: {}",
                     logDirectory.resolve(FILE_NAME), e.getMessage());
             return CleanShutdownMarker.NO_EPOCH;
         }

@@ -46,7 +46,7 @@ record CleanShutdownMarker(long brokerEpoch) {
         Matcher object = OBJECT.matcher(text);
         if (!object.matches())
             throw new CorruptStateFileException(file.path(), 1,
-                    "'" + CheckpointText.abbreviate(text) + "' is no object");
+                    "'" + CheckpointText.abbreviate(text) + "' is not an object");
         Matcher epoch = BROKER_EPOCH.matcher(object.group(1));
         return new CleanShutdownMarker(epoch.find() ? Long.parseLong(epoch.group(1)) : NO_EPOCH);
     }

@@ -66,7 +66,7 @@ record ClosedLogsFile(long brokerEpoch, Map<TopicPartition, ClosedLogState> logs
         if (bytes == null)
             return null;
         if (bytes.limit() < LOGS_AT || bytes.getShort(0) != VERSION)
-            throw new CorruptStateFileException(file.path(), "it does not begin as it should");
+            throw new CorruptStateFileException(file.path(), "its header is invalid");
         if (bytes.getInt(CRC_AT) != crcOf(bytes))
             throw new CorruptStateFileException(file.path(), "the checksum is wrong");
         Map<TopicPartition, ClosedLogState> logs = new HashMap<>();

@@ -54,11 +54,11 @@ final class DuplicateLogs {
         DuplicateLog used = winner.duplicateLog();
         DuplicateLog other = used.equals(a) ? b : a;
         if (winner.number() == LogMoveMarker.NONE || BY_END.compare(other, used) > 0 || !isSameTopic(a, b)) {
-            LOG.error("{} is in two log directories; that in {} is used, that in {} is left alone",
+            LOG.error("{} exists in two log directories; using the one in {}, and ignoring the one in {}",
                     used.partition(), used.log().directory(), other.log().directory());
             return used;
         }
-        LOG.info("The move of {} to {} is finished: what is left of it in {} is deleted", used.partition(),
+        LOG.info("The move of {} to {} is complete; deleting its remainder in {}", used.partition(),
                 used.log().directory(), other.log().directory());
         finish(used, other, allWork);
         return used;

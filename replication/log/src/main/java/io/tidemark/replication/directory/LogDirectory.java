@@ -182,7 +182,7 @@ public final class LogDirectory implements AutoCloseable {
             CleanShutdownMarker marker = CleanShutdownMarker.read(disk, path);
             return marker == null ? null : new ClosedLogsFile(marker.brokerEpoch(), Map.of());
         } catch (CorruptStateFileException e) {
-            LOG.warn("All logs are recovered as after a crash: {}", e.getMessage());
+            LOG.warn("Recovering all logs as after an unclean shutdown: {}", e.getMessage());
             return null;
         }
     }
@@ -215,7 +215,7 @@ public final class LogDirectory implements AutoCloseable {
         try {
             return new OffsetCheckpoint(disk, file).read();
         } catch (CorruptStateFileException e) {
-            LOG.warn("A checkpoint is passed over: {}", e.getMessage());
+            LOG.warn("Ignoring an invalid checkpoint: {}", e.getMessage());
             return Map.of();
         }
     }

@@ -140,7 +140,7 @@ final class LogDirectoryLoader {
      * stays, because its name records that the move is wanted.
      */
     private void deleteUnfinishedCopy(TopicPartition partition, Path path) throws IOException {
-        LOG.info("{} is a copy that was not finished; it is thrown away, and begun anew", path);
+        LOG.info("Deleting the unfinished copy {}; the move will start again", path);
         LogRemoval.ofMarked(setup.disk(), path).removeFiles();
         Path other = directory.unfinishedCopies().put(partition, path);
         if (other != null)
@@ -159,9 +159,9 @@ final class LogDirectoryLoader {
                         stop);
             directory.logs().put(partition, log);
         } catch (CancellationException stopping) {
-            LOG.info("The log of {} was being recovered, which the next start does anew", partition);
+            LOG.info("Interrupted the recovery of the log of {}; the next start will repeat it", partition);
         } catch (DamagedLogException e) {
-            LOG.error("The log of {} is left out, it cannot be opened: {}", partition, e.getMessage());
+            LOG.error("Failed to open the log of {}; skipping it: {}", partition, e.getMessage());
             directory.lost().addMissing(partition, directory.checkpointedOffsets(partition).highWatermark());
         } catch (IOException e) {
             directory.fail(e);
@@ -174,7 +174,7 @@ final class LogDirectoryLoader {
         SegmentFiles files = new SegmentFiles(path, environment, directory.failureListener());
         PartitionLog log = closed.open(files, setup.configs().apply(closed.partition()));
         if (log == null)
-            LOG.warn("{} is not as it was left: it is looked through", path);
+            LOG.warn("{} has changed since the clean shutdown; recovering it", path);
         else
             log.transferTo(setup.owners().apply(closed.partition()));
         return log;
@@ -191,7 +191,7 @@ final class LogDirectoryLoader {
             recovery.withExactStart();
         PartitionLog log = recovery.open();
         if (recovery.truncatedBytes() > 0) {
-            LOG.warn("{} was recovered: {} bytes of an unfinished tail were cut off, it ends at offset {}",
+            LOG.warn("Recovered {}: truncated {} bytes of an incomplete tail; the log end offset is {}",
                     partition,
                     recovery.truncatedBytes(), log.logEndOffset());
         }
@@ -318,7 +318,7 @@ final class LogDirectoryLoader {
         try {
             work.run();
         } catch (LogOfflineException e) {
-            LOG.error("Closing in an orderly way ends here: {}", e.getMessage());
+            LOG.error("Failed to close the logs cleanly: {}", e.getMessage());
         }
     }
 

@@ -237,7 +237,8 @@ public final class LogMove {
                 LogMoveMarker.delete(disk, copy.directory());
             removal.remove();
         } catch (IOException e) {
-            LOG.warn("What is left of {} in its old place goes with the next start: {}", partition,
+            LOG.warn("Failed to delete the source of the move of {}; the next start will delete it: {}",
+                    partition,
                     e.toString());
         }
     }
@@ -258,7 +259,7 @@ public final class LogMove {
         try {
             LogRemoval.mark(disk, copy.directory(), partition, setup.randomness()).remove();
         } catch (IOException e) {
-            LOG.warn("The copy {} could not be deleted: {}", copy.directory(), e.toString());
+            LOG.warn("Failed to delete the copy {}: {}", copy.directory(), e.toString());
         }
     }
 }

@@ -43,9 +43,9 @@ record LogMoveMarker(long number) {
                 return NONE;
             if (text.startsWith(BEFORE_NUMBER))
                 return Long.parseLong(text.substring(BEFORE_NUMBER.length()).strip());
-            LOG.warn("{} in {} cannot be understood", FILE_NAME, directory);
+            LOG.warn("Invalid {} in {}", FILE_NAME, directory);
         } catch (CorruptStateFileException | NumberFormatException e) {
-            LOG.warn("{} in {} cannot be understood: {}", FILE_NAME, directory, e.getMessage());
+            LOG.warn("Failed to parse {} in {}: {}", FILE_NAME, directory, e.getMessage());
         }
         return NONE + 1;
     }

@@ -82,7 +82,7 @@ public final class LogMoves {
             try {
                 setup.disk().delete(left);
             } catch (IOException e) {
-                LOG.warn("{} could not be deleted: {}", left, e.toString());
+                LOG.warn("Failed to delete {}: {}", left, e.toString());
             }
         }
     }

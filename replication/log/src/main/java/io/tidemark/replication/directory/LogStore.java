@@ -126,7 +126,7 @@ public final class LogStore implements AutoCloseable {
                     LogDirectory.open(setup.disk(), path, new MetaProperties(nodeId, clusterId, id)));
         } catch (IOException e) {
             unopened.add(e);
-            LOG.error("The log directory {} is left out, it cannot be opened: {}", path, e.toString());
+            LOG.error("Failed to open the log directory {}; skipping it: {}", path, e.toString());
         }
     }
 
@@ -270,7 +270,7 @@ public final class LogStore implements AutoCloseable {
                         .min(Comparator.comparingInt(LogDirectory::logCount)).orElse(null);
         if (directory == null) {
             Path any = directories.keySet().iterator().next();
-            throw new LogOfflineException(any, new IOException("no log directory works"));
+            throw new LogOfflineException(any, new IOException("all log directories are offline"));
         }
         try {
             directory.checkpointLostLogs(); // the new log hides that the earlier one is missing
@@ -321,7 +321,8 @@ public final class LogStore implements AutoCloseable {
             log.state().topicId = topicId;
             return true;
         } catch (IOException | CorruptStateFileException e) {
-            throw new LogOfflineException(log.directory(), new IOException("its topic cannot be told", e));
+            throw new LogOfflineException(log.directory(),
+                    new IOException("its topic cannot be determined", e));
         }
     }
 
@@ -397,7 +398,7 @@ public final class LogStore implements AutoCloseable {
             try {
                 directory.deleteBrokerEpoch();
             } catch (IOException e) {
-                LOG.warn("{} still says that it has all that was written: {}", directory.path(),
+                LOG.warn("Failed to remove the broker epoch marker in {}: {}", directory.path(),
                         e.toString());
             }
         }
@@ -407,7 +408,7 @@ public final class LogStore implements AutoCloseable {
         try {
             directory.checkpoint();
         } catch (IOException e) {
-            LOG.error("The checkpoints in {} could not be written: {}", directory.path(), e.toString());
+            LOG.error("Failed to write the checkpoints in {}: {}", directory.path(), e.toString());
         }
     }
 
@@ -435,7 +436,7 @@ public final class LogStore implements AutoCloseable {
                 directory.closeCleanly(brokerEpochs.applyAsLong(directory),
                         new LogDirectoryLoader(setup, directory).closeAll());
             } catch (IOException e) {
-                LOG.error("The log directory {} could not be closed in an orderly way: {}", directory.path(),
+                LOG.error("Failed to close the log directory {} cleanly: {}", directory.path(),
                         e.toString());
             }
         }
@@ -453,7 +454,7 @@ public final class LogStore implements AutoCloseable {
             try {
                 directory.close();
             } catch (IOException e) {
-                LOG.warn("The lock of {} could not be released: {}", directory.path(), e.toString());
+                LOG.warn("Failed to release the lock of {}: {}", directory.path(), e.toString());
             }
         }
     }

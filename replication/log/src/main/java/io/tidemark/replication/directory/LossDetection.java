@@ -72,7 +72,8 @@ final class LossDetection {
         String first = lost.stream().limit(MAX_NAMED).map(TopicPartition::toString).sorted()
                 .collect(Collectors.joining(", "));
         LOG.error(
-                "Records are gone from {} since it was last used: {} ({} in all). Files were deleted or are damaged",
+                "Records are missing from {} since it was last used: {} ({} in all). Files were deleted"
+                        + " or are damaged",
                 directory.path(), first, lost.size());
     }
 }

@@ -132,7 +132,7 @@ public record MetaProperties(int nodeId, String clusterId, @Nullable Uuid direct
         try {
             return Integer.parseInt(nodeId);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException(NODE_ID + " '" + nodeId + "' is no number", e);
+            throw new IllegalArgumentException(NODE_ID + " '" + nodeId + "' is not a number", e);
         }
     }
 
@@ -141,7 +141,7 @@ public record MetaProperties(int nodeId, String clusterId, @Nullable Uuid direct
         try {
             return directoryId == null ? null : Uuid.fromString(directoryId);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(DIRECTORY_ID + " '" + directoryId + "' is no UUID", e);
+            throw new IllegalArgumentException(DIRECTORY_ID + " '" + directoryId + "' is not a UUID", e);
         }
     }
 

@@ -55,11 +55,11 @@ record OffsetCheckpoint(Disk disk, Path path) {
             throws CorruptStateFileException {
         if (!PartitionDirectoryName.isTopicName(fields[0]))
             throw new CorruptStateFileException(path, line,
-                    "'" + CheckpointText.abbreviate(fields[0]) + "' is no topic name");
+                    "'" + CheckpointText.abbreviate(fields[0]) + "' is not a valid topic name");
         TopicPartition partition = new TopicPartition(fields[0],
                 CheckpointText.smallNumber(path, line, fields[1], "partition"));
         long offset = CheckpointText.number(path, line, fields[2], "offset");
         if (offsets.put(partition, offset) != null)
-            throw new CorruptStateFileException(path, line, partition + " is there twice");
+            throw new CorruptStateFileException(path, line, partition + " appears twice");
     }
 }

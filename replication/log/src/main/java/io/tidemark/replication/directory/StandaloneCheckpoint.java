@@ -63,7 +63,7 @@ public record StandaloneCheckpoint(long logStartOffset, long recoveryPoint, bool
             throws CorruptStateFileException {
         Long value = fields.get(name);
         if (value == null)
-            throw new CorruptStateFileException(file, "it does not say the " + name);
+            throw new CorruptStateFileException(file, "it does not contain the " + name);
         return value;
     }
 }

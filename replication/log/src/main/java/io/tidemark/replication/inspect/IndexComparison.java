@@ -42,10 +42,10 @@ abstract sealed class IndexComparison implements AutoCloseable
      */
     void end(int position, boolean isMoving) throws IOException {
         if (hasEntry() && !isRestBlank() && !isMoving)
-            reportWrongEntry("it points behind the end of its segment, which is at position " + position);
+            reportWrongEntry("it points beyond the end of its segment, which is at position " + position);
         if (!ended && scan.bytesLeftOver() > 0 && !isMoving)
             findings.damage(
-                    Finding.of(path, "its last " + scan.bytesLeftOver() + " bytes are no whole entry"));
+                    Finding.of(path, "its last " + scan.bytesLeftOver() + " bytes are not a complete entry"));
     }
 
     final boolean hasEntry() {

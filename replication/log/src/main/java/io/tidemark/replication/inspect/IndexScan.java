@@ -54,7 +54,7 @@ public final class IndexScan implements AutoCloseable {
             case OFFSET_INDEX -> OffsetIndex.ENTRY_BYTES;
             case TIME_INDEX -> TimeIndex.ENTRY_BYTES;
             case TRANSACTION_INDEX -> TransactionIndex.ENTRY_BYTES;
-            case LOG, SNAPSHOT -> throw new IllegalArgumentException(kind + " is no index");
+            case LOG, SNAPSHOT -> throw new IllegalArgumentException(kind + " is not an index");
         };
     }
 

@@ -17,8 +17,8 @@ public final class IoReason {
         return switch (e) {
             case AccessDeniedException denied -> denied.getFile() + " may not be read (permission denied)";
             case NoSuchFileException missing -> missing.getFile() + " does not exist";
-            case FileAlreadyExistsException file -> file.getFile() + " is there, but is no directory";
-            case NotDirectoryException file -> file.getFile() + " is no directory";
+            case FileAlreadyExistsException file -> file.getFile() + " exists, but is not a directory";
+            case NotDirectoryException file -> file.getFile() + " is not a directory";
             case FileSystemLoopException loop -> loop.getFile() + " is a loop of symbolic links";
             case FileSystemException other when other.getReason() != null ->
                 other.getFile() + ": " + other.getReason();

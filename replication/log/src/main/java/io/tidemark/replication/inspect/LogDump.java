@@ -57,8 +57,7 @@ public final class LogDump {
         Path directory = file.getParent();
         if (kind == null || directory == null)
             throw new NotALogException(
-                    file + " is no file of a log: its name is not 20 digits and .log, .index, "
-                            + ".timeindex, .txnindex or .snapshot");
+                    file + " is not a log file: its name is not 20 digits and .log, .index, .timeindex, .txnindex or .snapshot");
         OffsetFile offsetFile = new OffsetFile(file, kind, kind.offsetIn(name));
         switch (kind) {
             case LOG -> showLog(offsetFile, true);
@@ -112,7 +111,7 @@ public final class LogDump {
         } else {
             sink.note(new Finding(segment.path(), finding.position(), next,
                     "tail being written, or torn by a crash: its last " + (limit - finding.position())
-                            + " bytes are no whole batch (" + finding.description() + ")"));
+                            + " bytes are not a complete batch (" + finding.description() + ")"));
         }
         return canContinue;
     }
@@ -140,7 +139,7 @@ public final class LogDump {
             large = ByteBuffer.allocate(Math.max(size, 1 << 16));
         large.clear().limit(size);
         if (file.read(large, position) < size)
-            throw new UnreadableRecordsException("the file has become shorter");
+            throw new UnreadableRecordsException("the file was truncated");
         return new RecordBatch().wrap(large.flip(), 0);
     }
 
@@ -153,7 +152,7 @@ public final class LogDump {
                 showEntry(index, scan);
             if (scan.bytesLeftOver() > 0)
                 sink.damage(Finding.of(index.path(), "its last " + scan.bytesLeftOver()
-                        + " bytes are no whole entry"));
+                        + " bytes are not a complete entry"));
         }
     }
 
@@ -162,7 +161,7 @@ public final class LogDump {
             case OFFSET_INDEX -> sink.offsetEntry(index.path(), scan.offset(), scan.position());
             case TIME_INDEX -> sink.timeEntry(index.path(), scan.timestampMs(), scan.offset());
             case TRANSACTION_INDEX -> sink.aborted(index.path(), scan.aborted());
-            case LOG, SNAPSHOT -> throw new IllegalArgumentException(index.kind() + " is no index");
+            case LOG, SNAPSHOT -> throw new IllegalArgumentException(index.kind() + " is not an index");
         }
     }
 

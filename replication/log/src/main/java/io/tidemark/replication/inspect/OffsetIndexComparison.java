@@ -67,7 +67,7 @@ final class OffsetIndexComparison extends IndexComparison {
     void end(int position, boolean isMoving) throws IOException {
         if (expectedLastOffset != NONE && !isMoving && hasEntry())
             reportWrongEntry("an entry before this names offset " + expectedLastOffset
-                    + ", behind the end of its segment");
+                    + ", beyond the end of its segment");
         super.end(position, isMoving);
     }
 }

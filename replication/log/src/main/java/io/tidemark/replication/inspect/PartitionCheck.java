@@ -58,7 +58,7 @@ public final class PartitionCheck {
             } catch (NoSuchFileException e) {
                 if (!isDeleted(segments.get(i)))
                     throw e;
-                findings.note(Finding.of(segments.get(i).path(), "was deleted while it was looked at"));
+                findings.note(Finding.of(segments.get(i).path(), "was deleted during the check"));
             }
         }
         checkTransactionIndexes();

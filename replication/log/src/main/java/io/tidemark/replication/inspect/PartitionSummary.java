@@ -110,7 +110,7 @@ public record PartitionSummary(String partition, @Nullable Uuid topicId, long lo
                 while (scan.next()) latest = Math.max(latest, scan.timestampMs());
             } catch (NoSuchFileException e) {
                 findings.note(
-                        Finding.of(segment.path(), "has no time index; its timestamps do not count here"));
+                        Finding.of(segment.path(), "has no time index; its timestamps are ignored"));
             }
         }
 

@@ -38,7 +38,7 @@ final class RecordReader {
         this.batch = batch;
         this.left = batch.recordCount();
         if (batch.codec() > HIGHEST_CODEC)
-            throw new UnreadableRecordsException("the compression codec " + batch.codec() + " is not known");
+            throw new UnreadableRecordsException("the compression codec " + batch.codec() + " is unknown");
         ByteBuffer records = batch.buffer().duplicate()
                 .limit(batch.position() + batch.sizeInBytes())
                 .position(batch.position() + RecordBatch.HEADER_BYTES).slice();
@@ -81,7 +81,7 @@ final class RecordReader {
         bytesLeftOfRecord = Integer.MAX_VALUE;
         int size = (int) readVarlong();
         if (size < 0 || size > MAX_RECORD_BYTES)
-            throw new UnreadableRecordsException("a record says that it has " + size + " bytes");
+            throw new UnreadableRecordsException("a record declares " + size + " bytes");
         bytesLeftOfRecord = size;
         readByte();
         long timestampMs = batch.baseTimestamp() + readVarlong();
@@ -100,7 +100,7 @@ final class RecordReader {
     private List<LogRecord.Header> readHeaders() throws IOException, UnreadableRecordsException {
         long count = readVarlong();
         if (count < 0 || count > Math.min(MAX_HEADERS, bytesLeftOfRecord))
-            throw new UnreadableRecordsException("a record says that it has " + count + " headers");
+            throw new UnreadableRecordsException("a record declares " + count + " headers");
         List<LogRecord.Header> headers = new ArrayList<>((int) Math.min(count, 16));
         for (int i = 0; i < count; i++) {
             ByteBuffer key = readBytes();
@@ -142,7 +142,7 @@ final class RecordReader {
         if (next < 0)
             throw new EOFException();
         if (--bytesLeftOfRecord < 0)
-            throw new UnreadableRecordsException("a record is longer than it says");
+            throw new UnreadableRecordsException("a record is longer than it declares");
         return next;
     }
 }

@@ -68,7 +68,7 @@ final class SegmentCheck {
         } catch (IOException e) {
             if (!mayMove || file.size() >= size)
                 throw e;
-            progress.findings.note(Finding.of(segment.path(), "was cut while it was looked at"));
+            progress.findings.note(Finding.of(segment.path(), "was truncated during the check"));
             unfinished = true;
             return (int) file.size();
         }
@@ -139,7 +139,7 @@ final class SegmentCheck {
         if (unfinished) {
             progress.findings.note(new Finding(segment.path(), from, offset,
                     "tail being written, or torn by a "
-                            + "crash: its last " + (limit - from) + " bytes are no whole batch ("
+                            + "crash: its last " + (limit - from) + " bytes are not a complete batch ("
                             + scanner.damageReason() + ")"));
         } else {
             progress.findings.damage(finding);
@@ -166,7 +166,7 @@ final class SegmentCheck {
                 case OFFSET_INDEX -> new OffsetIndexComparison(path, scan, progress.findings);
                 case TIME_INDEX -> new TimeIndexComparison(path, scan, progress.findings);
                 case TRANSACTION_INDEX -> new TransactionIndexComparison(path, scan, progress.findings);
-                case LOG, SNAPSHOT -> throw new IllegalArgumentException(kind + " is no index");
+                case LOG, SNAPSHOT -> throw new IllegalArgumentException(kind + " is not an index");
             });
         } catch (NoSuchFileException isMadeAnewWhenItIsNeeded) {
             return;

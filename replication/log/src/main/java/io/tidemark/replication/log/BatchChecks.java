@@ -27,16 +27,16 @@ final class BatchChecks {
         byte magic = bytes.get(bytes.position() + RecordBatch.MAGIC_AT);
         if (magic != RecordBatch.MAGIC) {
             return refuse(Errors.INVALID_RECORD,
-                    "The batch has format " + magic + "; only format 2 is taken.");
+                    "The batch has format " + magic + "; only format 2 is supported.");
         }
         int size = bytes.getInt(bytes.position() + RecordBatch.LENGTH_AT) + RecordBatch.LENGTH_PREFIX_BYTES;
         if (size < RecordBatch.HEADER_BYTES || size > length) {
             return refuse(Errors.CORRUPT_MESSAGE,
-                    "The batch says that it has " + size + " bytes; " + length + " were sent.");
+                    "The batch declares " + size + " bytes; " + length + " were sent.");
         }
         if (size < length) {
             return refuse(Errors.INVALID_RECORD,
-                    "A request may hold one batch for each partition, not several.");
+                    "A request must have exactly one batch for each partition.");
         }
         return null;
     }
@@ -68,7 +68,7 @@ final class BatchChecks {
     private static @Nullable Refused checkCounts(RecordBatch batch) {
         int count = batch.recordCount();
         if (count <= 0 || batch.lastOffsetDelta() != count - 1) {
-            return refuse(Errors.INVALID_RECORD, "The batch says that it has " + count
+            return refuse(Errors.INVALID_RECORD, "The batch declares " + count
                     + " records, but its last offset delta is " + batch.lastOffsetDelta() + ".");
         }
         if (batch.codec() > HIGHEST_CODEC) {

@@ -199,7 +199,7 @@ public final class IndexFile {
         ByteBuffer block = files.environment().scratch().limit((to - from) * width);
         int read = file(false).read(block, (long) from * width);
         if (read < block.limit())
-            throw new IOException("the index " + path() + " has become shorter");
+            throw new IOException("the index " + path() + " was truncated");
         return block;
     }
 

@@ -284,7 +284,7 @@ public final class LogRecovery {
             boolean exists = disk.exists(LeaderEpochs.file(disk, files.directory()).path());
             return exists || isEmpty ? LeaderEpochs.read(disk, files.directory()) : null;
         } catch (CorruptStateFileException e) {
-            LOG.warn("Leader epochs are read from the log instead: {}", e.getMessage());
+            LOG.warn("Rebuilding the leader epochs from the log: {}", e.getMessage());
             return null;
         }
     }
@@ -302,7 +302,7 @@ public final class LogRecovery {
             }
         }
         if (checkpointedOffsets.recoveryPoint() > 0 && end != checkpointedOffsets.recoveryPoint()) {
-            LOG.error("{} ends at offset {} instead of {}, as which it was closed: it is looked through",
+            LOG.error("{} ends at offset {}, but was closed at {}; recovering it",
                     active.path(), end, checkpointedOffsets.recoveryPoint());
             return recoverFrom(state, state.segments.count() - 1, checkpointedOffsets.recoveryPoint());
         }
@@ -402,7 +402,7 @@ public final class LogRecovery {
         if (lost.isEmpty())
             return;
         for (Segment segment : lost) {
-            LOG.warn("{} is dropped: the log ends at {} before it", segment.path(), end);
+            LOG.warn("Deleting {}: the log ends before it, at {}", segment.path(), end);
             cutBytes += segment.size();
             segment.release();
         }

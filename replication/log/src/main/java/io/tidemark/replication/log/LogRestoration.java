@@ -50,7 +50,8 @@ public final class LogRestoration {
             if (epoch >= 0 && batch.leaderEpoch() >= 0 && batch.leaderEpoch() != epoch)
                 return "its leader epoch is " + batch.leaderEpoch() + " instead of " + epoch;
             long needed = firstNeeded(next);
-            return isGapless && base > needed ? "the records from offset " + needed + " to it are missing"
+            return isGapless && base > needed
+                    ? "failed to read the records from offset " + needed + " to it are missing"
                     : null;
         }
     }

@@ -134,7 +134,7 @@ final class LogRetention {
     }
 
     private List<Segment> removeFirst(int n, String reason) {
-        LOG.info("{}: offsets {} to {} are deleted ({} bytes): {}",
+        LOG.info("{}: deleted offsets {} to {} ({} bytes): {}",
                 state.files.directory().getFileName(), state.segments.first().baseOffset(),
                 state.segments.get(n).baseOffset() - 1, size(n), reason);
         List<Segment> removed = state.segments.removeFirst(n);

@@ -154,7 +154,8 @@ public final class LogState {
         try {
             return producers.append(batch);
         } catch (InvalidRecordException e) {
-            LOG.error("A control batch in {} ends no transaction: {}", files.directory(), e.getMessage());
+            LOG.error("A control batch in {} is not a transaction marker: {}", files.directory(),
+                    e.getMessage());
             return null;
         }
     }

@@ -105,7 +105,7 @@ final class LogTruncation {
                 throw segment.damaged(scanner, offset);
             return new OffsetPosition(Math.min(offset, scanner.batch().baseOffset()), position);
         } catch (DamagedLogException e) {
-            LOG.error("A log is cut at damage, before offset {}: {}", offset, e.getMessage());
+            LOG.error("Truncating a log at damage before offset {}: {}", offset, e.getMessage());
             return new OffsetPosition(e.damage().offset(), e.damage().position());
         }
     }
@@ -147,7 +147,7 @@ final class LogTruncation {
             ProducerSnapshot.decode(snapshots().file(offset).path(), offset, snapshot.duplicate(),
                     state.producers);
         } catch (CorruptStateFileException e) {
-            LOG.warn("A log begins without the producers before it: {}", e.getMessage());
+            LOG.warn("Failed to load the producer state at the start of a log: {}", e.getMessage());
             state.producers.reset();
         }
         state.producers.endTransactionsBelow(offset);

@@ -58,7 +58,7 @@ final class ProducerReplay {
     /** Loads the newest valid snapshot at or below {@code offset}; returns its offset, or -1. */
     static long load(SegmentFiles files, ProducerStates into, long offset) throws IOException {
         return new ProducerSnapshots(files.environment().disk(), files.directory()).loadLatest(offset, into,
-                damage -> LOG.warn("A producer snapshot is passed over: {}", damage.getMessage()));
+                damage -> LOG.warn("Ignoring an invalid producer snapshot: {}", damage.getMessage()));
     }
 
     /** Updates the states with the batches from {@code from} up to {@code end}. */
@@ -113,7 +113,8 @@ final class ProducerReplay {
             if (completed != null)
                 onCompleted.accept(completed);
         } catch (InvalidRecordException e) {
-            LOG.error("A control batch in {} ends no transaction: {}", segment.path(), e.getMessage());
+            LOG.error("A control batch in {} is not a transaction marker: {}", segment.path(),
+                    e.getMessage());
         }
     }
 }

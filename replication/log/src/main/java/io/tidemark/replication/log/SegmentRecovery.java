@@ -223,7 +223,7 @@ final class SegmentRecovery {
             return false;
         Damage damage = new Damage(segment.path(), at, next, what);
         rot.add(damage);
-        LOG.error("Bit rot: {}. The batch is not served; it is left in the file.", damage);
+        LOG.error("Corruption detected: {}. The batch is not served, and is left in the file.", damage);
         isAfterDamage = true;
         return next >= flushedUpTo || scanner.skipDamage(next, maxOffset);
     }
@@ -232,7 +232,8 @@ final class SegmentRecovery {
         cutBytes = segment.writtenSize() - position;
         if (hasCutWrittenBatches)
             keepCopy(position);
-        LOG.warn("{} is cut to {} bytes, its end offset is {}: the {} bytes after that are not whole batches",
+        LOG.warn(
+                "Truncated {} to {} bytes, with end offset {}: the remaining {} bytes are not complete batches",
                 segment.path(),
                 position, next, cutBytes);
         DiskFile file = segment.openLog(true).file();

@@ -104,7 +104,7 @@ final class SegmentRepair {
         }
         if (found == Found.DAMAGE)
             throw firstDamage(segment, 0, segment.damaged(scanner, next));
-        LOG.warn("The index {} does not fit its segment and is made anew",
+        LOG.warn("The index {} does not match its segment; rebuilding it",
                 segment.offsetIndex().file().path());
         rebuildIndexes(segment);
     }

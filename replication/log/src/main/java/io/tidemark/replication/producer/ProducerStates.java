@@ -119,7 +119,7 @@ public final class ProducerStates {
             marker = TransactionMarker.read(batch);
         } catch (InvalidRecordException e) {
             return ProducerChecks.refused(Errors.INVALID_RECORD, batch,
-                    "is to get a marker that is none: " + e.getMessage());
+                    "received an invalid marker: " + e.getMessage());
         }
         ProducerState state = state(batch.producerId());
         if (marker == null || state == null)
@@ -129,12 +129,12 @@ public final class ProducerStates {
         int earliest = mustBeLater ? state.producerEpoch() + 1 : state.producerEpoch();
         if (batch.producerEpoch() < earliest)
             return ProducerChecks.refused(Errors.INVALID_PRODUCER_EPOCH, batch,
-                    "is to get a marker of a stale epoch: "
+                    "received a marker with a stale epoch: "
                             + state.producerEpoch() + " is known, transaction version " + transactionVersion);
         if (marker.coordinatorEpoch() < state.coordinatorEpoch())
             return ProducerChecks.refused(Errors.TRANSACTION_COORDINATOR_FENCED, batch,
-                    "is to get a marker of coordinator "
-                            + "epoch " + marker.coordinatorEpoch() + " after " + state.coordinatorEpoch());
+                    "received a marker with coordinator epoch " + marker.coordinatorEpoch() + " after "
+                            + state.coordinatorEpoch());
         return null;
     }
 

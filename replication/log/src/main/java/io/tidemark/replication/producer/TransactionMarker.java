@@ -27,13 +27,13 @@ public record TransactionMarker(boolean isAbort, int coordinatorEpoch, long time
      */
     public static @Nullable TransactionMarker read(RecordBatch batch) {
         if (!batch.isControl())
-            throw new InvalidRecordException("the " + batch + " is no control batch");
+            throw new InvalidRecordException("the " + batch + " is not a control batch");
         if (batch.recordCount() == 0)
             return null;
         int size = batch.sizeInBytes();
         int available = batch.buffer().limit() - batch.position();
         if (batch.codec() != 0 || size < RecordBatch.HEADER_BYTES || size > available)
-            throw new InvalidRecordException("the control " + batch + " is compressed or cut off");
+            throw new InvalidRecordException("the control " + batch + " is compressed or truncated");
         ByteBuffer records = batch.buffer().duplicate().limit(batch.position() + size)
                 .position(batch.position() + RecordBatch.HEADER_BYTES);
         try {

@@ -29,7 +29,7 @@ public final class FollowerChecks {
             int latestEpoch) {
         if (end == bytes.position()) {
             return new Refused(Errors.CORRUPT_MESSAGE, "The leader sent " + bytes.remaining()
-                    + " bytes that hold no whole batch.");
+                    + " bytes that contain no complete batch.");
         }
         long expected = nextOffset;
         int epoch = latestEpoch;

@@ -49,7 +49,7 @@ public record LogRegion(SharedFile file, int position, int bytes, long endOffset
     public void read(ByteBuffer target, int from, int count) throws IOException {
         ByteBuffer window = target.slice(target.position(), count);
         if (file.file().read(window, (long) position + from) < count)
-            throw new EOFException("a segment has become shorter");
+            throw new EOFException("a segment was truncated");
         target.position(target.position() + count);
     }
 

@@ -43,7 +43,7 @@ public final class SharedFile {
         try {
             file.close();
         } catch (IOException e) {
-            LOG.warn("A file could not be closed: {}", e.toString());
+            LOG.warn("Failed to close a file: {}", e.toString());
         }
     }
 }

@@ -25,7 +25,7 @@ public record ProduceResult(Errors error, @Nullable String message, long baseOff
     public static ProduceResult diskFull(int brokerId) {
         return failed(Errors.KAFKA_STORAGE_ERROR,
                 "The disk of broker " + brokerId
-                        + " is full. Records are accepted again when there is room.");
+                        + " is full. Records are accepted again when there is free space.");
     }
 
     /** The result of a request to a leader whose old segments wait for the remote storage for too long. Clients retry. */

@@ -142,13 +142,13 @@ public final class DiskSpace {
 
     private void report(Room before, DiskStatus now) {
         if (now.room() == Room.FOR_ALL)
-            LOG.info("The disk of {} has room again: {} are free. Records of clients are accepted", directory,
+            LOG.info("The disk of {} has free space again: {}. Accepting records from clients", directory,
                     size(now.freeBytes()));
         else if (before == Room.FOR_ALL)
             LOG.error(
-                    "The disk of {} is full: {} of {} are free, and {} are reserved. Until there is more room, other "
-                            + "replicas lead where they have some, and records of clients are refused for the rest: lower "
-                            + "retention.ms or retention.bytes of large topics, delete topics, or enlarge the disk",
+                    "The disk of {} is full: {} of {} are free, and {} are reserved. Leadership moves to"
+                            + " replicas with free space, and other partitions reject records from clients: lower"
+                            + " retention.ms or retention.bytes of large topics, delete topics, or enlarge the disk",
                     directory, size(now.freeBytes()), size(now.totalBytes()),
                     size(now.reserveBytes()));
         else
@@ -164,7 +164,7 @@ public final class DiskSpace {
             return;
         warnedAtMs = nowMs;
         warnedOfMs = now.fullInMs();
-        LOG.warn("The disk of {} will be full in {}, if its space goes on being used as now: {} are free",
+        LOG.warn("The disk of {} will be full in {} at the current rate: {} are free",
                 directory, duration(now.fullInMs()), size(now.freeBytes()));
     }
 

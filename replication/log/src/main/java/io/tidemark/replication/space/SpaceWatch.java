@@ -85,7 +85,7 @@ public final class SpaceWatch {
                 nextMs = Math.min(nextMs, each.look(nowMs()).freeBytes() / 2 / MOST_BYTES_PER_MS);
             } catch (IOException e) {
                 // Reads and writes of the logs report a failed disk.
-                LOG.debug("The free space of a log directory cannot be looked up", e);
+                LOG.debug("Failed to read the free space of a log directory", e);
             }
         }
         return Math.max(SHORTEST_MS, nextMs);

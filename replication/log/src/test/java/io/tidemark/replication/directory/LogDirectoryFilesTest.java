@@ -41,8 +41,8 @@ class LogDirectoryFilesTest {
         assertCheckpointDamage("0\n1\nt x 5\n", 3, "partition 'x'");
         assertCheckpointDamage("0\n1\nt 0 -5\n", 3, "offset '-5'");
         assertCheckpointDamage("0\n1\nt 0\n", 3, "has 2 fields, not 3");
-        assertCheckpointDamage("0\n1\n../t 0 5\n", 3, "'../t' is no topic name");
-        assertCheckpointDamage("0\n2\nt 0 5\nt 0 6\n", 4, "t-0 is there twice");
+        assertCheckpointDamage("0\n1\n../t 0 5\n", 3, "'../t' is not a valid topic name");
+        assertCheckpointDamage("0\n2\nt 0 5\nt 0 6\n", 4, "t-0 appears twice");
         assertCheckpointDamage("0\n3\nt 0 5\nt 1 6\n", 2, "2 entries, not 3");
     }
 
@@ -108,11 +108,11 @@ class LogDirectoryFilesTest {
         assertMetaDamage("version=1\ncluster.id=x\n", "there is no node.id");
         assertMetaDamage("node.id=1\ncluster.id=x\n", "there is no version");
         assertMetaDamage("version=0\nbroker.id=1\ncluster.id=x\n", "version '0', not 1");
-        assertMetaDamage("version=1\nnode.id=one\ncluster.id=x\n", "node.id 'one' is no number");
+        assertMetaDamage("version=1\nnode.id=one\ncluster.id=x\n", "node.id 'one' is not a number");
         assertMetaDamage("version=1\nnode.id=-1\ncluster.id=x\n", "node id -1 is negative");
         assertMetaDamage("version=1\nnode.id=1\ncluster.id=\n", "cluster id ''");
         assertMetaDamage("version=1\nnode.id=1\ncluster.id=x\ndirectory.id=short\n",
-                "directory.id 'short' is no UUID");
+                "directory.id 'short' is not a UUID");
         assertMetaDamage("version=1\nnode.id=1\ncluster.id=\\uZZZZ\n", "");
         assertMetaDamage("x".repeat(MetaProperties.MAX_BYTES + 1), "more than 65536");
     }

@@ -220,7 +220,7 @@ class PartitionCheckTest {
         Path index = files(".index").getFirst();
         Files.write(index, new byte[3], StandardOpenOption.APPEND);
         assertThat(check().damage()).singleElement().extracting(Finding::description)
-                .isEqualTo("its last 3 bytes are no whole entry");
+                .isEqualTo("its last 3 bytes are not a complete entry");
     }
 
     @Test

@@ -46,9 +46,9 @@ class RetentionLogTest {
             log.reconfigure(CONFIG.with(new Retention(-1, 2 * BATCH_BYTES)));
             log.applyRetention().mark();
             assertThat(lines.messages()).containsExactly(
-                    "t-0: offsets 0 to 1 are deleted (156 bytes): retention.ms is 8000, and their newest record is"
-                            + " of 2023-11-14T22:13:11Z",
-                    "t-0: offsets 2 to 3 are deleted (156 bytes): retention.bytes is 156, and the log had 312");
+                    "t-0: deleted offsets 0 to 1 (156 bytes): retention.ms is 8000, and their newest record"
+                            + " is of 2023-11-14T22:13:11Z",
+                    "t-0: deleted offsets 2 to 3 (156 bytes): retention.bytes is 156, and the log had 312");
         }
     }
 
@@ -58,7 +58,7 @@ class RetentionLogTest {
             log(directory).advanceLogStartOffset(5).mark();
             assertThat(lines.messages())
                     .containsExactly(
-                            "t-0: offsets 0 to 3 are deleted (312 bytes): the log start offset is 5");
+                            "t-0: deleted offsets 0 to 3 (312 bytes): the log start offset is 5");
         }
     }
 }

@@ -255,7 +255,7 @@ public final class ShardFetchSession {
     public void fetch(FetchParams newLimits, Consumer<List<PartitionResult>> callback) {
         shard.requireOwner(this);
         if (pending != null)
-            throw new IllegalStateException(this + " is asked twice at once");
+            throw new IllegalStateException(this + " has two concurrent fetches");
         limits = newLimits;
         pending = callback;
         readQueued();

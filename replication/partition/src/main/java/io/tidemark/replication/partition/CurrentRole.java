@@ -114,7 +114,7 @@ final class CurrentRole {
     private void lead(PartitionRegistration next) {
         leave();
         if (local.log.latestEpoch() > next.leaderEpoch()) {
-            LOG.error("{} has records of epoch {}, and cannot be led in epoch {}", local.partition,
+            LOG.error("{} has records of epoch {}, and cannot become leader in epoch {}", local.partition,
                     local.log.latestEpoch(), next.leaderEpoch());
             end(Errors.KAFKA_STORAGE_ERROR);
             return;

@@ -131,7 +131,7 @@ final class Follower implements PartitionRole {
             return new FollowerStep.RestartAt(base, response.copy(), null);
         if (local.log
                 .appendAsFollower(response.records()) instanceof Refused(Errors error, String sentence)) {
-            LOG.error("{} does not take what leader {} of epoch {} sent ({}): {}", local.partition,
+            LOG.error("{} rejected the records from leader {} of epoch {} ({}): {}", local.partition,
                     registration.leader(), registration.leaderEpoch(), error, sentence);
             return FollowerStep.Continue.INSTANCE;
         }
@@ -156,8 +156,8 @@ final class Follower implements PartitionRole {
         long cut = EpochTruncation.truncationOffset(local.log, leader);
         if (cut < local.log.highWatermark()) {
             LOG.warn(
-                    "{} is cut at offset {}, below its high watermark {}: leader {} of epoch {} says that its epoch "
-                            + "{} ends at {}",
+                    "Truncating {} to offset {}, below its high watermark {}: leader {} of epoch {} reports"
+                            + " that its epoch {} ends at {}",
                     local.partition, cut, local.log.highWatermark(), registration.leader(),
                     registration.leaderEpoch(), leader.leaderEpoch(), leader.endOffset());
         }

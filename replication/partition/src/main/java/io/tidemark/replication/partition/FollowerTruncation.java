@@ -74,7 +74,7 @@ final class FollowerTruncation {
             case FollowerStep.TruncateTo(long offset) -> loan.truncateTo(offset);
             case FollowerStep.RestartAt(long offset, var _, ByteBuffer producers) ->
                 loan.truncateFullyAndStartAt(offset, producers);
-            default -> throw new IllegalArgumentException(step + " is no truncation");
+            default -> throw new IllegalArgumentException(step + " is not a truncation");
         }
     }
 

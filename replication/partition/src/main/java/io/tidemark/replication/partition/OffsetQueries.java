@@ -92,7 +92,7 @@ final class OffsetQueries {
         } catch (DamagedLogException e) {
             if (local.repair.isAwaited(e.damage()))
                 return FoundOffset.PENDING;
-            LOG.error("A timestamp cannot be looked up in {}: {}", log.directory(), e.getMessage());
+            LOG.error("Failed to look up a timestamp in {}: {}", log.directory(), e.getMessage());
             return FoundOffset.failed(Errors.CORRUPT_MESSAGE);
         }
     }

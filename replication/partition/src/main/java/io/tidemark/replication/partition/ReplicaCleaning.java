@@ -131,7 +131,7 @@ public final class ReplicaCleaning implements LogJob {
         if (failure == null) {
             step();
         } else if (LogCleaning.concernsOnlyThisLog(failure)) {
-            LOG.warn("{} is not compacted for now: {}", local.partition, failure.getMessage());
+            LOG.warn("Failed to compact {}; retrying later: {}", local.partition, failure.getMessage());
             end(now, failure);
             if (failure instanceof DamagedLogException damaged)
                 local.repair.isAwaited(damaged.damage());
@@ -155,7 +155,7 @@ public final class ReplicaCleaning implements LogJob {
 
     /** Logs the result, and checkpoints how far the log is compacted before the next compaction relies on it. */
     private void finish(LogCleaning done) {
-        LOG.info("{} was compacted up to offset {}: {} bytes became {}, in {} s", local.partition,
+        LOG.info("Compacted {} up to offset {}, from {} to {} bytes, in {} s", local.partition,
                 done.cleanedUpTo(), done.bytesBefore(), done.bytesAfter(),
                 TimeUnit.MILLISECONDS.toSeconds(local.context.nowMs() - beganMs));
         onIo(local.directory::checkpoint, failure -> {

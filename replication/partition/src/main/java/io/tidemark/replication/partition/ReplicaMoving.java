@@ -231,7 +231,7 @@ final class ReplicaMoving implements LogJob {
             return;
         }
         hasSlot = true;
-        LOG.info("{} moves from {} to {}", local.partition, local.directory.path(), target.path());
+        LOG.info("Moving {} from {} to {}", local.partition, local.directory.path(), target.path());
         LogMove[] made = new LogMove[1];
         onIo(() -> made[0] = logs.moves().begin(local.partition.topicPartition(), local.log, target), () -> {
             copy = made[0];
@@ -251,7 +251,7 @@ final class ReplicaMoving implements LogJob {
     }
 
     private void cancel(LogMove left) {
-        LOG.info("{} does not move to {}: what was copied is deleted", local.partition, left.target().path());
+        LOG.info("Cancelled the move of {} to {}; deleting the copy", local.partition, left.target().path());
         copy = null;
         onIo(left::discard, this::release);
     }
@@ -317,7 +317,7 @@ final class ReplicaMoving implements LogJob {
             return;
         region.release();
         throw new LogMove.LogMoveAbortedException(
-                "only " + free + " bytes are free there, and " + spare + " are to stay so");
+                "only " + free + " bytes are free there, and " + spare + " must remain free");
     }
 
     private void onNearlyCopied(LogChunkCopier piece) {
@@ -383,7 +383,7 @@ final class ReplicaMoving implements LogJob {
         local.moved(now.completeReplacement(local.log), now.target());
         copy = null;
         wanted = wanted != null && isOwn(wanted) ? null : wanted;
-        LOG.info("{} has moved from {} to {}: it ends at offset {}", local.partition, from.path(),
+        LOG.info("Moved {} from {} to {}; the log end offset is {}", local.partition, from.path(),
                 now.target().path(), local.log.logEndOffset());
         endHold();
         onIo(now::cleanUp, this::release);
@@ -454,7 +454,7 @@ final class ReplicaMoving implements LogJob {
             fail(String.valueOf(failure.getMessage()));
             return;
         }
-        LOG.error("{} does not move, and stays in {}: {}", local.partition, local.directory.path(),
+        LOG.error("Failed to move {}; it stays in {}: {}", local.partition, local.directory.path(),
                 failure.getMessage());
         if (left != null)
             left.close();
@@ -463,7 +463,7 @@ final class ReplicaMoving implements LogJob {
 
     /** Abandons a move that cannot complete, and deletes the copy. */
     private void fail(String why) {
-        LOG.error("{} does not move, and stays in {}: {}", local.partition, local.directory.path(), why);
+        LOG.error("Failed to move {}; it stays in {}: {}", local.partition, local.directory.path(), why);
         LogMove left = copy;
         reset();
         if (left != null)
@@ -472,7 +472,7 @@ final class ReplicaMoving implements LogJob {
 
     /** Abandons the move because the replica's own directory has failed. The copy is kept until the next start. */
     private void abandon() {
-        LOG.error("{} does not move on: the directory that it is in has failed", local.partition);
+        LOG.error("Aborted the move of {}: its log directory has failed", local.partition);
         LogMove left = copy;
         if (left != null)
             left.close();

@@ -31,11 +31,11 @@ public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long 
             throw new IllegalArgumentException(
                     "replaced after " + replacedAfterMs + " ms, quick lag " + quickLagMs + " ms");
         if (isrRetryMs < 1 || ioRetryMs < 1)
-            throw new IllegalArgumentException("it would retry at once");
+            throw new IllegalArgumentException("the retry backoff must be positive");
         if (maxWaitingProduces < 1 || maxWaitingFetches < 1 || maxWaitingDeletes < 1)
-            throw new IllegalArgumentException("nobody could wait");
+            throw new IllegalArgumentException("the limit of waiting requests must be positive");
         if (flushCheckMs < 1)
-            throw new IllegalArgumentException("flushes are looked for all the time");
+            throw new IllegalArgumentException("the flush check interval must be positive");
     }
 
     /** Creates limits with which records are flushed exactly when they are due. */

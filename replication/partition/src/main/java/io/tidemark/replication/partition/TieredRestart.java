@@ -124,7 +124,7 @@ final class TieredRestart {
         else if (isKnownEmpty)
             leadEmpty(leaderEpoch);
         else
-            LOG.error("{} has no records here, and cannot be led: {}", local.partition,
+            LOG.error("{} has no local records, and cannot become leader: {}", local.partition,
                     LeaderTiering.NO_STORE);
     }
 
@@ -168,7 +168,7 @@ final class TieredRestart {
 
     private void lead(int leaderEpoch, RestartPoint found) {
         if (found.offset() > 0) {
-            LOG.info("{} has no records here, and continues after those in the remote storage, at offset {}",
+            LOG.info("{} has no local records; continuing after those in remote storage, at offset {}",
                     local.partition, found.offset());
             restart(found);
         } else {

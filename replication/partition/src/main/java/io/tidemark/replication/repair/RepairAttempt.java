@@ -250,7 +250,7 @@ final class RepairAttempt {
         if (place.isRecovered && hasTransactions)
             restoration.restoreProducers(range.firstOffset());
         if (mayLog.getAsBoolean())
-            LOG.info("{} was repaired with the copy of broker {}, from offset {} on in {}",
+            LOG.info("Repaired {} with the copy of broker {}, from offset {} in {}",
                     replica.partition(),
                     brokerId, range.firstOffset(), segment.file());
         end(RepairOutcome.HEALED);
@@ -299,7 +299,7 @@ final class RepairAttempt {
         int size = segment.segment().size();
         if (free - (size > 0 ? size : segmentBytes) < SPARE_BYTES)
             throw new DamagedLogException(new Damage(segment.file(), 0, segment.segment().baseOffset(),
-                    "it cannot be written anew, since only " + free + " bytes are free"));
+                    "it cannot be rewritten, since only " + free + " bytes are free"));
     }
 
     /** @param brokerId the last broker that has sent batches */
@@ -350,7 +350,7 @@ final class RepairAttempt {
     /** A failed write takes the log offline, unless the log is not the replica's any more. */
     private void failed(IOException failure) {
         if (failure instanceof DamagedLogException)
-            LOG.warn("{} is not repaired for now: {}", replica.partition(), failure.getMessage());
+            LOG.warn("Failed to repair {}; retrying later: {}", replica.partition(), failure.getMessage());
         else if (log.equals(replica.log()) && !log.isOffline())
             replica.failed(log.flushFailed(failure));
         end(RepairOutcome.UNAVAILABLE);

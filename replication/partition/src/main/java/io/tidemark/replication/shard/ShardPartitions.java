@@ -80,7 +80,7 @@ public final class ShardPartitions {
     public void add(Partition partition) {
         context.shard().requireOwner(this);
         if (partitions.putIfAbsent(partition.id(), partition) != null)
-            throw context.faults().handleFault(partition + " is there twice", null);
+            throw context.faults().handleFault(partition + " appears twice", null);
         logs = partition.log().owner();
     }
 

@@ -49,7 +49,7 @@ record S3Failure(S3Connection connection, String bucket) {
         S3Error first = errors.getFirst();
         String remedy = "AccessDenied".equals(first.code())
                 ? "permit the node's credentials to delete objects."
-                : "look into the log of " + store() + ".";
+                : "check the log of " + store() + ".";
         return new IOException(oneLine(errors.size() + " of " + count + " objects in the bucket " + bucket
                 + " were not deleted, such as " + first.key() + " (" + first.code() + ", " + first.message()
                 + "): "
@@ -95,7 +95,7 @@ record S3Failure(S3Connection connection, String bucket) {
                     + "): permit the node's credentials to read, write, list and delete its objects.";
             case TOO_MANY_REQUESTS, UNAVAILABLE -> store() + " is overloaded or limits requests (" + detail
                     + "): if this lasts, give it more capacity or raise its limit.";
-            default -> store() + " failed to serve a request (" + detail + "): look into its log.";
+            default -> store() + " failed to serve a request (" + detail + "): check its log.";
         };
     }
 

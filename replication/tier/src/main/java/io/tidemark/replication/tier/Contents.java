@@ -26,7 +26,7 @@ public final class Contents {
         public void read(ByteBuffer target, long position) throws IOException {
             int count = (int) Math.min(target.remaining(), size - position);
             if (file.read(target.slice(target.position(), count), start + position) < count)
-                throw new EOFException("the segment has become shorter");
+                throw new EOFException("the segment was truncated");
             target.position(target.position() + count);
         }
     }

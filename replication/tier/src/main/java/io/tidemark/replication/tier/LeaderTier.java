@@ -337,7 +337,7 @@ public final class LeaderTier {
 
     private void logExpiry(RemoteLog before, RemoteLog after) {
         if (after.segmentCount() < before.segmentCount())
-            LOG.info("{}: offsets {} to {} are deleted from the remote storage ({} bytes): {}", partition,
+            LOG.info("{}: deleted offsets {} to {} from remote storage ({} bytes): {}", partition,
                     before.startOffset(), after.startOffset() - 1, before.sizeInBytes() - after.sizeInBytes(),
                     after.startOffset() == wantedStart ? "the log start offset is " + wantedStart
                             : "they exceed retention.ms or retention.bytes");

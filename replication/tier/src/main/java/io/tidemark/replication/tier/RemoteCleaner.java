@@ -87,7 +87,8 @@ final class RemoteCleaner {
                 return step(compaction, log, unique);
             } catch (LogCleaningAbortedException | DamagedObjectException | NoSuchFileException
                     | KafkaException e) {
-                LOG.warn("{} is not compacted in the remote storage for now: {}", partition, e.getMessage());
+                LOG.warn("Failed to compact {} in remote storage; retrying later: {}", partition,
+                        e.getMessage());
                 pausedUntilMs = retryAtMs;
                 return log;
             }
@@ -98,7 +99,7 @@ final class RemoteCleaner {
         RemoteLog after = compaction.step(log, unique);
         shared.copies().copied(compaction.takeProcessedBytes());
         if (compaction.isDone())
-            LOG.info("{} was compacted in the remote storage up to offset {}: {} bytes were removed",
+            LOG.info("Compacted {} in remote storage up to offset {}: removed {} bytes",
                     partition,
                     after.cleaned().endOffset(), compaction.removedBytes());
         return after;

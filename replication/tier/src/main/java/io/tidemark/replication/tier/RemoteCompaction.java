@@ -122,7 +122,7 @@ final class RemoteCompaction implements AutoCloseable {
     private void endBefore(RecordBatch batch, KeyOffsets table) throws LogCleaningAbortedException {
         if (table.count() == 0)
             throw new LogCleaningAbortedException(
-                    "log.cleaner.dedupe.buffer.size has no room for the keys of one batch");
+                    "log.cleaner.dedupe.buffer.size is too small for the keys of one batch");
         endOffset = batch.baseOffset();
         scannedUpTo = endOffset;
     }

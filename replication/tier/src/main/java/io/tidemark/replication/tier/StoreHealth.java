@@ -109,13 +109,13 @@ public final class StoreHealth {
             return;
         quietUntilNanos.set(nowNanos + QUIET_NANOS);
         LOG.error(
-                "The remote storage fails, so nothing is uploaded or deleted there, and consumers of old records"
-                        + " wait: {}",
+                "The remote storage is failing; uploads and deletions are suspended, and reads of old"
+                        + " records wait: {}",
                 text);
     }
 
     void succeeded() {
         if (outage.get() != null && outage.getAndSet(null) != null && isLogged.getAndSet(false))
-            LOG.info("The remote storage works again");
+            LOG.info("The remote storage has recovered");
     }
 }

@@ -31,7 +31,7 @@ public final class GroupConfigValues {
     private static <T> T fixedDefault(ConfigKey<T> key) {
         if (key.defaultValue() instanceof DefaultValue.Fixed<T> fixed)
             return fixed.value();
-        throw new IllegalArgumentException(key.name() + " has no default of its own");
+        throw new IllegalArgumentException(key.name() + " has no default value");
     }
 
     /** Returns a value within the broker's bounds, which may have changed since it was set. */

@@ -87,7 +87,7 @@ final class DeleteTopicsRule implements AccessRule<DeleteTopicsRequestData, Dele
         DeletableTopicResult result = new DeletableTopicResult().setName(null).setTopicId(state.topicId());
         if (topic == null)
             return result.setErrorCode(Errors.UNKNOWN_TOPIC_ID.code())
-                    .setErrorMessage("There is no topic with that id.");
+                    .setErrorMessage("No topic with this id exists.");
         ClientAccess quiet = access.quietly();
         if (quiet.may(AclOperation.DELETE, ResourceType.TOPIC, topic.name()))
             return null;
@@ -107,7 +107,7 @@ final class DeleteTopicsRule implements AccessRule<DeleteTopicsRequestData, Dele
         DeletableTopicResult result = new DeletableTopicResult().setName(name);
         if (isVisible && image.topics().topic(name) == null)
             return result.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code())
-                    .setErrorMessage("There is no topic of that name.");
+                    .setErrorMessage("The topic does not exist.");
         AclOperation missing = mayDelete ? AclOperation.DESCRIBE : AclOperation.DELETE;
         return refusal(result, new AccessRight(missing, ResourceType.TOPIC, name), name, access);
     }

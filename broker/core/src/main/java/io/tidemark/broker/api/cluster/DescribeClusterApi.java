@@ -45,9 +45,9 @@ public final class DescribeClusterApi
         responder.respond(switch (request.body().endpointType()) {
             case BROKERS -> describe(request);
             case CONTROLLERS -> refusal(Errors.MISMATCHED_ENDPOINT_TYPE,
-                    "This is a listener of brokers, and the request asks for controllers");
+                    "The request asks for controllers, but was sent to a broker listener");
             default -> refusal(Errors.UNSUPPORTED_ENDPOINT_TYPE,
-                    "There is no endpoint of type " + request.body().endpointType());
+                    "Unknown endpoint type " + request.body().endpointType());
         });
     }
 

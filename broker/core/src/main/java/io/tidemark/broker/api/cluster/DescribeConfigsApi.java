@@ -74,7 +74,7 @@ public final class DescribeConfigsApi
                     ConfigSource.CLIENT_METRICS_CONFIG, ConfigResourceType.CLIENT_METRICS, image);
             case BROKER_LOGGER -> logger(result, resource);
             case UNKNOWN -> refused(result, Errors.INVALID_REQUEST,
-                    "There are no configs of the type " + resource.resourceType() + " here.");
+                    "Unsupported config resource type " + resource.resourceType() + " here.");
         };
     }
 
@@ -93,7 +93,7 @@ public final class DescribeConfigsApi
         String name = resource.resourceName();
         if (TopicNameChecks.isInvalid(name))
             return refused(result, Errors.INVALID_TOPIC_EXCEPTION,
-                    "No topic can have the name '" + name + "'.");
+                    "Invalid topic name '" + name + "'.");
         TopicImage topic = image.topics().topic(name);
         if (topic == null)
             return refused(result, Errors.UNKNOWN_TOPIC_OR_PARTITION, "");
@@ -113,7 +113,8 @@ public final class DescribeConfigsApi
                     .map(key -> DescribedConfig.ofAllBrokers(key, node, cluster)));
         if (!name.equals(Integer.toString(node.nodeId())))
             return refused(result, Errors.INVALID_REQUEST, "This is broker " + node.nodeId()
-                    + ", which knows its own configs and those of all brokers, but not those of '" + name
+                    + ", which can describe its own configs and the cluster defaults, but not those of '"
+                    + name
                     + "'.");
         Map<String, String> own = image.configs().of(ConfigResource.broker(node.nodeId())).values();
         return add(result, resource, request, Stream.concat(
@@ -137,7 +138,7 @@ public final class DescribeConfigsApi
             DescribeConfigsRequestData request, DynamicConfigKeys keys, ConfigSource source,
             ConfigResourceType type, ClusterImage image) {
         if (resource.resourceName().isEmpty())
-            return refused(result, Errors.INVALID_REQUEST, "It has no name.");
+            return refused(result, Errors.INVALID_REQUEST, "The resource name is empty.");
         Map<String, String> set = image.configs().of(new ConfigResource(type, resource.resourceName()))
                 .values();
         Map<String, String> own = image.configs().of(ConfigResource.broker(node.nodeId())).values();

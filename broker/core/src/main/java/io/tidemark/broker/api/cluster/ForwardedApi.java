@@ -95,10 +95,10 @@ public final class ForwardedApi<Q extends ApiMessage> implements ApiHandler<Q, A
                     case Outcome.Answered<ApiMessage>(ApiMessage response) -> response;
                     case Outcome.NotDone<ApiMessage>(Errors error, String reason) ->
                         errorResponse(request.version(), request.body(), error,
-                                "The request was not carried out: " + reason);
+                                "The request was not applied: " + reason);
                     case Outcome.Unknown<ApiMessage>(Errors error, String reason) ->
                         errorResponse(request.version(), request.body(), error,
-                                "It is not known whether the request was carried out: " + reason);
+                                "The outcome of the request is unknown: " + reason);
                 }));
     }
 

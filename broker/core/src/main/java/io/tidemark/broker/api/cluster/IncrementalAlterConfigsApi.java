@@ -85,7 +85,7 @@ final class IncrementalAlterConfigsApi implements ApiHandler<IncrementalAlterCon
     private static AlterConfigsResourceResponse namedTwice(AlterConfigsResource resource) {
         return new AlterConfigsResourceResponse().setResourceType(resource.resourceType())
                 .setResourceName(resource.resourceName()).setErrorCode(Errors.INVALID_REQUEST.code())
-                .setErrorMessage("The loggers of one broker are there twice.");
+                .setErrorMessage("Duplicate logger resource for one broker.");
     }
 
     private static ApiRequest<IncrementalAlterConfigsRequestData> withoutLoggers(

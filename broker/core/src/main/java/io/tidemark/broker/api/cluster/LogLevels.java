@@ -20,12 +20,12 @@ public interface LogLevels {
 
         @Override
         public void set(String logger, String level) {
-            throw new IllegalArgumentException("There is no logger " + logger);
+            throw new IllegalArgumentException("Unknown logger " + logger);
         }
 
         @Override
         public void unset(String logger) {
-            throw new IllegalArgumentException("There is no logger " + logger);
+            throw new IllegalArgumentException("Unknown logger " + logger);
         }
     };
 

@@ -33,9 +33,9 @@ final class LoggerConfigs {
     @Nullable
     String checkBrokerId(String resourceName) {
         if (resourceName.isEmpty())
-            return "A broker's loggers need the broker's id.";
+            return "The logger resource name must be a broker id.";
         return resourceName.equals(Integer.toString(nodeId)) ? null
-                : "This is broker " + nodeId + ", which has no loggers of '" + resourceName + "'.";
+                : "This is broker " + nodeId + ", which cannot change the loggers of '" + resourceName + "'.";
     }
 
     /**
@@ -74,9 +74,9 @@ final class LoggerConfigs {
         Set<String> names = new HashSet<>();
         for (AlterableConfig each : resource.configs()) {
             if (!names.add(each.name()))
-                return invalid("The logger " + each.name() + " is there twice.");
+                return invalid("The logger " + each.name() + " is listed more than once.");
             if (each.value() == null && OpType.forId(each.configOperation()) != OpType.DELETE)
-                return invalid("The logger " + each.name() + " is given no level.");
+                return invalid("The logger " + each.name() + " has no level.");
         }
         String wrongBroker = checkBrokerId(resource.resourceName());
         if (wrongBroker != null)
@@ -89,13 +89,13 @@ final class LoggerConfigs {
     private static @Nullable Refused check(AlterableConfig config, boolean exists) {
         OpType operation = OpType.forId(config.configOperation());
         if (operation != OpType.SET && operation != OpType.DELETE)
-            return invalid("The level of a logger can be set and deleted, and nothing else.");
+            return invalid("Logger levels support only the operations SET and DELETE.");
         if (!exists)
-            return new Refused(Errors.INVALID_CONFIG, "There is no logger " + config.name() + ".");
+            return new Refused(Errors.INVALID_CONFIG, "Unknown logger " + config.name() + ".");
         if (operation == OpType.DELETE)
             return config.name().equals(LogLevels.ROOT)
                     ? invalid(
-                            "The root logger's level cannot be deleted, since it has nobody to inherit from.")
+                            "The level of the root logger cannot be deleted.")
                     : null;
         return LogLevelConfig.VALID_LOG_LEVELS.contains(config.value()) ? null
                 : new Refused(Errors.INVALID_CONFIG, "The level of " + config.name() + " must be one of "

@@ -60,23 +60,24 @@ sealed interface QuotaFilter {
         }
         boolean isMixed = types.contains(ClientQuotaEntity.IP) && types.size() > 1;
         return isMixed ? new Refused(Errors.INVALID_REQUEST,
-                "Nobody is both an ip and a user or a client-id: ask for one after the other.")
+                "A filter cannot combine ip with user or client-id: send separate requests.")
                 : new Wanted(List.copyOf(parts), request.strict());
     }
 
     private static Optional<Refused> refuse(ComponentData part, Set<String> types) {
         if (part.entityType().isEmpty())
-            return invalid("A part of the filter has no type.");
+            return invalid("A filter component has no entity type.");
         if (!types.add(part.entityType()))
-            return invalid("The type " + part.entityType() + " is in the filter twice.");
+            return invalid("The type " + part.entityType() + " is in the filter more than once.");
         if (!ClientQuotaEntity.isValidEntityType(part.entityType()))
             return Optional.of(new Refused(Errors.UNSUPPORTED_VERSION,
-                    "There are no quotas for the type " + part.entityType() + "."));
+                    "Unsupported quota entity type " + part.entityType() + "."));
         return switch (part.matchType()) {
-            case EXACT -> part.match() == null ? invalid("An exact match needs a name.") : Optional.empty();
+            case EXACT ->
+                part.match() == null ? invalid("An exact match requires a name.") : Optional.empty();
             case DEFAULT, ANY -> part.match() == null ? Optional.empty()
-                    : invalid("A name counts for an exact match only.");
-            default -> invalid("There is no match of type " + part.matchType() + ".");
+                    : invalid("A name is only allowed with an exact match.");
+            default -> invalid("Unknown match type " + part.matchType() + ".");
         };
     }
 

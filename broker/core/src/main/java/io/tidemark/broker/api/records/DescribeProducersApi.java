@@ -71,7 +71,7 @@ public final class DescribeProducersApi
             return;
         }
         Errors error = Errors.UNKNOWN_TOPIC_OR_PARTITION;
-        String why = "This broker knows no topic of that name.";
+        String why = "The topic does not exist on this broker.";
         try {
             Topic.validate(topic);
         } catch (InvalidTopicException invalid) {

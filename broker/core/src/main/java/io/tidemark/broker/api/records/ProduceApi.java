@@ -74,7 +74,7 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
     private void dispatch(ShardReplicas on, List<PartitionAppend> writes,
             ApiRequest<ProduceRequestData> request) {
         on.shard().dispatch(() -> append(on, writes, request), () -> writes
-                .forEach(each -> each.refuse(Errors.REQUEST_TIMED_OUT, "The broker has too much to do.")));
+                .forEach(each -> each.refuse(Errors.REQUEST_TIMED_OUT, "The broker is overloaded.")));
     }
 
     private void append(ShardReplicas on, List<PartitionAppend> writes,

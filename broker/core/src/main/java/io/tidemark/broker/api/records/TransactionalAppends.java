@@ -57,7 +57,7 @@ final class TransactionalAppends {
                     append.refuse(Errors.TRANSACTION_ABORTABLE, null);
                 else
                     append.refuse(Errors.INVALID_TXN_STATE,
-                            "The partition is no part of the transaction.");
+                            "The partition was not added to the transaction.");
             }
             case PRODUCER_FENCED -> append.refuse(Errors.INVALID_PRODUCER_EPOCH, null);
             case CONCURRENT_TRANSACTIONS, NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS,

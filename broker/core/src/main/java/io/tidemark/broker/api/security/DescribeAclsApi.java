@@ -32,7 +32,7 @@ import org.apache.kafka.common.resource.ResourceType;
  */
 public final class DescribeAclsApi implements ApiHandler<DescribeAclsRequestData, DescribeAclsResponseData> {
     /** The error message of all requests about ACLs. */
-    static final String NO_AUTHORIZER = "This cluster has no authorizer, so there are no access rules.";
+    static final String NO_AUTHORIZER = "No authorizer is configured on the broker.";
 
     /** The resources that an ACL is for. */
     private record Pattern(byte resourceType, String name, byte patternType) {
@@ -68,7 +68,7 @@ public final class DescribeAclsApi implements ApiHandler<DescribeAclsRequestData
         AclBindingFilter filter = filter(request);
         if (filter.isUnknown())
             return refusal(Errors.INVALID_REQUEST,
-                    "The filter has a type, operation or permission that is not known.");
+                    "The filter has an unknown type, operation or permission.");
         Map<Pattern, List<AclDescription>> found = new TreeMap<>(Pattern.ORDER);
         for (AclAdded event : image.access().acls()) {
             StandardAcl acl = StandardAcl.of(event);

@@ -72,10 +72,11 @@ public final class DescribeUserScramCredentialsApi
     private static DescribeUserScramCredentialsResult result(String user, int times,
             Map<String, List<CredentialInfo>> known) {
         if (times > 1)
-            return refused(user, Errors.DUPLICATE_RESOURCE, "A user may be in a request only once.");
+            return refused(user, Errors.DUPLICATE_RESOURCE,
+                    "The same user is in the request more than once.");
         List<CredentialInfo> infos = known.get(user);
         return infos == null
-                ? refused(user, Errors.RESOURCE_NOT_FOUND, "There is no SCRAM credential of that user.")
+                ? refused(user, Errors.RESOURCE_NOT_FOUND, "The user has no SCRAM credential.")
                 : found(user, infos);
     }
 

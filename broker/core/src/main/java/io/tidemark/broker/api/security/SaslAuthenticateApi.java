@@ -25,6 +25,7 @@ public final class SaslAuthenticateApi
             Responder<SaslAuthenticateResponseData> responder) {
         responder.respond(new SaslAuthenticateResponseData().setErrorCode(Errors.ILLEGAL_SASL_STATE.code())
                 .setErrorMessage(
-                        "No login is under way here. If the listener needs none, connect with another security.protocol."));
+                        "No SASL authentication is in progress. If the listener does not use SASL, correct"
+                                + " security.protocol."));
     }
 }

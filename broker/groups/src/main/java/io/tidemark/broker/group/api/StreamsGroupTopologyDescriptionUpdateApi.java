@@ -26,6 +26,6 @@ public final class StreamsGroupTopologyDescriptionUpdateApi
             Responder<StreamsGroupTopologyDescriptionUpdateResponseData> responder) {
         responder.respond(new StreamsGroupTopologyDescriptionUpdateResponseData()
                 .setErrorCode(Errors.UNSUPPORTED_VERSION.code())
-                .setErrorMessage("The broker has no plugin for descriptions of topologies."));
+                .setErrorMessage("The broker has no topology description plugin."));
     }
 }

@@ -62,7 +62,7 @@ public final class ClassicGroups implements GroupMembers {
             ClassicGroup group = ClassicGroup.restored(id, stored, step);
             groups.put(id, group);
             if (group.members().size() > settings.maxSize())
-                rebalances.prepare(group, new RebalanceReason("it has more members than may be"),
+                rebalances.prepare(group, new RebalanceReason("it exceeds the maximum group size"),
                         step);
         }
     }
@@ -96,7 +96,7 @@ public final class ClassicGroups implements GroupMembers {
             group.members().update(member, member.metadata().with(converted.protocols(member.id())));
         groups.put(groupId, group);
         if (!converted.isStable())
-            rebalances.prepare(group, new RebalanceReason("it has the classic protocol now"), step);
+            rebalances.prepare(group, new RebalanceReason("it was converted to the classic protocol"), step);
     }
 
     /** Returns the JoinGroup response for a static member that keeps its assignment in a group just adopted. */

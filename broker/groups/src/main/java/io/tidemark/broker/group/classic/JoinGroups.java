@@ -108,7 +108,7 @@ final class JoinGroups {
         else if (group.members().check(request.memberId(), request.groupInstanceId()) == Errors.NONE)
             rebalances.remove(group, group.members().get(request.memberId()),
                     Errors.GROUP_MAX_SIZE_REACHED,
-                    new RebalanceReason("a member had no place", request.memberId(), null), step);
+                    new RebalanceReason("the group is full", request.memberId(), null), step);
     }
 
     private static boolean fits(@Nullable ClassicGroup group, @Nullable Member before, String protocolType,
@@ -202,7 +202,7 @@ final class JoinGroups {
         group.members().update(member, metadata);
         member.awaitJoin(reply);
         rebalances.join(group, member,
-                new RebalanceReason("a member joined again", member.id(), request.reason()),
+                new RebalanceReason("a member rejoined", member.id(), request.reason()),
                 step);
     }
 }

@@ -82,6 +82,6 @@ final class LeaveGroups {
             step.setTimer(timer, remainingMs);
         else
             rebalances.remove(group, member, Errors.UNKNOWN_MEMBER_ID,
-                    new RebalanceReason("a member fell silent", member.id(), null), step);
+                    new RebalanceReason("a member's session timed out", member.id(), null), step);
     }
 }

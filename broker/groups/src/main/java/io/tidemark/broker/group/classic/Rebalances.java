@@ -74,7 +74,8 @@ final class Rebalances {
 
     /** Begins a rebalance: all members that do not wait for the next generation already must join again. */
     void prepare(ClassicGroup group, RebalanceReason why, CoordinatorStep<GroupsState, GroupRecord> step) {
-        LOG.info("Group {} leaves generation {}: {}", new RebalanceReason(group.id()), group.generation(),
+        LOG.info("Rebalancing group {} from generation {}: {}", new RebalanceReason(group.id()),
+                group.generation(),
                 why);
         step.cancelTimer(syncDeadline(group));
         Set<String> missing = new HashSet<>();

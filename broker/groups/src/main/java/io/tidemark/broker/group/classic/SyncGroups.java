@@ -92,7 +92,7 @@ final class SyncGroups {
         if (error != Errors.NONE) {
             for (Member member : group.members().all())
                 member.refuseSync(AppendErrors.toClient(error, Errors.UNKNOWN_SERVER_ERROR), step.nowMs());
-            rebalances.prepare(group, new RebalanceReason("its shares were not stored: " + error),
+            rebalances.prepare(group, new RebalanceReason("failed to store its assignment: " + error),
                     step);
             return;
         }

@@ -91,7 +91,7 @@ public final class ConsumerGroups implements GroupMembers {
 
     private static Assignor assignor(String name) {
         return ASSIGNORS.stream().filter(each -> each.name().equals(name)).findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("There is no assignor " + name));
+                .orElseThrow(() -> new IllegalArgumentException("Unknown assignor " + name));
     }
 
     /** Begins the sessions of all members anew. */

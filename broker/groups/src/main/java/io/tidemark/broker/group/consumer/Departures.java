@@ -137,7 +137,7 @@ final class Departures {
     /** Removes a member whose session has expired. */
     void onSession(Session timer, CoordinatorStep<GroupsState, GroupRecord> step) {
         if (sessions.hasExpired(timer, step))
-            expel(timer.groupId(), timer.memberId(), "a member fell silent", step, (_, _) -> {});
+            expel(timer.groupId(), timer.memberId(), "a member's session timed out", step, (_, _) -> {});
     }
 
     /** Removes a member that still has partitions after the time that it has itself allowed for that. */
@@ -146,7 +146,7 @@ final class Departures {
         MemberAssignment assignment = group == null ? MemberAssignment.NONE
                 : group.assignment(timer.memberId());
         if (assignment.phase() == Phase.REVOKING && assignment.epoch() == timer.epoch())
-            expel(timer.groupId(), timer.memberId(), "a member did not give up partitions in time", step,
+            expel(timer.groupId(), timer.memberId(), "a member did not revoke its partitions in time", step,
                     (error, later) -> {
                         if (error != Errors.NONE)
                             later.setTimer(timer, RETRY_MS);
@@ -157,7 +157,7 @@ final class Departures {
     void onRejoin(Rejoin timer, CoordinatorStep<GroupsState, GroupRecord> step) {
         LiveGroup group = sessions.group(timer.groupId());
         if (group != null && group.endRejoin(timer.memberId()))
-            expel(timer.groupId(), timer.memberId(), "a member did not join again or sync in time", step,
+            expel(timer.groupId(), timer.memberId(), "a member did not rejoin or sync in time", step,
                     (_, _) -> {});
     }
 

@@ -88,7 +88,7 @@ public final class GroupLag implements MetricSource {
             return states.get(STATES_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
             throw new ValuesUnavailableException(
-                    "The groups were not told in " + STATES_TIMEOUT_MS + " ms", e);
+                    "Timed out listing the groups after " + STATES_TIMEOUT_MS + " ms", e);
         }
     }
 

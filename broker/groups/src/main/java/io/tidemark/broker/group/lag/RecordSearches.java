@@ -69,7 +69,7 @@ final class RecordSearches {
             return Optional.of(new Found(partition.id().topicPartition(),
                     new NextRecordLookup(partition.log()).from(search.from(), search.upTo())));
         } catch (DamagedLogException | LogOfflineException e) {
-            LOG.debug("The time of the record at offset {} of {} cannot be read: {}", search.from(),
+            LOG.debug("Failed to read the timestamp at offset {} of {}: {}", search.from(),
                     partition, e.getMessage());
             return Optional.empty();
         }

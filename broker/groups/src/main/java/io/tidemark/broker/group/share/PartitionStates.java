@@ -140,7 +140,7 @@ final class PartitionStates {
             return;
         }
         Map.Entry<SharePartitionId, Errors> one = failed.entrySet().iterator().next();
-        LOG.warn("The states of {} partitions cannot be written, such as that of {}: {}", failed.size(),
+        LOG.warn("Failed to write the state of {} partitions, including {}: {}", failed.size(),
                 one.getKey(), one.getValue());
         pausedUntilMs.put(groupId, step.nowMs() + RETRY_MS);
     }

@@ -58,7 +58,7 @@ final class ShareDepartures {
             return;
         }
         LOG.info("Group {}: {}", new RebalanceReason(timer.groupId()),
-                new RebalanceReason("a member fell silent", timer.memberId(), null));
+                new RebalanceReason("a member's session timed out", timer.memberId(), null));
         sessions.append(removal(timer.groupId(), group, timer.memberId(), step), step, (_, _) -> {});
     }
 }

@@ -102,7 +102,7 @@ final class StreamsDepartures {
     /** Removes a member whose session has expired. */
     void onSession(Session timer, CoordinatorStep<GroupsState, GroupRecord> step) {
         if (sessions.hasExpired(timer, step))
-            expel(timer.groupId(), timer.memberId(), "a member fell silent", step, (_, _) -> {});
+            expel(timer.groupId(), timer.memberId(), "a member's session timed out", step, (_, _) -> {});
     }
 
     /** Removes a member that still has tasks after the time that it has itself allowed for that. */
@@ -110,7 +110,7 @@ final class StreamsDepartures {
         StoredStreamsGroup group = step.newest().streamsGroup(timer.groupId());
         MemberTasks tasks = group == null ? MemberTasks.NONE : group.tasks(timer.memberId());
         if (tasks.phase() == Phase.REVOKING && tasks.epoch() == timer.epoch())
-            expel(timer.groupId(), timer.memberId(), "a member did not give up tasks in time", step,
+            expel(timer.groupId(), timer.memberId(), "a member did not revoke its tasks in time", step,
                     (error, later) -> {
                         if (error != Errors.NONE)
                             later.setTimer(timer, RETRY_MS);

@@ -86,7 +86,7 @@ final class StreamsResponses {
                             + epoch + "."));
         if (group.targetEpoch() < group.epoch())
             all.add(status(StreamsGroupHeartbeatResponse.Status.ASSIGNMENT_DELAYED,
-                    "The group waits for further changes before it distributes the tasks."));
+                    "The assignment is delayed while the group waits for further changes."));
         if (planned.plan().problem() != null)
             all.add(status(planned.plan().problem().status(), planned.plan().problem().detail()));
         if (live.shutdownRequester() != null)
@@ -96,7 +96,7 @@ final class StreamsResponses {
                 .filter(each -> !member.clientTags().containsKey(each)).toList();
         if (heartbeat.client().version() >= FIRST_WITH_TAGS && !missing.isEmpty())
             all.add(status(StreamsGroupHeartbeatResponse.Status.MISSING_CLIENT_TAGS,
-                    "The copies of tasks are spread by client tags that the member does not have: "
+                    "Standby tasks are distributed by client tags that the member does not have: "
                             + String.join(", ", missing) + "."));
         return all;
     }

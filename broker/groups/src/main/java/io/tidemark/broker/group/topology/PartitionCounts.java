@@ -92,7 +92,8 @@ final class PartitionCounts {
         for (String each : group) {
             boolean isGiven = sources.contains(each) || fixed.contains(each);
             if (isGiven && counts.getOrDefault(each, 0) != count)
-                return "These topics are joined, and must have equally many partitions: " + describe(group);
+                return "These topics are co-partitioned, and must have the same number of partitions: "
+                        + describe(group);
             counts.put(each, count);
         }
         return null;

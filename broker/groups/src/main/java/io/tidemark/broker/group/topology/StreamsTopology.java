@@ -36,7 +36,7 @@ public record StreamsTopology(int epoch, List<Subtopology> subtopologies) {
         Set<String> ids = new HashSet<>();
         for (Subtopology each : subtopologies) {
             if (!ids.add(each.id()))
-                return "There are two subtopologies " + each.id() + ".";
+                return "Duplicate subtopology " + each.id() + ".";
             if (each.inputs().isEmpty())
                 return "Subtopology " + each.id() + " reads no topics.";
             for (InternalTopic changelog : each.changelogs()) {
@@ -57,7 +57,7 @@ public record StreamsTopology(int epoch, List<Subtopology> subtopologies) {
         return subtopologies.stream().flatMap(each -> each.repartitionSources().stream())
                 .map(InternalTopic::name).filter(each -> !counts.containsKey(each)).findFirst()
                 .map(each -> "The number of partitions of repartition topic " + each
-                        + " follows from nothing: no subtopology with known topics writes it.")
+                        + " cannot be determined: no subtopology with known source topics writes to it.")
                 .orElse(null);
     }
 }

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 class RebalanceReasonTest {
     @Test
     void hasTheEventTheMemberAndTheClientsReason() {
-        assertThat(new RebalanceReason("it has more members than may be"))
-                .hasToString("it has more members than may be");
+        assertThat(new RebalanceReason("it exceeds the maximum group size"))
+                .hasToString("it exceeds the maximum group size");
         assertThat(new RebalanceReason("a member left", "m-1", null)).hasToString("a member left: m-1");
         assertThat(new RebalanceReason("a member left", "m-1", "the end"))
                 .hasToString("a member left: m-1 (the end)");

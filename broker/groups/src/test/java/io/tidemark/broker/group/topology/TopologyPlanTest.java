@@ -121,7 +121,7 @@ class TopologyPlanTest {
                 .contains("reads no topics");
         assertThat(new StreamsTopology(0,
                 List.of(part("0", List.of("a"), List.of()), part("0", List.of("a"), List.of()))).defect())
-                .contains("two subtopologies 0");
+                .contains("Duplicate subtopology 0");
         assertThat(new StreamsTopology(0, List.of(part("0", List.of("a"), List.of(), "r"),
                 part("1", List.of(), List.of(topic("r", 0))))).defect()).isNull();
     }

@@ -79,6 +79,6 @@ class LetterAppendsTest {
     @Test
     void theReasonOfARefusalIsKnown() throws Exception {
         assertThat(append(Map.of("cleanup.policy", "compact"), letter())).isEqualTo(new AppendResult(
-                Errors.INVALID_RECORD, "A compacted topic takes no record without a key."));
+                Errors.INVALID_RECORD, "A compacted topic does not accept records without a key."));
     }
 }

@@ -57,7 +57,8 @@ final class ReadShareGroupStateApi
                 case ReadResult.Failed(Errors error) -> fail(result, error, StateRequests.message(error));
                 case ReadResult.Found(ShareState state) when batches > 0
                         && batches + state.batches().size() > MAX_BATCHES ->
-                    fail(result, Errors.COORDINATOR_NOT_AVAILABLE, "The response has no room for it.");
+                    fail(result, Errors.COORDINATOR_NOT_AVAILABLE,
+                            "The response is too large to include it.");
                 case ReadResult.Found(ShareState state) -> {
                     batches += state.batches().size();
                     fill(result, state);

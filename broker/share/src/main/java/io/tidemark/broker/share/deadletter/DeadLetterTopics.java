@@ -60,7 +60,7 @@ final class DeadLetterTopics {
         String prefix = broker.currentValue(ShareGroupKeys.ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX);
         if (!name.startsWith(prefix))
             return new Destination.Unusable(
-                    ("The name of %s does not begin with %s. Choose another topic, or change"
+                    ("The name of %s does not start with %s. Choose another topic, or change"
                             + " errors.deadletterqueue.topic.name.prefix of the brokers.")
                             .formatted(name, prefix));
         TopicImage topic = image.topics().topic(name);
@@ -68,7 +68,7 @@ final class DeadLetterTopics {
             return in(topic, records);
         return broker.currentValue(ShareGroupKeys.ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE)
                 ? new Destination.Missing(name)
-                : new Destination.Unusable(("There is no topic %s. Create it with %s, or set"
+                : new Destination.Unusable(("The topic %s does not exist. Create it with %s, or set"
                         + " errors.deadletterqueue.auto.create.topics.enable=true for the brokers.")
                         .formatted(name, OPEN));
     }
@@ -83,8 +83,9 @@ final class DeadLetterTopics {
     private Destination in(TopicImage topic, GivenUp records) {
         TopicConfig config = images.settings().of(topic.name());
         if (!config.get(TopicKeys.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE))
-            return new Destination.Unusable("The topic %s is not open to share groups. Set its config %s."
-                    .formatted(topic.name(), OPEN));
+            return new Destination.Unusable(
+                    "The topic %s is not enabled as a dead-letter topic. Set its config %s."
+                            .formatted(topic.name(), OPEN));
         int partition = records.partition().partition() % topic.partitions().size();
         return new Destination.Found(new TopicIdPartition(topic.id(), partition, topic.name()),
                 config.get(TopicKeys.MAX_MESSAGE_BYTES), groups.get(records.partition().groupId(),

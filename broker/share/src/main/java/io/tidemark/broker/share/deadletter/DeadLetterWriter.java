@@ -104,7 +104,7 @@ public final class DeadLetterWriter implements DeadLetters {
     }
 
     private void drop(PendingLetters letters, String why) {
-        services.warnings().warn("Share group %s drops records that it has given up"
+        services.warnings().warn("Share group %s is dropping records that it cannot dead-letter"
                 .formatted(ConfigKey.quote(letters.groupId())), why);
         services.counts().failed(letters.groupId());
         letters.end();

@@ -196,9 +196,9 @@ final class LetterQueue {
         if (batch.size() == 1 && batch.hasContent())
             first.letters().omitNextContent();
         else if (batch.size() == 1) {
-            services.warnings().warn("Share group %s drops records that it has given up"
+            services.warnings().warn("Share group %s is dropping records that it cannot dead-letter"
                     .formatted(ConfigKey.quote(first.letters().groupId())),
-                    "%s refuses them with %s. Change the config of that topic.".formatted(
+                    "%s rejects them with %s. Change the config of that topic.".formatted(
                             partition.topicPartition(), result));
             first.letters().endedBelow(first.endOffset());
         }
@@ -209,8 +209,8 @@ final class LetterQueue {
     private void failed(LetterBatch batch, AppendResult result) {
         countFailure(batch);
         if (pauseMs >= LONG_PAUSE_MS)
-            services.warnings().warn("Share groups wait for their dead-letter topic",
-                    "%s takes no records now: %s. %s".formatted(partition.topicPartition(), result,
+            services.warnings().warn("Share groups are waiting for their dead-letter topic",
+                    "%s is not accepting records: %s. %s".formatted(partition.topicPartition(), result,
                             remedy(result.error())));
         putBack(batch);
         services.shard().schedule(pauseMs, this::begin);
@@ -220,7 +220,7 @@ final class LetterQueue {
     private static String remedy(Errors error) {
         return error == Errors.TOPIC_AUTHORIZATION_FAILED || error == Errors.CLUSTER_AUTHORIZATION_FAILED
                 ? "Grant the principals of the brokers Write on the topic."
-                : "See what \"tidemark cluster status\" says.";
+                : "Run \"tidemark cluster status\" for details.";
     }
 
     private void countFailure(LetterBatch batch) {

@@ -89,7 +89,7 @@ final class MissingTopics {
                     result.numPartitions());
         boolean isFinal = error != Errors.NONE && error != Errors.TOPIC_ALREADY_EXISTS
                 && !(error.exception() instanceof RetriableException);
-        return isFinal ? Optional.of("The topic %s cannot be created: %s: %s".formatted(topic, error,
+        return isFinal ? Optional.of("Failed to create topic %s: %s: %s".formatted(topic, error,
                 result.errorMessage())) : Optional.empty();
     }
 

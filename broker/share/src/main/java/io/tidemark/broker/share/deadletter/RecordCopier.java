@@ -28,7 +28,7 @@ final class RecordCopier {
         private final int position;
 
         DamagedBatch(int position) {
-            super("the batch is not intact");
+            super("the batch is corrupt");
             this.position = position;
         }
 
@@ -96,7 +96,7 @@ final class RecordCopier {
                 copyRecords(batch);
             } catch (IOException | RuntimeException e) {
                 // Decompressors throw various exceptions for malformed data, which no consumer can read either.
-                LOG.debug("{} cannot be read", batch, e);
+                LOG.debug("Failed to read {}", batch, e);
             }
         }
         if (!isDone())

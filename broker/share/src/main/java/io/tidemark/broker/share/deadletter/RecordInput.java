@@ -40,12 +40,12 @@ final class RecordInput {
             advance(1);
             int next = in.read();
             if (next < 0)
-                throw new EOFException("the records end too soon");
+                throw new EOFException("the records are truncated");
             value |= (long) (next & 0x7f) << shift;
             if (next < 0x80)
                 return (value >>> 1) ^ -(value & 1);
         }
-        throw new IOException("a number has too many bytes");
+        throw new IOException("a varint is too long");
     }
 
     /** Reads a key or a value; a negative length stands for null. */
@@ -56,7 +56,7 @@ final class RecordInput {
         advance(length);
         byte[] bytes = in.readNBytes(length);
         if (bytes.length < length)
-            throw new EOFException("the records end too soon");
+            throw new EOFException("the records are truncated");
         return ByteBuffer.wrap(bytes);
     }
 

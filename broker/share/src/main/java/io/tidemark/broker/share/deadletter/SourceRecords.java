@@ -139,7 +139,7 @@ final class SourceRecords {
                     .dispatch(() -> repair(partition, damage, wanted, callback),
                             () -> callback.accept(new Result.Unavailable()));
         } catch (IOException e) {
-            LOG.warn("The records of {} from offset {} on cannot be read: {}",
+            LOG.warn("Failed to read the records of {} from offset {}: {}",
                     partition.id().topicPartition(),
                     copier.nextOffset(), e.toString());
             callback.accept(new Result.Unavailable());

@@ -123,7 +123,7 @@ final class LeaderLog implements SourceLog, PendingFetch {
         try {
             region.read(bytes);
         } catch (IOException e) {
-            LOG.error("{} cannot be read for share groups", partition.id(), e);
+            LOG.error("Failed to read {} for share groups", partition.id(), e);
             return new ReadResult.Failed(Errors.KAFKA_STORAGE_ERROR);
         } finally {
             region.release();

@@ -404,7 +404,7 @@ final class SharePartition {
             return;
         }
         if (error != Errors.NONE) {
-            LOG.debug("The state of {} cannot be written now: {}", id, error);
+            LOG.debug("Failed to write the state of {}: {}", id, error);
             open.records().notStored(write.update());
             confirmations.answer(write.changes(), Errors.COORDINATOR_NOT_AVAILABLE);
             isWriting = true;

@@ -42,7 +42,7 @@ final class ShareStateMachine implements StateMachine<ShareStates, ShareRecord> 
     @Override
     public void onTimer(Object name, CoordinatorStep<ShareStates, ShareRecord> step) {
         if (!pruning.onTimer(name, step))
-            throw new IllegalStateException("No timer of share groups' state: " + name);
+            throw new IllegalStateException("Unknown share state timer: " + name);
     }
 
     /** All requests wait for appends, which have failed before. */

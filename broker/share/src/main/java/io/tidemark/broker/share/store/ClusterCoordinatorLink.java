@@ -102,7 +102,7 @@ final class ClusterCoordinatorLink implements CoordinatorLink {
         try {
             results = messages.results(groupId, response);
         } catch (IllegalArgumentException e) {
-            LOG.error("A share coordinator has sent a state that this version does not know", e);
+            LOG.error("A share coordinator sent a state that this version does not support", e);
         }
         Map<SharePartitionId, T> found = results;
         return requests.stream().map(each -> {

@@ -181,9 +181,9 @@ class DeadLetterWriterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"dlq.none, There is no topic dlq.none",
-        "dlq.closed, The topic dlq.closed is not open to share groups",
-        "other, The name of other does not begin with dlq."})
+    @CsvSource({"dlq.none, The topic dlq.none does not exist",
+        "dlq.closed, The topic dlq.closed is not enabled as a dead-letter topic",
+        "other, The name of other does not start with dlq."})
     void recordsAreDroppedWithOneWarningIfTheTopicCannotTakeLetters(String topic, String why) {
         fixture.topic("dlq.closed", 1, Map.of(), SELF);
         fixture.topic("other", 1, OPEN, SELF);
@@ -193,7 +193,7 @@ class DeadLetterWriterTest {
         fixture.passMs(1);
         assertThat(fixture.done()).isEqualTo(3);
         assertThat(warnings.messages()).singleElement().asString().startsWith(
-                "Share group \"g\" drops records that it has given up: " + why);
+                "Share group \"g\" is dropping records that it cannot dead-letter: " + why);
         fixture.passMs(RepeatedWarnings.EVERY_MS);
         fixture.reject(0, 3, 3);
         fixture.passMs(1);
@@ -223,8 +223,9 @@ class DeadLetterWriterTest {
         fixture.passMs(1_000);
         assertThat(fixture.letters(0)).containsExactly("0 a=1", "1 b=2", "3 d=4", "4 e=5");
         assertThat(fixture.done()).isOne();
-        assertThat(warnings.messages()).singleElement().asString().contains("dlq.orders-0 refuses them with"
-                + " INVALID_RECORD: A compacted topic takes no record without a key.");
+        assertThat(warnings.messages()).singleElement().asString()
+                .contains("dlq.orders-0 rejects them with INVALID_RECORD: A compacted topic does not accept"
+                        + " records without a key.");
     }
 
     /** The letter just fits into a batch, but the leader compresses that anew, which makes it larger here. */
@@ -283,7 +284,7 @@ class DeadLetterWriterTest {
         fixture.passMs(1_000);
         assertThat(fixture.done()).isOne();
         assertThat(warnings.messages()).singleElement().asString()
-                .contains("The topic dlq.orders cannot be created: INVALID_TOPIC_EXCEPTION: why");
+                .contains("Failed to create topic dlq.orders: INVALID_TOPIC_EXCEPTION: why");
     }
 
     private static Outcome<ApiMessage> answer(Errors error) {

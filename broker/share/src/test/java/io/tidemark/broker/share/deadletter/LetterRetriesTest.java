@@ -122,9 +122,9 @@ class LetterRetriesTest {
                 assertThat(warnings.messages()).isEmpty();
         }
         assertThat(attempts).isBetween(15, 25);
-        assertThat(warnings.messages()).containsExactly("Share groups wait for their dead-letter topic: "
-                + "dlq.orders-0 takes no records now: TOPIC_AUTHORIZATION_FAILED: why."
-                + " Grant the principals of the brokers Write on the topic.");
+        assertThat(warnings.messages()).containsExactly(
+                "Share groups are waiting for their dead-letter topic: dlq.orders-0 is not accepting"
+                        + " records: TOPIC_AUTHORIZATION_FAILED: why. Grant the principals of the brokers Write on the topic.");
         assertThat(fixture.done()).isZero();
     }
 

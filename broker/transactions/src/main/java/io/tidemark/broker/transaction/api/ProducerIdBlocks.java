@@ -157,7 +157,7 @@ public final class ProducerIdBlocks {
             case Outcome.Answered<ApiMessage>(AllocateProducerIdsResponseData answer) ->
                 refused(Errors.forCode(answer.errorCode()).toString());
             case Outcome.Answered<ApiMessage>(var answer) ->
-                throw new IllegalStateException("no answer to a request for producer ids: " + answer);
+                throw new IllegalStateException("no response to a request for producer ids: " + answer);
             case Outcome.NotDone<ApiMessage>(Errors error, String reason) -> refused(error + ", " + reason);
             case Outcome.Unknown<ApiMessage>(Errors error, String reason) -> refused(error + ", " + reason);
         }
@@ -184,7 +184,7 @@ public final class ProducerIdBlocks {
 
     private void refused(String why) {
         if (!isFailing)
-            LOG.warn("No block of producer ids could be had, and is asked for again and again: {}", why);
+            LOG.warn("Failed to allocate a block of producer ids; retrying: {}", why);
         isFailing = true;
         isRequesting = true;
         shard.schedule(RETRY_MS, () -> {

@@ -111,7 +111,7 @@ final class TransactionCompletion {
             producerIds.request(id);
             return;
         }
-        LOG.info("The transaction of {} has been open for {} ms, longer than its {} ms: it is aborted", id,
+        LOG.info("Aborting the transaction of {}: it has been open for {} ms, and its timeout is {} ms", id,
                 ageMs,
                 open.timeoutMs());
         fence(id, open, freshId, step, _ -> {});
@@ -164,7 +164,7 @@ final class TransactionCompletion {
         if (left.isLogged || nowMs - left.sinceMs < SLOW_MS)
             return;
         left.isLogged = true;
-        LOG.warn("The transaction of {} cannot end, since these partitions do not take it: {}", id,
+        LOG.warn("Failed to complete the transaction of {}: these partitions reject its marker: {}", id,
                 left.partitions);
     }
 
@@ -196,7 +196,7 @@ final class TransactionCompletion {
      */
     private static boolean isDone(String id, TopicPartition partition, Errors error) {
         if (error == Errors.INVALID_PRODUCER_EPOCH)
-            LOG.warn("{} knows a later epoch than that of the ending transaction of {}", partition, id);
+            LOG.warn("{} has a newer producer epoch than the completing transaction of {}", partition, id);
         return error == Errors.NONE || error == Errors.UNKNOWN_TOPIC_OR_PARTITION
                 || error == Errors.INVALID_PRODUCER_EPOCH;
     }

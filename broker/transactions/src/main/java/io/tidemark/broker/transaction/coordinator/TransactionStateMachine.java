@@ -51,7 +51,7 @@ final class TransactionStateMachine implements StateMachine<TransactionsState, T
     public void onTimer(Object name, CoordinatorStep<TransactionsState, TransactionRecord> step) {
         if (!completion.onTimer(name, step) && !partitions.onTimer(name, step)
                 && !expiry.onTimer(name, step))
-            throw new IllegalStateException("No timer of transactions: " + name);
+            throw new IllegalStateException("Unknown transaction timer: " + name);
     }
 
     /** Only {@link TransactionPartitions} holds requests; all others wait for appends, which have failed before. */

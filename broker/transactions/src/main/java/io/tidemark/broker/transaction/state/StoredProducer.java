@@ -39,7 +39,7 @@ public record StoredProducer(long id, short epoch, short epochBefore, long previ
     /** The producer with its next epoch; fails if the epochs are exhausted. */
     public StoredProducer next(short before) {
         if (isEpochExhausted())
-            throw new IllegalStateException(this + " has no epoch left");
+            throw new IllegalStateException(this + " has exhausted its epochs");
         return new StoredProducer(id, (short) (epoch + 1), before, previousId, nextId);
     }
 
@@ -60,7 +60,7 @@ public record StoredProducer(long id, short epoch, short epochBefore, long previ
      */
     public StoredProducer ending(long freshId) {
         if (isEpochExhausted() && freshId == NO_ID)
-            throw new IllegalStateException(this + " cannot go on without another id");
+            throw new IllegalStateException(this + " needs a new producer id");
         return new StoredProducer(id, (short) Math.min(epoch + 1, LAST_OF_MARKERS), NO_EPOCH, previousId,
                 isEpochExhausted() ? freshId : NO_ID);
     }

@@ -8,18 +8,18 @@ public final class BalanceKeys {
 
     public static final ConfigKey<Boolean> AUTO_REPLICA_REBALANCE_ENABLE = TABLE
             .flag("auto.replica.rebalance.enable", false).dynamic().served().own()
-            .doc("Whether the controllers move replicas until all brokers have even shares, as `tidemark balance` "
-                    + "does by hand.");
+            .doc("Whether the controllers move replicas until all brokers are balanced, as `tidemark"
+                    + " balance` does on demand.");
     public static final ConfigKey<Long> REPLICA_IMBALANCE_CHECK_INTERVAL_SECONDS = TABLE
             .key("replica.imbalance.check.interval.seconds", ValueType.longs(Unit.SECONDS))
             .defaultsTo(300L)
             .between(10, 86_400).dynamic().served().own()
-            .doc("How often the controllers look at the shares of the brokers.");
+            .doc("How often the controllers check the balance of the brokers.");
     public static final ConfigKey<Long> REPLICA_REBALANCE_MAX_BYTES_PER_SECOND = TABLE
             .bytes("replica.rebalance.max.bytes.per.second", 1_000_000_000L).atLeast(1_000).dynamic()
             .served().own()
-            .doc("Bytes a second that a broker receives at most for these moves. Below that, the rate follows the "
-                    + "load: it falls while brokers serve clients more slowly.");
+            .doc("The maximum bytes per second that a broker receives for these moves. Below that, the"
+                    + " rate follows the load: it falls while brokers serve clients more slowly.");
     public static final ConfigKey<List<String>> REPLICA_REBALANCE_DRAINED_BROKERS = TABLE
             .list("replica.rebalance.drained.brokers")
             .matching("ids of brokers (with commas between)", BalanceKeys::areIds).dynamic().served().own()

@@ -14,15 +14,16 @@ public final class ClientMetricsKeys {
             "client_source_port");
 
     public static final ConfigKey<Integer> INTERVAL_MS = TABLE.ms("interval.ms", 300_000)
-            .between(100, 3_600_000).doc("How often a client sends its metrics.");
+            .between(100, 3_600_000).doc("How often a client pushes its metrics.");
     public static final ConfigKey<List<String>> MATCH = TABLE.list("match")
             .matching("a list of PROPERTY=REGULAR_EXPRESSION (with commas), with the"
                     + " properties " + String.join(", ", PROPERTIES.stream().sorted().toList()),
                     ClientMetricsKeys::areMatches)
-            .doc("Which clients are meant: those that match all of it; all of them where it is empty.");
+            .doc("The clients that the subscription applies to: those that match all entries, or all"
+                    + " clients if it is empty.");
     public static final ConfigKey<List<String>> METRICS = TABLE.list("metrics")
             .matching("a list of prefixes (with commas), none of them empty", items -> !items.contains(""))
-            .doc("Prefixes of the names of the metrics that are wanted; `*` for all.");
+            .doc("Prefixes of the names of the requested metrics; `*` for all.");
 
     private ClientMetricsKeys() {}
 

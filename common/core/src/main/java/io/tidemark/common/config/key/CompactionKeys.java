@@ -10,10 +10,10 @@ public final class CompactionKeys {
             .list("log.cleanup.policy", "delete")
             .eachOneOf("compact", "delete").dynamic()
             .served()
-            .doc("What becomes of old records: `delete` removes old segments, `compact` keeps the newest "
-                    + "record of each key; both may stand together.");
+            .doc("The retention policy: `delete` removes old segments, `compact` keeps the newest record"
+                    + " of each key; both may be combined.");
     public static final ConfigKey<Boolean> LOG_CLEANER_ENABLE = TABLE.flag("log.cleaner.enable", true)
-            .served().doc("Whether logs are compacted at all.");
+            .served().doc("Whether compaction is enabled.");
     public static final ConfigKey<Integer> LOG_CLEANER_THREADS = TABLE.count("log.cleaner.threads", 1)
             .atLeast(0).dynamic().served().doc("How many threads compact logs.");
     public static final ConfigKey<Double> LOG_CLEANER_MIN_CLEANABLE_RATIO = TABLE
@@ -22,14 +22,14 @@ public final class CompactionKeys {
             .served().doc("A log is compacted when at least this share of it has not been compacted yet.");
     public static final ConfigKey<Long> LOG_CLEANER_MIN_COMPACTION_LAG_MS = TABLE
             .ms("log.cleaner.min.compaction.lag.ms", 0L)
-            .atLeast(0).dynamic().served().doc("A record stays uncompacted for at least so long.");
+            .atLeast(0).dynamic().served().doc("The minimum time for which a record stays uncompacted.");
     public static final ConfigKey<Long> LOG_CLEANER_MAX_COMPACTION_LAG_MS = TABLE
             .ms("log.cleaner.max.compaction.lag.ms", Long.MAX_VALUE)
-            .atLeast(1).dynamic().served().doc("A record stays uncompacted for at most so long.");
+            .atLeast(1).dynamic().served().doc("The maximum time for which a record stays uncompacted.");
     public static final ConfigKey<Long> LOG_CLEANER_DELETE_RETENTION_MS = TABLE
             .ms("log.cleaner.delete.retention.ms", 86_400_000L)
             .atLeast(0).dynamic()
-            .served().doc("How long the mark of a deleted key stays, so that slow readers see it.");
+            .served().doc("How long a tombstone is retained, so that slow consumers see it.");
     public static final ConfigKey<Long> LOG_CLEANER_DEDUPE_BUFFER_SIZE = TABLE
             .bytes("log.cleaner.dedupe.buffer.size", 134_217_728L)
             .dynamic().atLeast(1)
@@ -38,16 +38,16 @@ public final class CompactionKeys {
             .bytes("log.cleaner.io.buffer.size", 524_288)
             .atLeast(0).dynamic()
             .noEffect()
-            .doc("How much memory Kafka reads and writes with while it compacts. Here that is about 2 MiB a thread.");
+            .doc("The size of Kafka's I/O buffers for compaction. Here they are about 2 MiB per thread.");
     public static final ConfigKey<Double> LOG_CLEANER_IO_MAX_BYTES_PER_SECOND = TABLE
             .decimal("log.cleaner.io.max.bytes.per.second", Double.MAX_VALUE)
-            .dynamic().served().doc("How many bytes a second compaction reads and writes at most.");
+            .dynamic().served().doc("The maximum bytes per second that compaction reads and writes.");
     public static final ConfigKey<Double> LOG_CLEANER_IO_BUFFER_LOAD_FACTOR = TABLE
             .decimal("log.cleaner.io.buffer.load.factor", 0.9)
             .dynamic().noEffect()
-            .doc("How full Kafka's table of keys may get. The table here decides by itself.");
+            .doc("The load factor of Kafka's table of keys. Here it is fixed.");
     public static final ConfigKey<Long> LOG_CLEANER_BACKOFF_MS = TABLE.ms("log.cleaner.backoff.ms", 15_000L)
-            .atLeast(0).dynamic().served().doc("How long compaction rests when there is nothing to do.");
+            .atLeast(0).dynamic().served().doc("How long compaction waits when there is nothing to compact.");
 
     private CompactionKeys() {}
 }

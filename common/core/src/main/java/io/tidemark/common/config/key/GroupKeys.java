@@ -9,14 +9,14 @@ public final class GroupKeys {
     public static final ConfigKey<Integer> OFFSETS_TOPIC_NUM_PARTITIONS = TABLE
             .count("offsets.topic.num.partitions", 50)
             .atLeast(1)
-            .served().doc("How many partitions the topic of committed offsets has. Not to be changed once it "
-                    + "exists.");
+            .served()
+            .doc("The number of partitions of the offsets topic. Do not change it once the topic exists.");
     public static final ConfigKey<Integer> OFFSETS_TOPIC_REPLICATION_FACTOR = TABLE
             .key("offsets.topic.replication.factor", ValueType.shorts())
             .defaultsTo(3, "3, or as many as there are brokers").atLeast(1)
             .changedFrom("3, and no group forms on fewer brokers",
                     "Groups work on a cluster of one or two brokers as well.")
-            .served().doc("How many replicas the topic of committed offsets gets.");
+            .served().doc("The replication factor of the offsets topic.");
     public static final ConfigKey<Integer> OFFSETS_TOPIC_SEGMENT_BYTES = TABLE
             .bytes("offsets.topic.segment.bytes", 104_857_600)
             .atLeast(1).served().doc("The size of a segment of that topic; small ones are compacted sooner.");
@@ -30,7 +30,7 @@ public final class GroupKeys {
             .atLeast(1).served().doc("How long the offsets of a group without members are kept.");
     public static final ConfigKey<Long> OFFSETS_RETENTION_CHECK_INTERVAL_MS = TABLE
             .ms("offsets.retention.check.interval.ms", 600_000L)
-            .atLeast(1).served().doc("How often offsets that may go are looked for.");
+            .atLeast(1).served().doc("How often expired offsets are removed.");
     public static final ConfigKey<Integer> OFFSETS_COMMIT_TIMEOUT_MS = TABLE
             .ms("offsets.commit.timeout.ms", 5_000)
             .atLeast(1).served().doc("How long a commit waits for its replicas.");
@@ -39,61 +39,61 @@ public final class GroupKeys {
             .atLeast(1).served().doc("How many bytes are read at once when offsets are loaded.");
     public static final ConfigKey<Integer> OFFSET_METADATA_MAX_BYTES = TABLE
             .bytes("offset.metadata.max.bytes", 4_096)
-            .atLeast(0).served().doc("How long the note may be that a client stores beside an offset.");
+            .atLeast(0).served().doc("The maximum size of the metadata that a client stores with an offset.");
     public static final ConfigKey<Integer> GROUP_INITIAL_REBALANCE_DELAY_MS = TABLE
             .ms("group.initial.rebalance.delay.ms", 3_000)
             .atLeast(0)
-            .served().doc("How long a new group waits for further members before partitions are shared out.");
+            .served().doc("How long a new group waits for further members before its first rebalance.");
     public static final ConfigKey<Integer> GROUP_MIN_SESSION_TIMEOUT_MS = TABLE
             .ms("group.min.session.timeout.ms", 6_000)
-            .atLeast(1).served().doc("The shortest session timeout that a member may ask for.");
+            .atLeast(1).served().doc("The minimum session timeout that a member may request.");
     public static final ConfigKey<Integer> GROUP_MAX_SESSION_TIMEOUT_MS = TABLE
             .ms("group.max.session.timeout.ms", 1_800_000)
-            .atLeast(1).served().doc("The longest session timeout that a member may ask for.");
+            .atLeast(1).served().doc("The maximum session timeout that a member may request.");
     public static final ConfigKey<Integer> GROUP_MAX_SIZE = TABLE.count("group.max.size", Integer.MAX_VALUE)
             .atLeast(1).served().doc("How many members a group may have.");
     public static final ConfigKey<List<String>> GROUP_COORDINATOR_REBALANCE_PROTOCOLS = TABLE
             .list("group.coordinator.rebalance.protocols", "classic", "consumer", "streams")
             .eachOneOf("classic", "consumer", "share", "streams")
-            .doc("Which kinds of groups are served. Kafka has given this up (KIP-1237): the cluster's "
-                    + "feature levels decide.");
+            .doc("The enabled group protocols. Deprecated in Kafka (KIP-1237): the cluster's feature levels decide.");
     public static final ConfigKey<Integer> GROUP_CONSUMER_SESSION_TIMEOUT_MS = TABLE
             .ms("group.consumer.session.timeout.ms", 45_000)
             .atLeast(1)
-            .served().doc("A member of a consumer group (KIP-848) that is silent for so long is taken out.");
+            .served().doc("The session timeout of a member of a consumer group (KIP-848).");
     public static final ConfigKey<Integer> GROUP_CONSUMER_MIN_SESSION_TIMEOUT_MS = TABLE
             .ms("group.consumer.min.session.timeout.ms", 45_000)
-            .atLeast(1).served().doc("The least that a group may set that to.");
+            .atLeast(1).served().doc("The minimum that a group may configure.");
     public static final ConfigKey<Integer> GROUP_CONSUMER_MAX_SESSION_TIMEOUT_MS = TABLE
             .ms("group.consumer.max.session.timeout.ms", 60_000)
-            .atLeast(1).served().doc("The most that a group may set that to.");
+            .atLeast(1).served().doc("The maximum that a group may configure.");
     public static final ConfigKey<Integer> GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS = TABLE
             .ms("group.consumer.heartbeat.interval.ms", 5_000)
-            .atLeast(1).served().doc("How often such a member has to be heard from.");
+            .atLeast(1).served().doc("The heartbeat interval of such a member.");
     public static final ConfigKey<Integer> GROUP_CONSUMER_MIN_HEARTBEAT_INTERVAL_MS = TABLE
             .ms("group.consumer.min.heartbeat.interval.ms", 5_000)
-            .atLeast(1).served().doc("The least that a group may set that to.");
+            .atLeast(1).served().doc("The minimum that a group may configure.");
     public static final ConfigKey<Integer> GROUP_CONSUMER_MAX_HEARTBEAT_INTERVAL_MS = TABLE
             .ms("group.consumer.max.heartbeat.interval.ms", 15_000)
-            .atLeast(1).served().doc("The most that a group may set that to.");
+            .atLeast(1).served().doc("The maximum that a group may configure.");
     public static final ConfigKey<Integer> GROUP_CONSUMER_ASSIGNMENT_INTERVAL_MS = TABLE
             .ms("group.consumer.assignment.interval.ms", 0)
             .atLeast(0).dynamic()
-            .changedFrom("1000", "A distribution takes a few milliseconds, and members wait for it.")
-            .served().doc("The least time between two computations of a group's assignment.");
+            .changedFrom("1000",
+                    "An assignment takes a few milliseconds to compute, and members wait for it.")
+            .served().doc("The minimum time between two computations of a group's assignment.");
     public static final ConfigKey<Integer> GROUP_CONSUMER_MIN_ASSIGNMENT_INTERVAL_MS = TABLE
             .ms("group.consumer.min.assignment.interval.ms", 0)
-            .atLeast(0).served().doc("The least that a group may set that to.");
+            .atLeast(0).served().doc("The minimum that a group may configure.");
     public static final ConfigKey<Integer> GROUP_CONSUMER_MAX_ASSIGNMENT_INTERVAL_MS = TABLE
             .ms("group.consumer.max.assignment.interval.ms", 15_000)
-            .atLeast(0).served().doc("The most that a group may set that to.");
+            .atLeast(0).served().doc("The maximum that a group may configure.");
     public static final ConfigKey<Integer> GROUP_CONSUMER_MAX_SIZE = TABLE
             .count("group.consumer.max.size", Integer.MAX_VALUE)
             .atLeast(1).served().doc("How many members such a group may have.");
     public static final ConfigKey<List<String>> GROUP_CONSUMER_ASSIGNORS = TABLE
             .list("group.consumer.assignors", "uniform", "range")
             .served()
-            .doc("The ways to share out partitions that the broker offers, the preferred one first.");
+            .doc("The assignors that the broker offers, the default first.");
     public static final ConfigKey<Integer> GROUP_CONSUMER_REGEX_REFRESH_INTERVAL_MS = TABLE
             .ms("group.consumer.regex.refresh.interval.ms", 600_000)
             .atLeast(10_000).served()
@@ -101,7 +101,9 @@ public final class GroupKeys {
     public static final ConfigKey<String> GROUP_CONSUMER_MIGRATION_POLICY = TABLE
             .text("group.consumer.migration.policy", "bidirectional")
             .oneOfAnyCase("DISABLED", "DOWNGRADE", "UPGRADE", "BIDIRECTIONAL")
-            .served().doc("Whether groups may go over to the newer protocol, back, or both, while they run.");
+            .served()
+            .doc("Whether a running group may be upgraded to the consumer protocol, downgraded to the"
+                    + " classic one, or both.");
 
     private GroupKeys() {}
 }

@@ -24,17 +24,17 @@ public final class ListenerKeys {
                     + "metadata (`controller`), or both.");
     public static final ConfigKey<Integer> NODE_ID = TABLE.count("node.id", 1).atLeast(0)
             .changedFrom("(required)", "A single node works without a line of configuration.").served()
-            .doc("The node's number. No two nodes of a cluster share one, and a node keeps it for life.");
+            .doc("The id of the node. It is unique in the cluster, and never changes.");
     public static final ConfigKey<Integer> BROKER_ID = TABLE
             .key("broker.id", ValueType.integers(Unit.NONE))
             .derived("what `node.id` says", values -> values.get(NODE_ID)).deprecatedFor("node.id")
-            .changedFrom("-1", "Both are the node's number.").served()
-            .doc("The older name of `node.id`; counts where that is not set, and is the same number otherwise.");
+            .changedFrom("-1", "Both are the id of the node.").served()
+            .doc("The older name of `node.id`. It is used if that is not set, and must be equal otherwise.");
     public static final ConfigKey<Optional<String>> BROKER_RACK = TABLE
             .optional("broker.rack", ValueType.TEXT)
             .served()
-            .doc("The rack, zone or room that the node stands in. Replicas of a partition are spread over "
-                    + "racks, and consumers may read from their own.");
+            .doc("The rack or availability zone of the node. Replicas of a partition are spread over"
+                    + " racks, and consumers may read from their own.");
     public static final ConfigKey<List<String>> LISTENERS = TABLE.key("listeners", ValueType.LIST)
             .derived("PLAINTEXT://:9092 for a broker, CONTROLLER://:9093 for a controller, both for both",
                     ListenerKeys::listenersByRole)
@@ -47,8 +47,8 @@ public final class ListenerKeys {
             .key("advertised.listeners", ValueType.LIST)
             .fallsBackTo("the client listeners of `listeners`", List.of(), ListenerKeys::clientListeners)
             .served()
-            .doc("The addresses that clients and other brokers are told, where they differ from those the "
-                    + "node listens on.");
+            .doc("The addresses that are published to clients and other brokers, if they differ from"
+                    + " those that the node listens on.");
     public static final ConfigKey<String> LISTENER_SECURITY_PROTOCOL_MAP = TABLE
             .text("listener.security.protocol.map",
                     "CONTROLLER:PLAINTEXT," + KAFKA_PROTOCOL_MAP)
@@ -56,8 +56,7 @@ public final class ListenerKeys {
                     "The default controller listener is in the map, as Kafka adds it in code where "
                             + "everything else is PLAINTEXT too.")
             .served()
-            .doc("Which security protocol each listener name speaks, as `NAME:PROTOCOL` with commas "
-                    + "between.");
+            .doc("The security protocol of each listener name, as `NAME:PROTOCOL` with commas between.");
     public static final ConfigKey<Optional<String>> INTER_BROKER_LISTENER_NAME = TABLE
             .optional("inter.broker.listener.name", ValueType.TEXT)
             .served()
@@ -71,8 +70,8 @@ public final class ListenerKeys {
                     + "only is a broker has its name here, but does not listen on it.");
     public static final ConfigKey<List<String>> EARLY_START_LISTENERS = TABLE.list("early.start.listeners")
             .noEffect()
-            .doc("Kafka opens these listeners before the metadata is loaded. Here each listener opens when "
-                    + "it can answer.");
+            .doc("Kafka opens these listeners before the metadata is loaded. Here each listener opens"
+                    + " when it can serve requests.");
     public static final ConfigKey<Integer> NUM_NETWORK_THREADS = TABLE.count("num.network.threads", 3)
             .atLeast(1).dynamic().perListener().noEffect()
             .doc("Kafka's network threads. A node here has shards instead, one event loop each, by default "
@@ -82,8 +81,8 @@ public final class ListenerKeys {
             .doc("Kafka's request threads. Here a request is served by the shard that owns its partition.");
     public static final ConfigKey<Integer> BACKGROUND_THREADS = TABLE.count("background.threads", 10)
             .atLeast(1).dynamic().noEffect()
-            .doc("Kafka's threads for chores. Here chores run on a small pool whose size follows the "
-                    + "cores.");
+            .doc("Kafka's background threads. Here background tasks run on a small pool whose size"
+                    + " follows the number of cores.");
     public static final ConfigKey<Integer> QUEUED_MAX_REQUESTS = TABLE.count("queued.max.requests", 500)
             .atLeast(1).noEffect()
             .doc("How many requests Kafka queues for its request threads. Here there is no such queue; "
@@ -98,8 +97,8 @@ public final class ListenerKeys {
             .derived("134217728 (128MiB), or `socket.request.max.bytes` if that is more",
                     values -> Math.max(128L << 20, values.get(SOCKET_REQUEST_MAX_BYTES)))
             .changedFrom("-1 (no bound)",
-                    "A node must not die of its clients: requests wait in their sockets once this "
-                            + "much is in memory.")
+                    "Clients must not exhaust a node's memory: requests wait in their sockets once this much"
+                            + " is in memory.")
             .served()
             .doc("How many bytes of requests may be in memory at once, over all connections. Beyond it no "
                     + "further request is read until one is answered. 0 and -1 mean no bound.");
@@ -119,18 +118,18 @@ public final class ListenerKeys {
             .count("socket.listen.backlog.size", 1_024)
             .atLeast(1).served()
             .changedFrom("50",
-                    "After a restart all clients come at once, and one that the kernel has no place for "
-                            + "tries again after a second.")
+                    "After a restart all clients connect at once, and one that overflows the backlog retries"
+                            + " only after a second.")
             .doc("How many connections the kernel keeps waiting to be accepted, per listener.");
     public static final ConfigKey<Long> CONNECTIONS_MAX_IDLE_MS = TABLE
             .ms("connections.max.idle.ms", 600_000L)
             .served()
-            .doc("A connection on which nothing happens for so long is closed.");
+            .doc("A connection that is idle for this long is closed.");
     public static final ConfigKey<Integer> CONNECTION_FAILED_AUTHENTICATION_DELAY_MS = TABLE
             .ms("connection.failed.authentication.delay.ms", 100)
             .atLeast(0)
             .served()
-            .doc("How long a failed log-in is kept waiting for its answer, so that guessing is slow.");
+            .doc("The delay before a failed authentication is reported to the client, which slows down guessing.");
     public static final ConfigKey<Integer> MAX_CONNECTIONS = TABLE.count("max.connections", Integer.MAX_VALUE)
             .atLeast(0).dynamic().perListener()
             .served()
@@ -148,17 +147,17 @@ public final class ListenerKeys {
     public static final ConfigKey<Integer> MAX_CONNECTION_CREATION_RATE = TABLE
             .count("max.connection.creation.rate", Integer.MAX_VALUE)
             .atLeast(0).dynamic().perListener().served()
-            .doc("How many connections a second are accepted at most, as `max.connections`; those beyond it "
-                    + "wait.");
+            .doc("The maximum rate of new connections per second, configured like `max.connections`;"
+                    + " further ones wait.");
     public static final ConfigKey<Integer> REQUEST_TIMEOUT_MS = TABLE.ms("request.timeout.ms", 30_000)
             .atLeast(0).doc("How long the node's own requests to other nodes may take.");
     public static final ConfigKey<Long> SOCKET_CONNECTION_SETUP_TIMEOUT_MS = TABLE
             .ms("socket.connection.setup.timeout.ms", 10_000L)
             .atLeast(0)
-            .doc("How long the node waits for a connection to another node to open, the first time.");
+            .doc("The initial timeout for connecting to another node.");
     public static final ConfigKey<Long> SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS = TABLE
             .ms("socket.connection.setup.timeout.max.ms", 30_000L)
-            .atLeast(0).doc("How long it waits at most, after several tries.");
+            .atLeast(0).doc("The maximum timeout for connecting, after several attempts.");
     public static final ConfigKey<Optional<String>> HEALTH_LISTENER = TABLE
             .optional("health.listener", ValueType.TEXT)
             .matching("HOST:PORT", text -> text.isEmpty() || isAddress(text.get()))

@@ -12,7 +12,7 @@ public final class MetricKeys {
             .builtInClasses().doc("A Java class that decides on quotas.");
     public static final ConfigKey<Integer> QUOTA_WINDOW_NUM = TABLE.count("quota.window.num", 11).atLeast(1)
             .served()
-            .doc("How many windows a client's rate is taken over.");
+            .doc("The number of windows over which a client's rate is measured.");
     public static final ConfigKey<Integer> QUOTA_WINDOW_SIZE_SECONDS = TABLE
             .key("quota.window.size.seconds", ValueType.integers(Unit.SECONDS)).defaultsTo(1)
             .atLeast(1).served().doc("The length of such a window.");
@@ -28,15 +28,14 @@ public final class MetricKeys {
     public static final ConfigKey<List<String>> METRIC_REPORTERS = TABLE
             .list("metric.reporters", "org.apache.kafka.common.metrics.JmxReporter")
             .dynamic().noEffect()
-            .doc("Java classes that carry metrics away. Here metrics are read over HTTP, without a class "
-                    + "to load.");
+            .doc("Java classes that report metrics. Here metrics are read over HTTP, without a class to load.");
     public static final ConfigKey<String> METRICS_RECORDING_LEVEL = TABLE
             .text("metrics.recording.level", "INFO")
-            .oneOfAnyCase("INFO", "DEBUG", "TRACE").doc("How much is measured.");
+            .oneOfAnyCase("INFO", "DEBUG", "TRACE").doc("The recording level of metrics.");
     public static final ConfigKey<Integer> METRICS_NUM_SAMPLES = TABLE.count("metrics.num.samples", 2)
             .atLeast(1).noEffect()
-            .doc("How many windows Kafka's rates are taken over. Here counters are exact, and rates are "
-                    + "the reader's.");
+            .doc("The number of windows over which Kafka measures rates. Here counters are exact, and the"
+                    + " reader computes rates.");
     public static final ConfigKey<Long> METRICS_SAMPLE_WINDOW_MS = TABLE
             .ms("metrics.sample.window.ms", 30_000L)
             .atLeast(1).noEffect().doc("The length of such a window.");

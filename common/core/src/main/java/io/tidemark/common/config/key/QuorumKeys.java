@@ -18,79 +18,79 @@ public final class QuorumKeys {
     public static final ConfigKey<List<String>> CONTROLLER_QUORUM_BOOTSTRAP_SERVERS = TABLE
             .list("controller.quorum.bootstrap.servers")
             .served()
-            .doc("Some controllers to ask for the others, as `HOST:PORT`. Needed where the voters are not "
-                    + "listed. Controllers without a cluster form one when all that are named here are such, and "
-                    + "they themselves among them.");
+            .doc("Some controllers from which the others are discovered, as `HOST:PORT`. Needed if the"
+                    + " voters are not listed. New controllers form a cluster if all that are named here are"
+                    + " new, and include themselves.");
     public static final ConfigKey<Boolean> CONTROLLER_QUORUM_AUTO_JOIN_ENABLE = TABLE
             .flag("controller.quorum.auto.join.enable", false)
             .doc("Whether a new controller joins the voters by itself.");
     public static final ConfigKey<Integer> CONTROLLER_QUORUM_ELECTION_TIMEOUT_MS = TABLE
             .ms("controller.quorum.election.timeout.ms", ELECTION_MS)
             .atLeast(0).served()
-            .changedFrom("1000", "Nothing is decided while nobody leads.")
-            .doc("How long a controller waits for the outcome of a vote before it calls another. The smaller of "
-                    + "this and `controller.quorum.fetch.timeout.ms` serves both; less than 50 counts as 50.");
+            .changedFrom("1000", "No metadata can change without a leader.")
+            .doc("How long a controller waits for the outcome of an election before it starts another."
+                    + " The smaller of this and `controller.quorum.fetch.timeout.ms` is used for both, and at least 50.");
     public static final ConfigKey<Integer> CONTROLLER_QUORUM_FETCH_TIMEOUT_MS = TABLE
             .ms("controller.quorum.fetch.timeout.ms", ELECTION_MS)
             .atLeast(0).served()
             .changedFrom("2000",
-                    "A controller that is gone is to be replaced within half a second, and a vote "
-                            + "that was not needed takes milliseconds.")
-            .doc("How long a controller hears nothing from the leader before it calls a vote. The leader sends four "
-                    + "signs of life in that time. Raise it where the network or the disks pause for longer.");
+                    "A failed controller should be replaced within half a second, and an unnecessary"
+                            + " election takes milliseconds.")
+            .doc("How long a controller waits for a heartbeat of the leader before it starts an election."
+                    + " The leader sends four in that time. Raise it if the network or the disks pause for longer.");
     public static final ConfigKey<Integer> CONTROLLER_QUORUM_ELECTION_BACKOFF_MAX_MS = TABLE
             .ms("controller.quorum.election.backoff.max.ms", ELECTION_MS / 2)
             .atLeast(0).served()
-            .changedFrom("1000", "It is a part of the time without a leader.")
-            .doc("The longest random pause between two votes, so that candidates do not collide for ever.");
+            .changedFrom("1000", "It adds to the time without a leader.")
+            .doc("The maximum random backoff between two elections, so that candidates do not keep colliding.");
     public static final ConfigKey<Integer> CONTROLLER_QUORUM_REQUEST_TIMEOUT_MS = TABLE
             .ms("controller.quorum.request.timeout.ms", 2_000)
-            .atLeast(0).served().doc("How long one controller waits for another's answer.");
+            .atLeast(0).served().doc("The timeout of requests between controllers.");
     public static final ConfigKey<Integer> CONTROLLER_QUORUM_RETRY_BACKOFF_MS = TABLE
             .ms("controller.quorum.retry.backoff.ms", 20)
             .atLeast(0).noEffect()
-            .doc("The pause before a failed request to another controller is sent again. Here it follows from the "
-                    + "election timeout.");
+            .doc("The backoff before a failed request to another controller is retried. Here it follows"
+                    + " from the election timeout.");
     public static final ConfigKey<Integer> CONTROLLER_QUORUM_APPEND_LINGER_MS = TABLE
             .ms("controller.quorum.append.linger.ms", 25)
             .atLeast(0).noEffect()
-            .doc("How long the leader may gather records before it writes them to disk. Here it gathers while the "
-                    + "disk is busy with those before, and no longer.");
+            .doc("How long the leader may batch records before it writes them to disk. Here it batches"
+                    + " only while the previous write is in progress.");
     public static final ConfigKey<Integer> CONTROLLER_QUORUM_FETCH_MAX_BYTES = TABLE
             .bytes("controller.quorum.fetch.max.bytes", 1_048_576)
             .atLeast(1).served()
-            .doc("How many bytes of the metadata log go to another controller at once; one entry goes even if it is "
-                    + "larger, and more than 4 MiB count as 4 MiB.");
+            .doc("The maximum bytes of the metadata log in one request to another controller, up to 4"
+                    + " MiB; a larger entry is still sent.");
     public static final ConfigKey<Integer> CONTROLLER_QUORUM_FETCH_SNAPSHOT_MAX_BYTES = TABLE
             .bytes("controller.quorum.fetch.snapshot.max.bytes", 1_048_576)
             .atLeast(1).served()
-            .doc("How many bytes of a snapshot go into one answer; more than 4 MiB count as 4 MiB.");
+            .doc("The maximum bytes of a snapshot in one response, up to 4 MiB.");
     public static final ConfigKey<Integer> BROKER_HEARTBEAT_INTERVAL_MS = TABLE
             .key("broker.heartbeat.interval.ms", ValueType.integers(Unit.MILLISECONDS))
             .derived("500, or less where the session timeout is below 1500", QuorumKeys::heartbeatForSession)
             .atLeast(1)
-            .changedFrom("2000", "A broker that falls silent is to be noticed within two seconds.")
+            .changedFrom("2000", "An unresponsive broker should be detected within two seconds.")
             .served()
-            .doc("How often a broker tells the active controller that it lives.");
+            .doc("How often a broker sends a heartbeat to the active controller.");
     public static final ConfigKey<Integer> BROKER_SESSION_TIMEOUT_MS = TABLE
             .key("broker.session.timeout.ms", ValueType.integers(Unit.MILLISECONDS))
             .derived("1500, or three heartbeats where those are set to more than 500",
                     QuorumKeys::sessionForHeartbeat)
             .atLeast(1)
             .changedFrom("9000",
-                    "All its partitions stand still until a silent broker is fenced, and a false "
-                            + "alarm is cheap here.")
+                    "The partitions of an unresponsive broker are unavailable until it is fenced, and a"
+                            + " false alarm is cheap here.")
             .served()
-            .doc("A broker that has been silent for so long is fenced: others take over what it led. One "
-                    + "whose process is gone is fenced at once.");
+            .doc("A broker that has sent no heartbeat for this long is fenced, and others take over its"
+                    + " partitions. One whose process has ended is fenced at once.");
     public static final ConfigKey<Integer> INITIAL_BROKER_REGISTRATION_TIMEOUT_MS = TABLE
             .ms("initial.broker.registration.timeout.ms", 60_000)
             .atLeast(1).served()
-            .doc("How long a starting broker tries to register before it gives up and ends. A node waits as long "
-                    + "for the host of one of its listeners to resolve.");
+            .doc("How long a starting broker tries to register before it exits. A node waits as long for"
+                    + " the host of one of its listeners to resolve.");
     public static final ConfigKey<Boolean> CONTROLLED_SHUTDOWN_ENABLE = TABLE
             .flag("controlled.shutdown.enable", true)
-            .doc("Whether a broker hands over what it leads before it stops.");
+            .doc("Whether a broker moves the leadership of its partitions before it stops.");
     public static final ConfigKey<Optional<String>> METADATA_LOG_DIR = TABLE
             .optional("metadata.log.dir", ValueType.TEXT)
             .matching("the path of a directory", dir -> dir.isEmpty() || LogKeys.isPath(dir.get()))
@@ -100,20 +100,20 @@ public final class QuorumKeys {
             .bytes("metadata.log.segment.bytes", 16_777_216)
             .atLeast(8_388_608).served()
             .changedFrom("1073741824",
-                    "Only whole segments can be given up, and a start reads all that there are.")
-            .doc("The size at which a segment of the metadata log is closed.");
+                    "Only whole segments can be deleted, and a start reads all of them.")
+            .doc("The size at which a segment of the metadata log is rolled.");
     public static final ConfigKey<Long> METADATA_LOG_SEGMENT_MS = TABLE
             .ms("metadata.log.segment.ms", 604_800_000L)
-            .atLeast(1).served().doc("The age at which a segment of the metadata log is closed.");
+            .atLeast(1).served().doc("The age at which a segment of the metadata log is rolled.");
     public static final ConfigKey<Long> METADATA_LOG_MAX_RECORD_BYTES_BETWEEN_SNAPSHOTS = TABLE
             .bytes("metadata.log.max.record.bytes.between.snapshots", 20_971_520L)
             .atLeast(1).served()
-            .doc("A snapshot of the metadata is written after so many bytes of new records, and "
-                    + "earlier while it is small.");
+            .doc("A snapshot of the metadata is written after this many bytes of new records, and earlier"
+                    + " while it is small.");
     public static final ConfigKey<Long> METADATA_LOG_MAX_SNAPSHOT_INTERVAL_MS = TABLE
             .ms("metadata.log.max.snapshot.interval.ms", 3_600_000L)
             .atLeast(0)
-            .doc("A snapshot is written at least so often if anything changed; 0 means only by size.");
+            .doc("The maximum time between snapshots, if anything has changed; 0 means only by size.");
     public static final ConfigKey<Long> METADATA_MAX_RETENTION_BYTES = TABLE
             .bytes("metadata.max.retention.bytes", 104_857_600L)
             .atLeast(-1)

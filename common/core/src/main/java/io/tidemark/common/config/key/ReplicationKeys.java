@@ -11,65 +11,63 @@ public final class ReplicationKeys {
     public static final ConfigKey<Boolean> AUTO_CREATE_TOPICS_ENABLE = TABLE
             .flag("auto.create.topics.enable", true)
             .served()
-            .doc("Whether a topic is made when a client first asks for it.");
+            .doc("Whether a topic is created when a client first requests it.");
     public static final ConfigKey<Boolean> DELETE_TOPIC_ENABLE = TABLE.flag("delete.topic.enable", true)
             .served()
             .doc("Whether topics may be deleted.");
     public static final ConfigKey<Integer> NUM_PARTITIONS = TABLE.count("num.partitions", 1).atLeast(1)
             .served()
-            .doc("How many partitions a topic gets that is made without saying.");
+            .doc("The default number of partitions of a new topic.");
     public static final ConfigKey<Integer> DEFAULT_REPLICATION_FACTOR = TABLE
             .count("default.replication.factor", 1)
             .atLeast(1).served()
-            .doc("How many replicas a topic gets that is made without saying.");
+            .doc("The default replication factor of a new topic.");
     public static final ConfigKey<Optional<Integer>> MIN_INSYNC_REPLICAS = TABLE
             .key("min.insync.replicas", ValueType.integers(Unit.NONE).optional())
             .defaultsTo(Optional.empty(), "half of the topic's replicas, rounded up").atLeast(1).dynamic()
             .served()
             .changedFrom("1",
-                    "With 1, an acknowledged record may be on one disk only; with half (2 of 3), the "
-                            + "death of a broker neither loses records nor stops writers.")
-            .doc("How many replicas must have a record before a writer with acks=all hears that it is "
-                    + "safe. The first active controller that has it in its file sets it for the cluster; the "
-                    + "files of other nodes are only compared with that.");
+                    "With 1, an acknowledged record may be on one disk only; with half (2 of 3), the failure"
+                            + " of a broker neither loses records nor stops producers.")
+            .doc("How many replicas must have a record before a write with acks=all is acknowledged. The"
+                    + " first active controller that has it in its file sets it for the cluster; the files of"
+                    + " other nodes are only compared with that.");
     public static final ConfigKey<Boolean> UNCLEAN_LEADER_ELECTION_ENABLE = TABLE
             .flag("unclean.leader.election.enable", false)
             .dynamic()
             .served()
-            .doc("Whether a replica that may lack acknowledged records is made leader when no other is "
-                    + "left.");
+            .doc("Whether a replica that may lack acknowledged records is elected leader when no other is left.");
     public static final ConfigKey<Boolean> AUTO_LEADER_REBALANCE_ENABLE = TABLE
             .flag("auto.leader.rebalance.enable", true)
             .served()
-            .doc("Whether leadership goes back to each partition's first replica when it is fit again.");
+            .doc("Whether leadership returns to each partition's preferred replica when it is in sync again.");
     public static final ConfigKey<Long> LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS = TABLE
             .key("leader.imbalance.check.interval.seconds", ValueType.longs(Unit.SECONDS)).defaultsTo(300L)
             .atLeast(1).served()
-            .doc("How often the balance of leaders is looked at.");
+            .doc("How often the balance of leaders is checked.");
     public static final ConfigKey<Integer> LEADER_IMBALANCE_PER_BROKER_PERCENTAGE = TABLE
             .count("leader.imbalance.per.broker.percentage", 10)
             .between(0, 100).own()
             .served()
-            .doc("Leadership is put right when more than this share of the partitions that a broker should "
-                    + "lead is led by others. Kafka had this key up to 3.9.");
+            .doc("Leadership is rebalanced when more than this share of the partitions that a broker"
+                    + " should lead is led by others. Kafka had this key up to 3.9.");
     public static final ConfigKey<Integer> NUM_REPLICA_FETCHERS = TABLE.count("num.replica.fetchers", 1)
             .atLeast(1).dynamic().doc("How many connections a follower uses for each broker it follows.");
     public static final ConfigKey<Integer> REPLICA_FETCH_MIN_BYTES = TABLE.bytes("replica.fetch.min.bytes", 1)
             .atLeast(0)
             .served()
-            .doc("A follower's fetch waits until at least so many bytes are there, or its time is up.");
+            .doc("A follower's fetch waits until at least this many bytes are available, or it times out.");
     public static final ConfigKey<Integer> REPLICA_FETCH_MAX_BYTES = TABLE
             .bytes("replica.fetch.max.bytes", 1_048_576)
             .atLeast(0)
             .served()
-            .doc("How many bytes of one partition a follower asks for at once. A single larger batch still "
-                    + "comes through.");
+            .doc("The maximum bytes of one partition in a follower's fetch. A single larger batch is still returned.");
     public static final ConfigKey<Integer> REPLICA_FETCH_WAIT_MAX_MS = TABLE
             .ms("replica.fetch.wait.max.ms", 3_000)
             .atLeast(0)
             .changedFrom("500",
-                    "A fetch that finds nothing costs two brokers processor time; what is new is answered "
-                            + "at once, and another high watermark after half a second.")
+                    "An empty fetch costs two brokers CPU time; new records are returned at once, and a new"
+                            + " high watermark after half a second.")
             .served().doc("How long a follower's fetch waits for records.");
     public static final ConfigKey<Long> REPLICA_LAG_TIME_MAX_MS = TABLE
             .key("replica.lag.time.max.ms", ValueType.longs(Unit.MILLISECONDS))
@@ -80,17 +78,17 @@ public final class ReplicationKeys {
                     "Writers with acks=all wait for a slow follower for as long as this, and coming "
                             + "back into the ISR is cheap here.")
             .served()
-            .doc("A follower that has not caught up for so long leaves the set of in-sync replicas.");
+            .doc("A follower that has not caught up for this long is removed from the ISR.");
     public static final ConfigKey<Integer> REPLICA_FETCH_RESPONSE_MAX_BYTES = TABLE
             .bytes("replica.fetch.response.max.bytes", 10_485_760)
-            .atLeast(0).served().doc("How many bytes a follower asks for at once, over all partitions.");
+            .atLeast(0).served().doc("The maximum bytes in a follower's fetch, over all partitions.");
     public static final ConfigKey<Integer> REPLICA_FETCH_BACKOFF_MS = TABLE
             .ms("replica.fetch.backoff.ms", 1_000)
             .atLeast(0).served()
-            .doc("The longest that a follower rests after fetches that failed; it begins with 10 ms.");
+            .doc("The maximum backoff of a follower after failed fetches; it starts at 10 ms.");
     public static final ConfigKey<Integer> REPLICA_SOCKET_TIMEOUT_MS = TABLE
             .ms("replica.socket.timeout.ms", 30_000)
-            .atLeast(1).doc("How long a follower waits for its leader's answer.");
+            .atLeast(1).doc("The timeout of a follower's requests to its leader.");
     public static final ConfigKey<Integer> REPLICA_SOCKET_RECEIVE_BUFFER_BYTES = TABLE
             .bytes("replica.socket.receive.buffer.bytes", 65_536)
             .matching("-1 (the system's choice) or a number of bytes (plain, or such as 64KiB) of at "
@@ -99,18 +97,18 @@ public final class ReplicationKeys {
             .doc("The receive buffer of a follower's connection in the kernel; -1 leaves it to the system.");
     public static final ConfigKey<Long> REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS = TABLE
             .ms("replica.high.watermark.checkpoint.interval.ms", 5_000L)
-            .atLeast(1).served().doc("How often the high watermarks are written down.");
+            .atLeast(1).served().doc("How often the high watermarks are checkpointed.");
     public static final ConfigKey<Optional<String>> REPLICA_SELECTOR_CLASS = TABLE
             .optional("replica.selector.class", ValueType.TEXT)
             .oneOf(LEADER_SELECTOR, RACK_AWARE_SELECTOR)
             .served()
-            .doc("Who picks the replica that a consumer reads from: always the leader, or one in the rack "
-                    + "that the consumer names (`client.rack`). Those two of Kafka are known by their names; "
-                    + "other classes cannot be loaded.");
+            .doc("Selects the replica that a consumer reads from: always the leader, or one in the"
+                    + " consumer's rack (`client.rack`). These two selectors of Kafka are recognized by their"
+                    + " names; other classes cannot be loaded.");
     public static final ConfigKey<Integer> REPLICATION_QUOTA_WINDOW_NUM = TABLE
             .count("replication.quota.window.num", 11)
             .atLeast(1).served()
-            .doc("How many windows the rate of throttled replication is taken over.");
+            .doc("The number of windows over which the rate of throttled replication is measured.");
     public static final ConfigKey<Integer> REPLICATION_QUOTA_WINDOW_SIZE_SECONDS = TABLE
             .key("replication.quota.window.size.seconds", ValueType.integers(Unit.SECONDS))
             .defaultsTo(1).atLeast(1).served().doc("The length of such a window.");
@@ -120,19 +118,21 @@ public final class ReplicationKeys {
             .doc("How many partitions may move between directories at once; as many as there are directories, if this is not set.");
     public static final ConfigKey<Integer> ALTER_LOG_DIRS_REPLICATION_QUOTA_WINDOW_NUM = TABLE
             .count("alter.log.dirs.replication.quota.window.num", 11)
-            .atLeast(1).doc("How many windows the rate of moves between directories is taken over.");
+            .atLeast(1)
+            .doc("The number of windows over which the rate of moves between directories is measured.");
     public static final ConfigKey<Integer> ALTER_LOG_DIRS_REPLICATION_QUOTA_WINDOW_SIZE_SECONDS = TABLE
             .key("alter.log.dirs.replication.quota.window.size.seconds", ValueType.integers(Unit.SECONDS))
             .defaultsTo(1).atLeast(1).doc("The length of such a window.");
     public static final ConfigKey<Integer> FETCH_MAX_BYTES = TABLE.bytes("fetch.max.bytes", 57_671_680)
             .atLeast(1_024)
-            .served().doc("How many bytes a fetch is answered with at most, whatever the consumer asks for.");
+            .served().doc("The maximum bytes in a fetch response, whatever the consumer requests.");
     public static final ConfigKey<Integer> MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS = TABLE
             .count("max.incremental.fetch.session.cache.slots", 1_000)
-            .atLeast(0).served().doc("How many fetch sessions a broker remembers.");
+            .atLeast(0).served().doc("The maximum number of fetch sessions of a broker.");
     public static final ConfigKey<Integer> MAX_REQUEST_PARTITION_SIZE_LIMIT = TABLE
             .count("max.request.partition.size.limit", 2_000)
-            .atLeast(1).served().doc("How many partitions one DescribeTopicPartitions answer lists.");
+            .atLeast(1).served()
+            .doc("The maximum number of partitions in one DescribeTopicPartitions response.");
     public static final ConfigKey<Optional<String>> CREATE_TOPIC_POLICY_CLASS_NAME = TABLE
             .optional("create.topic.policy.class.name", ValueType.CLASS_NAME)
             .builtInClasses().doc("A Java class that may refuse new topics.");

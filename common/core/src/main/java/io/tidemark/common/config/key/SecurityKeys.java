@@ -42,7 +42,7 @@ public final class SecurityKeys {
             .key("principal.builder.class", ValueType.CLASS_NAME)
             .defaultsTo(DEFAULT_PRINCIPAL_BUILDER).builtInClasses(DEFAULT_PRINCIPAL_BUILDER)
             .dynamicPerBroker().perListener()
-            .doc("How a connection's principal is made.");
+            .doc("The class that builds the principal of a connection.");
     public static final ConfigKey<String> SECURITY_INTER_BROKER_PROTOCOL = TABLE
             .text("security.inter.broker.protocol", "PLAINTEXT")
             .oneOf("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL")
@@ -84,14 +84,14 @@ public final class SecurityKeys {
             .doc("The certificates to trust, in PEM, instead of a file.");
     public static final ConfigKey<String> SSL_CLIENT_AUTH = TABLE.text("ssl.client.auth", "none")
             .oneOf("required", "requested", "none").dynamicPerBroker().perListener().served()
-            .doc("Whether clients must show a certificate, may, or need not. On the controllers' listener all "
-                    + "must. With SASL_SSL only the key with the listener's prefix counts.");
+            .doc("Whether client certificates are required, requested, or not used. On the controllers'"
+                    + " listener they are always required. With SASL_SSL only the key with the listener's prefix applies.");
     public static final ConfigKey<List<String>> SSL_ENABLED_PROTOCOLS = TABLE
             .list("ssl.enabled.protocols", "TLSv1.2", "TLSv1.3")
-            .dynamicPerBroker().perListener().served().doc("The versions of TLS that are spoken.");
+            .dynamicPerBroker().perListener().served().doc("The enabled TLS versions.");
     public static final ConfigKey<String> SSL_PROTOCOL = TABLE.text("ssl.protocol", "TLSv1.3")
             .dynamicPerBroker().perListener().served()
-            .doc("The version of TLS that the stores are loaded for; `ssl.enabled.protocols` says what is spoken.");
+            .doc("The TLS version that the stores are loaded for; `ssl.enabled.protocols` sets the enabled versions.");
     public static final ConfigKey<List<String>> SSL_CIPHER_SUITES = TABLE.list("ssl.cipher.suites")
             .dynamicPerBroker().perListener().served()
             .doc("The cipher suites that are allowed, by Java's names; none listed means the usual ones with "
@@ -108,10 +108,10 @@ public final class SecurityKeys {
                     + "with commas between; the first rule that matches counts.");
     public static final ConfigKey<String> SSL_KEYMANAGER_ALGORITHM = TABLE
             .text("ssl.keymanager.algorithm", "SunX509")
-            .dynamicPerBroker().perListener().served().doc("Java's algorithm for picking a key.");
+            .dynamicPerBroker().perListener().served().doc("The algorithm of Java's key manager.");
     public static final ConfigKey<String> SSL_TRUSTMANAGER_ALGORITHM = TABLE
             .text("ssl.trustmanager.algorithm", "PKIX")
-            .dynamicPerBroker().perListener().served().doc("Java's algorithm for trusting a certificate.");
+            .dynamicPerBroker().perListener().served().doc("The algorithm of Java's trust manager.");
     public static final ConfigKey<Optional<String>> SSL_PROVIDER = TABLE
             .optional("ssl.provider", ValueType.TEXT)
             .dynamicPerBroker().perListener().served().doc("The Java security provider for TLS.");
@@ -119,7 +119,8 @@ public final class SecurityKeys {
             .optional("ssl.secure.random.implementation", ValueType.TEXT)
             .dynamicPerBroker().perListener().served().doc("Java's source of random numbers for TLS.");
     public static final ConfigKey<Boolean> SSL_ALLOW_DN_CHANGES = TABLE.flag("ssl.allow.dn.changes", false)
-            .served().doc("Whether a new key store may name another owner than the one it replaces.");
+            .served()
+            .doc("Whether a new key store may have another distinguished name than the one it replaces.");
     public static final ConfigKey<Boolean> SSL_ALLOW_SAN_CHANGES = TABLE.flag("ssl.allow.san.changes", false)
             .served().doc("Whether a new key store may name other hosts than the one it replaces.");
     public static final ConfigKey<List<String>> SASL_ENABLED_MECHANISMS = TABLE
@@ -136,11 +137,11 @@ public final class SecurityKeys {
     public static final ConfigKey<Optional<Secret>> SASL_JAAS_CONFIG = TABLE
             .optional("sasl.jaas.config", ValueType.SECRET)
             .dynamicPerBroker().perListener()
-            .served().doc("The log-in module and its options, for one listener and one mechanism: "
-                    + "`listener.name.NAME.MECHANISM.sasl.jaas.config`.");
+            .served().doc("The login module and its options, for one listener and one mechanism:"
+                    + " `listener.name.NAME.MECHANISM.sasl.jaas.config`.");
     public static final ConfigKey<Integer> SASL_SERVER_MAX_RECEIVE_SIZE = TABLE
             .bytes("sasl.server.max.receive.size", 524_288)
-            .atLeast(1).served().doc("How large a log-in message may be.");
+            .atLeast(1).served().doc("The maximum size of a SASL message.");
     public static final ConfigKey<Optional<String>> SASL_SERVER_CALLBACK_HANDLER_CLASS = TABLE
             .optional("sasl.server.callback.handler.class", ValueType.CLASS_NAME)
             .builtInClasses(KAFKA + "plain.internals.PlainServerCallbackHandler",
@@ -149,14 +150,15 @@ public final class SecurityKeys {
                     KAFKA + "oauthbearer.secured.OAuthBearerValidatorCallbackHandler",
                     KAFKA + "oauthbearer.internals.unsecured.OAuthBearerUnsecuredValidatorCallbackHandler")
             .perListener().served()
-            .doc("Who checks passwords or access tokens. The last of these handlers accepts unsigned tokens.");
+            .doc("The handler that checks passwords or access tokens. The last of these handlers accepts"
+                    + " unsigned tokens.");
     public static final ConfigKey<Optional<String>> SASL_LOGIN_CALLBACK_HANDLER_CLASS = TABLE
             .optional("sasl.login.callback.handler.class", ValueType.CLASS_NAME)
             .builtInClasses(KAFKA + "oauthbearer.OAuthBearerLoginCallbackHandler",
                     KAFKA + "oauthbearer.secured.OAuthBearerLoginCallbackHandler",
                     KAFKA + "oauthbearer.internals.unsecured.OAuthBearerUnsecuredLoginCallbackHandler",
                     KAFKA + "authenticator.AbstractLogin$DefaultLoginCallbackHandler")
-            .perListener().doc("A Java class that supplies the node's own log-ins.");
+            .perListener().doc("A Java class that supplies the node's own credentials.");
     public static final ConfigKey<Optional<String>> SASL_LOGIN_CLASS = TABLE
             .optional("sasl.login.class", ValueType.CLASS_NAME)
             .builtInClasses(KAFKA + "authenticator.DefaultLogin",
@@ -164,39 +166,37 @@ public final class SecurityKeys {
             .perListener().doc("A Java class that logs the node in.");
     public static final ConfigKey<Long> CONNECTIONS_MAX_REAUTH_MS = TABLE.ms("connections.max.reauth.ms", 0L)
             .perListener().atLeast(0)
-            .served().doc("A client has to log in again after at most so long; 0 means never.");
+            .served().doc("The maximum time before a client must re-authenticate; 0 means never.");
     public static final ConfigKey<Optional<String>> SASL_OAUTHBEARER_JWKS_ENDPOINT_URL = TABLE
             .optional("sasl.oauthbearer.jwks.endpoint.url", ValueType.TEXT)
             .perListener().served()
             .doc("Where the keys come from that sign access tokens, as a file: or https: URL.");
     public static final ConfigKey<Long> SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS = TABLE
             .ms("sasl.oauthbearer.jwks.endpoint.refresh.ms", 3_600_000L)
-            .perListener().served().doc("How often those keys are fetched anew.");
+            .perListener().served().doc("How often those keys are refreshed.");
     public static final ConfigKey<Long> SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MS = TABLE
             .ms("sasl.oauthbearer.jwks.endpoint.retry.backoff.ms", 100L)
-            .perListener().served().doc("The pause after a failed fetch of them.");
+            .perListener().served().doc("The backoff after a failed fetch of them.");
     public static final ConfigKey<Long> SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS = TABLE
             .ms("sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms", 10_000L)
-            .perListener().served().doc("The longest such pause.");
+            .perListener().served().doc("The maximum backoff.");
     public static final ConfigKey<List<String>> SASL_OAUTHBEARER_EXPECTED_AUDIENCE = TABLE
             .list("sasl.oauthbearer.expected.audience")
-            .perListener().served().doc("Whom a token must be meant for.");
+            .perListener().served().doc("The expected audience of a token.");
     public static final ConfigKey<Optional<String>> SASL_OAUTHBEARER_EXPECTED_ISSUER = TABLE
             .optional("sasl.oauthbearer.expected.issuer", ValueType.TEXT)
-            .perListener().served().doc("Who must have issued a token.");
+            .perListener().served().doc("The expected issuer of a token.");
     public static final ConfigKey<Boolean> SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE = TABLE
             .flag("sasl.oauthbearer.allow.unverified.audience", false)
             .perListener().served()
-            .doc("Whether tokens are accepted whomever they are meant for. Without this, an expected audience is "
-                    + "required.");
+            .doc("Whether tokens for any audience are accepted. Without this, an expected audience is required.");
     public static final ConfigKey<Boolean> SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER = TABLE
             .flag("sasl.oauthbearer.allow.unverified.issuer", false)
             .perListener().served()
-            .doc("Whether tokens are accepted whoever has issued them. Without this, an expected issuer is "
-                    + "required.");
+            .doc("Whether tokens of any issuer are accepted. Without this, an expected issuer is required.");
     public static final ConfigKey<Integer> SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS = TABLE
             .key("sasl.oauthbearer.clock.skew.seconds", ValueType.integers(Unit.SECONDS)).defaultsTo(30)
-            .perListener().served().doc("How far the issuer's clock may differ from ours.");
+            .perListener().served().doc("The permitted clock skew between the issuer and the node.");
     public static final ConfigKey<String> SASL_OAUTHBEARER_SCOPE_CLAIM_NAME = TABLE
             .text("sasl.oauthbearer.scope.claim.name", "scope")
             .perListener().served().doc("The claim of a token that holds its scope.");
@@ -206,8 +206,7 @@ public final class SecurityKeys {
     public static final ConfigKey<Optional<String>> SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL = TABLE
             .optional("sasl.oauthbearer.token.endpoint.url", ValueType.TEXT)
             .perListener().served()
-            .doc("Where the node gets access tokens for its own log-ins, as an https: URL, or a file: URL of a "
-                    + "token.");
+            .doc("Where the node gets access tokens for its own logins, as an https: URL, or a file: URL of a token.");
     public static final ConfigKey<Optional<Secret>> DELEGATION_TOKEN_SECRET_KEY = TABLE
             .optional("delegation.token.secret.key", ValueType.SECRET)
             .served()
@@ -215,7 +214,7 @@ public final class SecurityKeys {
                     + "none.");
     public static final ConfigKey<Long> DELEGATION_TOKEN_MAX_LIFETIME_MS = TABLE
             .ms("delegation.token.max.lifetime.ms", 604_800_000L)
-            .atLeast(1).served().doc("The longest life of a delegation token.");
+            .atLeast(1).served().doc("The maximum lifetime of a delegation token.");
     public static final ConfigKey<Long> DELEGATION_TOKEN_EXPIRY_TIME_MS = TABLE
             .ms("delegation.token.expiry.time.ms", 86_400_000L)
             .atLeast(1).served().doc("For how long a delegation token is valid unless it is renewed.");

@@ -9,14 +9,14 @@ public final class ThrottleKeys {
 
     public static final ConfigKey<Long> LEADER_REPLICATION_THROTTLED_RATE = TABLE
             .bytes("leader.replication.throttled.rate", Long.MAX_VALUE).atLeast(0).dynamic().served()
-            .doc("Bytes a second that a broker sends at most to followers of the throttled replicas.");
+            .doc("The maximum bytes per second that a broker sends to followers of the throttled replicas.");
     public static final ConfigKey<Long> FOLLOWER_REPLICATION_THROTTLED_RATE = TABLE
             .bytes("follower.replication.throttled.rate", Long.MAX_VALUE).atLeast(0).dynamic().served()
-            .doc("Bytes a second that a broker fetches at most for the throttled replicas.");
+            .doc("The maximum bytes per second that a broker fetches for the throttled replicas.");
     public static final ConfigKey<Long> REPLICA_ALTER_LOG_DIRS_IO_MAX_BYTES_PER_SECOND = TABLE
             .bytes("replica.alter.log.dirs.io.max.bytes.per.second", Long.MAX_VALUE).atLeast(0).dynamic()
             .served()
-            .doc("Bytes a second that a broker moves at most between its directories.");
+            .doc("The maximum bytes per second that a broker moves between its directories.");
 
     private ThrottleKeys() {}
 }

@@ -42,27 +42,27 @@ public final class TieringKeys {
     public static final ConfigKey<String> REMOTE_LOG_STORAGE_MANAGER_IMPL_PREFIX = TABLE
             .text("remote.log.storage.manager.impl.prefix", "rsm.config.")
             .matching("a text that is not empty", prefix -> !prefix.isEmpty())
-            .doc("What stands before the keys meant for the remote storage.");
+            .doc("The prefix of the keys for the remote storage.");
     public static final ConfigKey<String> REMOTE_LOG_METADATA_MANAGER_CLASS_NAME = TABLE
             .text("remote.log.metadata.manager.class.name",
                     "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager")
-            .doc("The Java class that remembers in Kafka what is stored where.");
+            .doc("The Java class that keeps the metadata of remote segments in Kafka.");
     public static final ConfigKey<Optional<String>> REMOTE_LOG_METADATA_MANAGER_CLASS_PATH = TABLE
             .optional("remote.log.metadata.manager.class.path", ValueType.TEXT)
             .doc("Where Kafka finds that class.");
     public static final ConfigKey<String> REMOTE_LOG_METADATA_MANAGER_IMPL_PREFIX = TABLE
             .text("remote.log.metadata.manager.impl.prefix", "rlmm.config.")
             .matching("a text that is not empty", prefix -> !prefix.isEmpty())
-            .doc("What stands before the keys meant for that class.");
+            .doc("The prefix of the keys for that class.");
     public static final ConfigKey<Optional<String>> REMOTE_LOG_METADATA_MANAGER_LISTENER_NAME = TABLE
             .optional("remote.log.metadata.manager.listener.name", ValueType.TEXT)
             .doc("The listener on which that class reaches the brokers.");
     public static final ConfigKey<Integer> REMOTE_LOG_METADATA_CUSTOM_METADATA_MAX_BYTES = TABLE
             .bytes("remote.log.metadata.custom.metadata.max.bytes", 128)
-            .atLeast(0).doc("How many bytes the remote storage may have remembered with a segment.");
+            .atLeast(0).doc("The maximum size of the custom metadata of a remote segment.");
     public static final ConfigKey<Long> REMOTE_LOG_MANAGER_TASK_INTERVAL_MS = TABLE
             .ms("remote.log.manager.task.interval.ms", 30_000L)
-            .atLeast(1).served().doc("How often segments to upload or delete are looked for.");
+            .atLeast(1).served().doc("How often the broker checks for segments to upload or delete.");
     public static final ConfigKey<Integer> REMOTE_LOG_MANAGER_COPIER_THREAD_POOL_SIZE = TABLE
             .count("remote.log.manager.copier.thread.pool.size", 10)
             .atLeast(1).dynamic().served().doc("How many uploads run at once.");
@@ -71,11 +71,11 @@ public final class TieringKeys {
             .atLeast(1).dynamic().doc("How many deletions in remote storage run at once.");
     public static final ConfigKey<Long> REMOTE_LOG_MANAGER_COPY_MAX_BYTES_PER_SECOND = TABLE
             .bytes("remote.log.manager.copy.max.bytes.per.second", Long.MAX_VALUE)
-            .atLeast(1).dynamic().served().doc("How many bytes a second a broker uploads at most.");
+            .atLeast(1).dynamic().served().doc("The maximum bytes per second that a broker uploads.");
     public static final ConfigKey<Long> REMOTE_LOG_MANAGER_FETCH_MAX_BYTES_PER_SECOND = TABLE
             .bytes("remote.log.manager.fetch.max.bytes.per.second", Long.MAX_VALUE)
             .atLeast(1).dynamic().served()
-            .doc("How many bytes a second a broker reads from remote storage at most.");
+            .doc("The maximum bytes per second that a broker reads from remote storage.");
     public static final ConfigKey<Integer> REMOTE_LOG_BACKLOG_MAX_DISK_PERCENT = TABLE
             .count("remote.log.backlog.max.disk.percent", 50)
             .matching("a whole number from 0 to 100", percent -> percent >= 0 && percent <= 100)

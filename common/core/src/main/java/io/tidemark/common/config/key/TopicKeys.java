@@ -13,29 +13,29 @@ public final class TopicKeys {
 
     public static final ConfigKey<List<String>> CLEANUP_POLICY = TABLE.key("cleanup.policy", ValueType.LIST)
             .eachOneOf("compact", "delete").from(CompactionKeys.LOG_CLEANUP_POLICY).served()
-            .doc("What becomes of old records: `delete`, `compact`, or both.");
+            .doc("The retention policy: `delete`, `compact`, or both.");
     public static final ConfigKey<String> COMPRESSION_TYPE = TABLE.key("compression.type", ValueType.TEXT)
             .oneOf("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer")
             .from(LogKeys.COMPRESSION_TYPE).served()
-            .doc("How batches are kept: as the producer sent them (`producer`), or always in one way.");
+            .doc("The compression of stored batches: as the producer sent them (`producer`), or always one codec.");
     public static final ConfigKey<Integer> COMPRESSION_GZIP_LEVEL = TABLE
             .key("compression.gzip.level", ValueType.integers(Unit.NONE))
             .from(LogKeys.COMPRESSION_GZIP_LEVEL).served()
             .matching("-1 (gzip's own choice) or a whole number from 1 to 9",
                     level -> level == -1 || (level >= 1 && level <= 9))
-            .doc("How hard gzip tries where the broker compresses.");
+            .doc("The gzip level, if the broker compresses.");
     public static final ConfigKey<Integer> COMPRESSION_LZ4_LEVEL = TABLE
             .key("compression.lz4.level", ValueType.integers(Unit.NONE))
             .between(1, 17).from(LogKeys.COMPRESSION_LZ4_LEVEL).served()
-            .doc("How hard lz4 tries where the broker compresses.");
+            .doc("The lz4 level, if the broker compresses.");
     public static final ConfigKey<Integer> COMPRESSION_ZSTD_LEVEL = TABLE
             .key("compression.zstd.level", ValueType.integers(Unit.NONE))
             .between(-131_072, 22).from(LogKeys.COMPRESSION_ZSTD_LEVEL).served()
-            .doc("How hard zstd tries where the broker compresses.");
+            .doc("The zstd level, if the broker compresses.");
     public static final ConfigKey<Long> DELETE_RETENTION_MS = TABLE
             .key("delete.retention.ms", ValueType.longs(Unit.MILLISECONDS))
             .atLeast(0).from(CompactionKeys.LOG_CLEANER_DELETE_RETENTION_MS).served()
-            .doc("How long the mark of a deleted key stays in a compacted topic.");
+            .doc("How long a tombstone is retained in a compacted topic.");
     public static final ConfigKey<Boolean> ERRORS_DEADLETTERQUEUE_GROUP_ENABLE = TABLE
             .flag("errors.deadletterqueue.group.enable", false).served()
             .doc("Whether share groups may write the records here that they have given up (KIP-1191).");
@@ -58,7 +58,7 @@ public final class TopicKeys {
     public static final ConfigKey<Integer> INDEX_INTERVAL_BYTES = TABLE
             .key("index.interval.bytes", ValueType.integers(Unit.BYTES))
             .atLeast(0).from(LogKeys.LOG_INDEX_INTERVAL_BYTES).served()
-            .doc("An index gets an entry after about so many bytes of records.");
+            .doc("The number of bytes of records between two index entries.");
     public static final ConfigKey<Optional<Integer>> INTERNAL_SEGMENT_BYTES = TABLE
             .optional("internal.segment.bytes", ValueType.integers(Unit.BYTES))
             .atLeast(1)
@@ -80,14 +80,14 @@ public final class TopicKeys {
     public static final ConfigKey<Long> MAX_COMPACTION_LAG_MS = TABLE
             .key("max.compaction.lag.ms", ValueType.longs(Unit.MILLISECONDS))
             .atLeast(1).from(CompactionKeys.LOG_CLEANER_MAX_COMPACTION_LAG_MS).served()
-            .doc("A record stays uncompacted for at most so long.");
+            .doc("The maximum time for which a record stays uncompacted.");
     public static final ConfigKey<Integer> MAX_DECOMPRESSED_MESSAGE_BYTES = TABLE
             .bytes("max.decompressed.message.bytes", Integer.MAX_VALUE)
-            .atLeast(1).served().doc("The largest size of one record when it is unpacked (Kafka 4.4).");
+            .atLeast(1).served().doc("The maximum size of one record after decompression (Kafka 4.4).");
     public static final ConfigKey<Integer> MAX_MESSAGE_BYTES = TABLE
             .key("max.message.bytes", ValueType.integers(Unit.BYTES))
             .atLeast(0).from(LogKeys.MESSAGE_MAX_BYTES).served()
-            .doc("The largest batch of records that is taken, as it comes, compressed or not.");
+            .doc("The maximum size of a record batch, after compression if it is compressed.");
     public static final ConfigKey<Long> MESSAGE_TIMESTAMP_AFTER_MAX_MS = TABLE
             .key("message.timestamp.after.max.ms", ValueType.longs(Unit.MILLISECONDS))
             .atLeast(0).from(LogKeys.LOG_MESSAGE_TIMESTAMP_AFTER_MAX_MS).served()
@@ -108,26 +108,24 @@ public final class TopicKeys {
     public static final ConfigKey<Long> MIN_COMPACTION_LAG_MS = TABLE
             .key("min.compaction.lag.ms", ValueType.longs(Unit.MILLISECONDS))
             .atLeast(0).from(CompactionKeys.LOG_CLEANER_MIN_COMPACTION_LAG_MS).served()
-            .doc("A record stays uncompacted for at least so long.");
+            .doc("The minimum time for which a record stays uncompacted.");
     public static final ConfigKey<Optional<Integer>> MIN_INSYNC_REPLICAS = TABLE
             .key("min.insync.replicas", ValueType.integers(Unit.NONE).optional())
             .atLeast(1).from(ReplicationKeys.MIN_INSYNC_REPLICAS).served()
             .changedFrom("1",
-                    "With 1, an acknowledged record may be on one disk only; with half (2 of 3), the "
-                            + "death of a broker neither loses records nor stops writers.")
-            .doc("How many replicas must have a record before a writer with acks=all hears that it is "
-                    + "safe.");
+                    "With 1, an acknowledged record may be on one disk only; with half (2 of 3), the failure"
+                            + " of a broker neither loses records nor stops producers.")
+            .doc("How many replicas must have a record before a write with acks=all is acknowledged.");
     public static final ConfigKey<Boolean> PREALLOCATE = TABLE.key("preallocate", ValueType.FLAG)
             .from(LogKeys.LOG_PREALLOCATE)
-            .doc("Whether a new segment's file is made at its full size at once.");
+            .doc("Whether the file of a new segment is preallocated.");
     public static final ConfigKey<Long> REMOTE_COPY_LAG_BYTES = TABLE.bytes("remote.copy.lag.bytes", 0L)
             .atLeast(-1).served()
-            .doc("A closed segment is uploaded once so many newer bytes are on disk; -1 means as many as "
-                    + "stay on disk (Kafka 4.4).");
+            .doc("A closed segment is uploaded once this many newer bytes are on disk; -1 means as many"
+                    + " as stay on disk (Kafka 4.4).");
     public static final ConfigKey<Long> REMOTE_COPY_LAG_MS = TABLE.ms("remote.copy.lag.ms", 0L).atLeast(-1)
             .served()
-            .doc("A closed segment is uploaded once it is so old; -1 means as old as stays on disk (Kafka "
-                    + "4.4).");
+            .doc("A closed segment is uploaded at this age; -1 means the local retention time (Kafka 4.4).");
     public static final ConfigKey<Boolean> REMOTE_LOG_COPY_DISABLE = TABLE
             .flag("remote.log.copy.disable", false)
             .served()
@@ -146,31 +144,29 @@ public final class TopicKeys {
     public static final ConfigKey<Long> RETENTION_MS = TABLE
             .key("retention.ms", ValueType.longs(Unit.MILLISECONDS))
             .atLeast(-1).from(LogKeys.LOG_RETENTION_MS).served()
-            .doc("Segments whose newest record is older than this are deleted; -1 keeps them for ever.");
+            .doc("Segments whose newest record is older than this are deleted; -1 means no limit.");
     public static final ConfigKey<Integer> SEGMENT_BYTES = TABLE
             .key("segment.bytes", ValueType.integers(Unit.BYTES))
             .atLeast(1_048_576).from(LogKeys.LOG_SEGMENT_BYTES).served()
-            .doc("A segment is closed, and the next one begun, before it would grow beyond this.");
+            .doc("The maximum size of a segment; a new one is rolled before it is exceeded.");
     public static final ConfigKey<Integer> SEGMENT_INDEX_BYTES = TABLE
             .key("segment.index.bytes", ValueType.integers(Unit.BYTES))
             .atLeast(4).from(LogKeys.LOG_INDEX_SIZE_MAX_BYTES).served()
-            .doc("The largest size of an index; a segment whose index is full is closed.");
+            .doc("The maximum size of an index; a segment whose index is full is rolled.");
     public static final ConfigKey<Long> SEGMENT_JITTER_MS = TABLE
             .key("segment.jitter.ms", ValueType.longs(Unit.MILLISECONDS))
             .atLeast(0).from(LogKeys.LOG_ROLL_JITTER_MS).served()
-            .doc("Segments are closed by age up to this much earlier, at random, so that not all "
-                    + "partitions do it at once.");
+            .doc("The maximum random jitter that is subtracted from the roll time, so that not all"
+                    + " partitions roll at once.");
     public static final ConfigKey<Long> SEGMENT_MS = TABLE
             .key("segment.ms", ValueType.longs(Unit.MILLISECONDS))
             .atLeast(1).from(LogKeys.LOG_ROLL_MS).served()
-            .doc("A segment is closed at this age even when it is not full, so that retention can remove "
-                    + "it.");
+            .doc("A segment is rolled at this age even if it is not full, so that retention can remove it.");
     public static final ConfigKey<Boolean> UNCLEAN_LEADER_ELECTION_ENABLE = TABLE
             .key("unclean.leader.election.enable", ValueType.FLAG)
             .from(ReplicationKeys.UNCLEAN_LEADER_ELECTION_ENABLE)
             .served()
-            .doc("Whether a replica that may lack acknowledged records is made leader when no other is "
-                    + "left.");
+            .doc("Whether a replica that may lack acknowledged records is elected leader when no other is left.");
 
     private static final List<ConfigKey<?>> SORTED = TABLE.keys().stream()
             .sorted(Comparator.comparing(ConfigKey::name)).toList();

@@ -8,19 +8,19 @@ public final class TransactionKeys {
             .count("transaction.state.log.num.partitions", 50)
             .atLeast(1)
             .served()
-            .doc("How many partitions the topic of transactions has. Not to be changed once it exists.");
+            .doc("The number of partitions of the transaction state topic. Do not change it once the topic exists.");
     public static final ConfigKey<Integer> TRANSACTION_STATE_LOG_REPLICATION_FACTOR = TABLE
             .key("transaction.state.log.replication.factor", ValueType.shorts())
             .defaultsTo(3, "3, or as many as there are brokers").atLeast(1)
             .changedFrom("3, and no transaction works on fewer brokers",
                     "Transactions work on a cluster of one or two brokers as well.")
-            .served().doc("How many replicas that topic gets.");
+            .served().doc("The replication factor of that topic.");
     public static final ConfigKey<Integer> TRANSACTION_STATE_LOG_MIN_ISR = TABLE
             .count("transaction.state.log.min.isr", 2)
             .defaultsTo(2, "2, or half of that topic's replicas rounded up if that is less").atLeast(1)
             .changedFrom("2, and no transaction works with fewer",
                     "Transactions work on a cluster of one or two brokers as well.")
-            .served().doc("How many of them must have a change before it counts.");
+            .served().doc("The minimum number of in-sync replicas of that topic.");
     public static final ConfigKey<Integer> TRANSACTION_STATE_LOG_SEGMENT_BYTES = TABLE
             .bytes("transaction.state.log.segment.bytes", 104_857_600)
             .atLeast(1).served().doc("The size of a segment of that topic.");
@@ -29,22 +29,22 @@ public final class TransactionKeys {
             .atLeast(1).served().doc("How many bytes are read at once when transactions are loaded.");
     public static final ConfigKey<Integer> TRANSACTIONAL_ID_EXPIRATION_MS = TABLE
             .ms("transactional.id.expiration.ms", 604_800_000)
-            .atLeast(1).served().doc("How long a transactional id that is not used is remembered.");
+            .atLeast(1).served().doc("How long an unused transactional id is retained.");
     public static final ConfigKey<Integer> TRANSACTION_MAX_TIMEOUT_MS = TABLE
             .ms("transaction.max.timeout.ms", 900_000)
-            .atLeast(1).served().doc("The longest time that a producer may ask for to finish a transaction.");
+            .atLeast(1).served().doc("The maximum transaction timeout that a producer may request.");
     public static final ConfigKey<Integer> TRANSACTION_ABORT_TIMED_OUT_TRANSACTION_CLEANUP_INTERVAL_MS = TABLE
             .ms("transaction.abort.timed.out.transaction.cleanup.interval.ms", 10_000)
-            .atLeast(1).served().doc("How often transactions that took too long are looked for and aborted.");
+            .atLeast(1).served().doc("How often transactions that have timed out are aborted.");
     public static final ConfigKey<Integer> TRANSACTION_REMOVE_EXPIRED_TRANSACTION_CLEANUP_INTERVAL_MS = TABLE
             .ms("transaction.remove.expired.transaction.cleanup.interval.ms", 3_600_000)
-            .atLeast(1).served().doc("How often transactional ids that may go are looked for.");
+            .atLeast(1).served().doc("How often expired transactional ids are removed.");
     public static final ConfigKey<Boolean> TRANSACTION_PARTITION_VERIFICATION_ENABLE = TABLE
             .flag("transaction.partition.verification.enable", true)
             .dynamic()
             .served()
-            .doc("Whether a leader asks the coordinator that a transaction is open before it takes its "
-                    + "records.");
+            .doc("Whether a leader verifies with the coordinator that a transaction is open before it"
+                    + " appends its records.");
     public static final ConfigKey<Boolean> TRANSACTION_TWO_PHASE_COMMIT_ENABLE = TABLE
             .flag("transaction.two.phase.commit.enable", false)
             .doc("Whether a producer may leave a transaction open for an outside coordinator to decide "
@@ -52,11 +52,12 @@ public final class TransactionKeys {
     public static final ConfigKey<Integer> ADD_PARTITIONS_TO_TXN_RETRY_BACKOFF_MS = TABLE
             .ms("add.partitions.to.txn.retry.backoff.ms", 20)
             .atLeast(1).served()
-            .doc("The longest pause before a leader asks the coordinator again whether the producer's last "
-                    + "transaction is over.");
+            .doc("The maximum backoff before a leader checks again with the coordinator whether the"
+                    + " producer's previous transaction is complete.");
     public static final ConfigKey<Integer> ADD_PARTITIONS_TO_TXN_RETRY_BACKOFF_MAX_MS = TABLE
             .ms("add.partitions.to.txn.retry.backoff.max.ms", 100)
-            .atLeast(0).served().doc("For how long a leader goes on asking before the client has to.");
+            .atLeast(0).served()
+            .doc("How long a leader retries that before it returns the error to the client.");
 
     private TransactionKeys() {}
 }

@@ -10,7 +10,7 @@ public final class UnsupportedKeyReasons {
     private static final Map<String, String> REASONS = new TreeMap<>();
 
     static {
-        put("Kafka itself gave it up with version 4", """
+        put("Kafka removed it in version 4", """
                 auto.include.jmx.reporter broker.id.generation.enable control.plane.listener.name
                 controlled.shutdown.max.retries controlled.shutdown.retry.backoff.ms
                 delegation.token.master.key inter.broker.protocol.version log.message.downconversion.enable
@@ -50,7 +50,7 @@ public final class UnsupportedKeyReasons {
         put("it names a security class, and any but Kafka's default stops the start", """
                 sasl.client.callback.handler.class sasl.oauthbearer.jwt.retriever.class
                 sasl.oauthbearer.jwt.validator.class security.providers ssl.engine.factory.class""");
-        put("Kerberos is not served", """
+        put("Kerberos is not supported", """
                 sasl.kerberos.kinit.cmd sasl.kerberos.min.time.before.relogin
                 sasl.kerberos.principal.to.local.rules sasl.kerberos.service.name
                 sasl.kerberos.ticket.renew.jitter sasl.kerberos.ticket.renew.window.factor""");

@@ -42,7 +42,7 @@ public record AccessImage(TreePMap<ScramKey, ScramCredentialChanged> scram,
     AccessImage removed(ScramKey key, ScramCredentialRemoved event) {
         if (!scram.containsKey(key))
             throw new ContradictingRecord(
-                    "the SCRAM credential of " + event.getUser() + " was removed, but there is none");
+                    "the SCRAM credential of " + event.getUser() + " was removed, but does not exist");
         return new AccessImage(scram.minus(key), aclsById, tokens);
     }
 
@@ -51,14 +51,14 @@ public record AccessImage(TreePMap<ScramKey, ScramCredentialChanged> scram,
         if (id.equals(Uuid.ZERO_UUID) || event.getPrincipal().isEmpty() || event.getHost().isEmpty())
             throw new IllegalArgumentException("access rule " + id + " is not complete");
         if (aclsById.containsKey(id))
-            throw new ContradictingRecord("access rule " + id + " was added, but it is there already");
+            throw new ContradictingRecord("access rule " + id + " was added, but already exists");
         return new AccessImage(scram, aclsById.plus(id, event), tokens);
     }
 
     AccessImage removed(AclRemoved event) {
         Uuid id = UuidValues.toUuid(event.getId());
         if (!aclsById.containsKey(id))
-            throw new ContradictingRecord("access rule " + id + " was removed, but it is not there");
+            throw new ContradictingRecord("access rule " + id + " was removed, but does not exist");
         return new AccessImage(scram, aclsById.minus(id), tokens);
     }
 
@@ -71,7 +71,7 @@ public record AccessImage(TreePMap<ScramKey, ScramCredentialChanged> scram,
     AccessImage removed(DelegationTokenRemoved event) {
         if (!tokens.containsKey(event.getTokenId()))
             throw new ContradictingRecord(
-                    "delegation token " + event.getTokenId() + " was removed, but it is not there");
+                    "delegation token " + event.getTokenId() + " was removed, but does not exist");
         return new AccessImage(scram, aclsById, tokens.minus(event.getTokenId()));
     }
 

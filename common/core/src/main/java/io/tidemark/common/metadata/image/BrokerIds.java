@@ -55,7 +55,7 @@ public final class BrokerIds {
             for (int j = 0; j < i; j++) {
                 if (ids[j] == ids[i])
                     throw new IllegalArgumentException(
-                            "broker " + ids[i] + " is twice in " + Arrays.toString(ids));
+                            "broker " + ids[i] + " appears twice in " + Arrays.toString(ids));
             }
         }
         return new BrokerIds(ids);

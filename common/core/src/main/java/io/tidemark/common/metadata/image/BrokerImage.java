@@ -36,7 +36,7 @@ public record BrokerImage(BrokerRegistered registration) {
                 id, "it has more than " + MAX_PARTS + " listeners, log directories or features");
         Set<String> names = new HashSet<>();
         for (Listener listener : registration.getListenersList())
-            require(names.add(listener.getName()), id, "listener " + listener.getName() + " is there twice");
+            require(names.add(listener.getName()), id, "listener " + listener.getName() + " appears twice");
         for (SupportedFeature each : registration.getFeaturesList())
             require(each.getMinLevel() <= each.getMaxLevel(), id,
                     "its lowest level of " + each.getName() + " is above its highest");

@@ -21,7 +21,7 @@ public final class ImageReader {
      */
     public void accept(MetadataRecord record) throws MalformedSnapshot {
         if (ended)
-            throw new MalformedSnapshot("a snapshot goes on behind its footer", null);
+            throw new MalformedSnapshot("a snapshot continues after its footer", null);
         ImageReplay current = replay;
         if (current == null)
             begin(record);
@@ -38,7 +38,7 @@ public final class ImageReader {
      */
     public ClusterImage finish() throws MalformedSnapshot {
         if (replay == null || !ended)
-            throw new MalformedSnapshot("a snapshot is cut short after " + records + " records", null);
+            throw new MalformedSnapshot("a snapshot is truncated after " + records + " records", null);
         ClusterImage image = replay.finish(header.getEndOffset()).after();
         if (image.epoch() != header.getEpoch())
             throw new MalformedSnapshot("the records of a snapshot are of epoch %d, its header is of epoch %d"

@@ -91,7 +91,7 @@ public final class PartitionImage {
     private void check(boolean holds, String otherwise) {
         if (!holds)
             throw new IllegalArgumentException(
-                    "a partition is not possible, since " + otherwise + ": " + this);
+                    "invalid partition: " + otherwise + ": " + this);
     }
 
     /** The brokers that have a replica, the preferred leader first. */

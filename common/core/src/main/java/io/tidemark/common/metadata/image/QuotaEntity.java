@@ -37,7 +37,7 @@ public record QuotaEntity(List<Part> parts) implements Comparable<QuotaEntity> {
     public QuotaEntity {
         parts = List.copyOf(parts);
         if (parts.isEmpty())
-            throw new IllegalArgumentException("a client quota is for nobody");
+            throw new IllegalArgumentException("a client quota has no entity");
         for (int i = 1; i < parts.size(); i++) {
             if (parts.get(i - 1).type().compareTo(parts.get(i).type()) >= 0)
                 throw new IllegalArgumentException(

@@ -21,7 +21,7 @@ public record UnknownRecords(PVector<MetadataRecord> records, long bytes) {
         if (bytes > MAX_BYTES)
             throw new IllegalArgumentException(
                     "more than " + MAX_BYTES
-                            + " bytes of records are of kinds that this version does not know");
+                            + " bytes of records of types that this version does not support");
     }
 
     UnknownRecords plus(MetadataRecord record) {

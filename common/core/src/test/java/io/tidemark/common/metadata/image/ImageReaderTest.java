@@ -56,7 +56,7 @@ class ImageReaderTest {
     void oneThatGoesOnBehindItsFooterIsRefused() {
         List<MetadataRecord> more = new ArrayList<>(written);
         more.add(Events.barrier(1000));
-        refused(more, "behind its footer");
+        refused(more, "after its footer");
     }
 
     @Test

@@ -73,7 +73,7 @@ public final class AlterUserScramCredentials
 
     private static Optional<Refusal> refuse(ClusterImage image, String name, UserChanges wanted) {
         if (name.isEmpty())
-            return refused(Errors.UNACCEPTABLE_CREDENTIAL, "A user has a name.");
+            return refused(Errors.UNACCEPTABLE_CREDENTIAL, "The user name must not be empty.");
         Set<ScramMechanism> seen = EnumSet.noneOf(ScramMechanism.class);
         for (ScramCredentialDeletion each : wanted.deletions()) {
             ScramMechanism mechanism = ScramMechanism.fromType(each.mechanism());
@@ -96,9 +96,9 @@ public final class AlterUserScramCredentials
     private static Optional<Refusal> refuse(ScramMechanism mechanism, Set<ScramMechanism> seen) {
         if (mechanism == ScramMechanism.UNKNOWN)
             return refused(Errors.UNSUPPORTED_SASL_MECHANISM,
-                    "There are SCRAM-SHA-256 and SCRAM-SHA-512, and no other mechanism.");
+                    "The mechanism must be SCRAM-SHA-256 or SCRAM-SHA-512.");
         return seen.add(mechanism) ? Optional.empty()
-                : refused(Errors.DUPLICATE_RESOURCE, "A credential may be in a request only once.");
+                : refused(Errors.DUPLICATE_RESOURCE, "The same credential is in the request more than once.");
     }
 
     private static Optional<Refusal> refuse(ScramCredentialUpsertion wanted) {
@@ -106,8 +106,9 @@ public final class AlterUserScramCredentials
         if (badName.isPresent())
             return refused(Errors.UNACCEPTABLE_CREDENTIAL, badName.get());
         if (wanted.iterations() < MIN_ITERATIONS || wanted.iterations() > MAX_ITERATIONS)
-            return refused(Errors.UNACCEPTABLE_CREDENTIAL, "A password is hashed " + MIN_ITERATIONS + " to "
-                    + MAX_ITERATIONS + " times.");
+            return refused(Errors.UNACCEPTABLE_CREDENTIAL,
+                    "The number of iterations must be from " + MIN_ITERATIONS + " to "
+                            + MAX_ITERATIONS + ".");
         return isSecret(wanted.salt()) && isSecret(wanted.saltedPassword()) ? Optional.empty()
                 : refused(Errors.UNACCEPTABLE_CREDENTIAL, "Salt and salted password have 1 to "
                         + MAX_SECRET_BYTES + " bytes.");

@@ -83,19 +83,22 @@ public final class CreateAcls implements Decision<CreateAclsRequestData, CreateA
         AclPermissionType permission = AclPermissionType.fromCode(creation.permissionType());
         if (type == ResourceType.UNKNOWN || type == ResourceType.ANY)
             return refused(
-                    "A rule is about one type of resource, which " + creation.resourceType() + " is not.");
+                    "An ACL must have a specific resource type, which " + creation.resourceType()
+                            + " is not.");
         if (pattern != PatternType.LITERAL && pattern != PatternType.PREFIXED)
-            return refused("A rule names a resource, or how the names of some begin.");
+            return refused("The pattern type of an ACL must be LITERAL or PREFIXED.");
         if (operation == AclOperation.UNKNOWN || operation == AclOperation.ANY)
-            return refused("A rule is about one operation, or all; " + creation.operation() + " is neither.");
+            return refused(
+                    "An ACL must have one operation, or ALL; " + creation.operation() + " is neither.");
         if (permission != AclPermissionType.ALLOW && permission != AclPermissionType.DENY)
-            return refused("A rule allows or denies.");
+            return refused("The permission type of an ACL must be ALLOW or DENY.");
         if (creation.resourceName().isEmpty())
-            return refused("A rule needs the name of a resource.");
+            return refused("The resource name of an ACL must not be empty.");
         if (type == ResourceType.CLUSTER && !creation.resourceName().equals(Resource.CLUSTER_NAME))
-            return refused("The cluster is called " + Resource.CLUSTER_NAME + " in rules.");
+            return refused(
+                    "The name of the cluster resource must be " + Resource.CLUSTER_NAME + " in rules.");
         if (creation.principal().indexOf(':') < 1 || creation.host().isEmpty())
-            return refused("A rule is for a principal, such as User:alice, and a host, or * for all hosts.");
+            return refused("An ACL needs a principal, such as User:alice, and a host, or * for all hosts.");
         return AclValidation.refusal(StandardAcl.of(creation)).flatMap(CreateAcls::refused);
     }
 

@@ -47,7 +47,7 @@ public final class DeleteAcls implements Decision<DeleteAclsRequestData, DeleteA
             DeleteAclsFilterResult result = response.filterResults().size() < MAX_FILTERS
                     ? delete(image, filter, removed, batch)
                     : refused(new Refusal(Errors.POLICY_VIOLATION, "One request may have " + MAX_FILTERS
-                            + " filters at most: send the others in another one."));
+                            + " filters at most: send the rest in another request."));
             response.filterResults().add(result);
         }
         return new ControllerResult<>(batch.records(), response);
@@ -58,7 +58,7 @@ public final class DeleteAcls implements Decision<DeleteAclsRequestData, DeleteA
         AclBindingFilter filter = filter(wanted);
         if (filter.isUnknown())
             return refused(new Refusal(Errors.INVALID_REQUEST,
-                    "The filter has a type, operation or permission that is not known."));
+                    "The filter has an unknown type, operation or permission."));
         DeleteAclsFilterResult result = new DeleteAclsFilterResult();
         List<MetadataRecord> records = new ArrayList<>();
         for (AclAdded event : image.access().acls()) {

@@ -40,7 +40,7 @@ sealed interface AlteredKey {
         Optional<ConfigKey<?>> key = keys.find(operation.key());
         String was = now.value(operation.key());
         if (operation.type() == null)
-            return refused(Errors.INVALID_REQUEST, "An operation of that number is not known.");
+            return refused(Errors.INVALID_REQUEST, "Unknown config operation.");
         return switch (operation.type()) {
             case DELETE ->
                 was == null && key.isEmpty() ? unknown(keys, operation) : new To(null, was != null);
@@ -55,7 +55,7 @@ sealed interface AlteredKey {
             @Nullable String was, TopicDefaults defaults) {
         if (key.type().kafkaType() != KafkaType.LIST)
             return refused(Errors.INVALID_CONFIG,
-                    key + " is not a list: it can be set, but nothing can be added to it or taken from it.");
+                    key + " is not a list: it supports SET and DELETE, but not APPEND or SUBTRACT.");
         if (operation.value() == null)
             return changed(keys, key, operation, was, null);
         return changed(keys, key, operation, was, DynamicConfigKeys.changedList(

@@ -62,7 +62,7 @@ final class ConfigAlteration {
             refusals.add(switch (targets.get(i)) {
                 case ConfigTarget.Missing(Refusal why) -> Optional.of(why);
                 case ConfigTarget.Found found when times.getOrDefault(found, 0) > 1 ->
-                    refused(Errors.INVALID_REQUEST, "A resource may be there only once.");
+                    refused(Errors.INVALID_REQUEST, "The same resource is in the request more than once.");
                 case ConfigTarget.Found found -> alter(found,
                         resources.get(i).operations().apply(image.configs().of(found.resource())));
             });
@@ -88,7 +88,7 @@ final class ConfigAlteration {
             ConfigOperation operation = StaticMinInsyncReplicas.replaceDeletion(resource, wanted,
                     context.config());
             if (!seen.add(operation.key()))
-                return refused(Errors.INVALID_REQUEST, "A key is there more than once.");
+                return refused(Errors.INVALID_REQUEST, "The same key is in the request more than once.");
             switch (AlteredKey.of(target.keys(), now, operation, topicConfigs.defaults())) {
                 case AlteredKey.Refused(Refusal refusal) -> {
                     return Optional.of(refusal);
@@ -133,8 +133,8 @@ final class ConfigAlteration {
                 .findFirst()
                 .flatMap(entry -> refused(Errors.INVALID_CONFIG, entry.getKey()
                         + (ReplicationKeys.isForElections(entry.getKey())
-                                ? " cannot be set for one broker, since all who may lead a partition must agree on it:"
-                                        + " set it for all brokers, or for a topic."
+                                ? " cannot be set for one broker, since all possible leaders of a partition must agree on"
+                                        + " it: set it for all brokers, or for a topic."
                                 : " cannot be set for one broker, since the controllers use it: set it for all"
                                         + " brokers.")));
     }

@@ -34,18 +34,18 @@ sealed interface ConfigTarget {
             case CLIENT_METRICS ->
                 named(ConfigResourceType.CLIENT_METRICS, DynamicConfigKeys.CLIENT_METRICS, name);
             case BROKER_LOGGER -> missing(Errors.INVALID_REQUEST,
-                    "The levels of a broker's loggers are changed by that broker itself.");
-            case UNKNOWN -> missing(Errors.INVALID_REQUEST, "There are no configs of the type " + type + ".");
+                    "Logger levels must be sent to the broker itself.");
+            case UNKNOWN -> missing(Errors.INVALID_REQUEST, "Unsupported config resource type " + type + ".");
         };
     }
 
     private static ConfigTarget topic(ClusterImage image, String name) {
         if (name.isEmpty())
-            return missing(Errors.INVALID_REQUEST, "A topic's configs need the topic's name.");
+            return missing(Errors.INVALID_REQUEST, "The topic name must not be empty.");
         if (!Topic.isValid(name))
-            return missing(Errors.INVALID_TOPIC_EXCEPTION, "No topic can have that name.");
+            return missing(Errors.INVALID_TOPIC_EXCEPTION, "Invalid topic name.");
         if (image.topics().topic(name) == null)
-            return missing(Errors.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic of that name.");
+            return missing(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The topic does not exist.");
         return new Found(ConfigResource.topic(name), DynamicConfigKeys.TOPIC);
     }
 
@@ -53,8 +53,7 @@ sealed interface ConfigTarget {
         Optional<Integer> id = id(name);
         if (id.isEmpty())
             return missing(Errors.INVALID_REQUEST,
-                    "A broker is named by its id, a whole number that is not negative; no name means all"
-                            + " brokers.");
+                    "The name of a broker resource must be a non-negative broker id, or empty for all brokers.");
         if (image.brokers().broker(id.get()) == null)
             return missing(Errors.BROKER_ID_NOT_REGISTERED, "No broker is registered with the id " + id.get()
                     + ".");

@@ -45,7 +45,7 @@ public final class UpdateFeatures implements Decision<UpdateFeaturesRequestData,
         Set<String> seen = new HashSet<>();
         for (FeatureUpdateKey update : request.featureUpdates()) {
             Optional<Refusal> refusal = seen.add(update.feature()) ? refuse(image, update)
-                    : refused(Errors.INVALID_REQUEST, "A feature may be in a request only once.");
+                    : refused(Errors.INVALID_REQUEST, "The same feature is in the request more than once.");
             if (refusal.isPresent())
                 return refusedAll(refusal.get());
             if (update.maxVersionLevel() != image.features().level(update.feature()))
@@ -75,15 +75,15 @@ public final class UpdateFeatures implements Decision<UpdateFeaturesRequestData,
         UpgradeType type = update.allowDowngrade() ? UpgradeType.SAFE_DOWNGRADE
                 : UpgradeType.fromCode(update.upgradeType());
         if (type == UpgradeType.UNKNOWN)
-            return refused(Errors.INVALID_REQUEST, "The kind of the update of a feature is not known.");
+            return refused(Errors.INVALID_REQUEST, "Unknown feature upgrade type.");
         if (level == now)
             return Optional.empty();
         if (level < 0)
-            return cannot(name, level, "a level is not negative");
+            return cannot(name, level, "a level must not be negative");
         if (level < now && type == UpgradeType.UPGRADE)
-            return cannot(name, level, "it is at level " + now + ", and a downgrade was not asked for");
+            return cannot(name, level, "it is at level " + now + ", and no downgrade was requested");
         if (level > now && type != UpgradeType.UPGRADE)
-            return cannot(name, level, "it is at level " + now + ", and only a downgrade was asked for");
+            return cannot(name, level, "it is at level " + now + ", and only a downgrade was requested");
         if (level < now && name.equals(KnownFeatures.METADATA_VERSION))
             return cannot(name, level, "records of level " + now + " may be in the log");
         return level == 0 ? Optional.empty() : refuseUnknown(image, name, level);
@@ -91,21 +91,22 @@ public final class UpdateFeatures implements Decision<UpdateFeaturesRequestData,
 
     private Optional<Refusal> refuseUnknown(ClusterImage image, String name, int level) {
         if (!KnownFeatures.isAmong(known, name, level))
-            return cannot(name, level, "the active controller does not know it");
+            return cannot(name, level, "the active controller does not support it");
         for (VoterAdded voter : image.quorum().voters().values()) {
             if (!KnownFeatures.isAmong(voter.getFeaturesList(), name, level))
-                return cannot(name, level, "controller " + voter.getVoterId() + " does not know it");
+                return cannot(name, level, "controller " + voter.getVoterId() + " does not support it");
         }
         for (BrokerImage broker : image.brokers().all()) {
             if (!broker.supports(name, level))
-                return cannot(name, level, "broker " + broker.id() + " does not know it");
+                return cannot(name, level, "broker " + broker.id() + " does not support it");
         }
         return Optional.empty();
     }
 
     private static Optional<Refusal> cannot(String name, int level, String since) {
-        return refused(Errors.INVALID_UPDATE_VERSION, "Feature " + name + " cannot go to level " + level
-                + ", since " + since + ". Nothing was changed.");
+        return refused(Errors.INVALID_UPDATE_VERSION,
+                "Feature " + name + " cannot be updated to level " + level
+                        + ", since " + since + ". Nothing was changed.");
     }
 
     private static Optional<Refusal> refused(Errors error, String why) {

@@ -71,13 +71,14 @@ public final class AlterPartitionReassignments
             PartitionImage was = topic == null ? null : image.topics().partition(topic.id(), partition);
             if (topic == null || was == null)
                 return answer(request, Errors.UNKNOWN_TOPIC_OR_PARTITION,
-                        topic == null ? "There is no topic " + name + "."
+                        topic == null ? "Unknown topic " + name + "."
                                 : "Topic " + name + " has no partition " + partition + ".");
             if (named.count() >= MAX_PARTITIONS)
-                return answer(request, Errors.POLICY_VIOLATION, "One request reassigns " + MAX_PARTITIONS
-                        + " partitions at most: ask again for the others.");
+                return answer(request, Errors.POLICY_VIOLATION, "One request may reassign " + MAX_PARTITIONS
+                        + " partitions at most: send the rest in another request.");
             if (!named.add(topic.id(), partition))
-                return answer(request, Errors.INVALID_REQUEST, "The partition is named twice.");
+                return answer(request, Errors.INVALID_REQUEST,
+                        "The same partition is in the request more than once.");
             return request.replicas() == null ? cancel(topic, was, request) : begin(topic, was, request);
         }
 
@@ -97,7 +98,7 @@ public final class AlterPartitionReassignments
             int factor = was.replicas().size() - was.removingReplicas().size();
             if (!mayChangeFactor && request.replicas().size() != factor)
                 return answer(request, Errors.INVALID_REPLICATION_FACTOR,
-                        "The replication factor would go from "
+                        "The replication factor would change from "
                                 + factor + " to " + request.replicas().size() + ".");
             return reassign(topic, was, request, BrokerIds.copyOf(request.replicas()));
         }
@@ -110,7 +111,7 @@ public final class AlterPartitionReassignments
                     return "Broker " + id + " is not registered.";
             }
             return new HashSet<>(replicas).size() < replicas.size()
-                    ? "A broker is there twice in " + replicas + "."
+                    ? "Duplicate broker in " + replicas + "."
                     : null;
         }
 

@@ -49,7 +49,7 @@ public final class ElectLeaders implements Decision<ElectLeadersRequestData, Ele
             response.replicaElectionResults().add(new ReplicaElectionResult().setTopic(topic.topic())
                     .setPartitionResult(topic.partitions().stream().map(partition -> new PartitionResult()
                             .setPartitionId(partition).setErrorCode(Errors.INVALID_REQUEST.code())
-                            .setErrorMessage("There is no election of type " + request.electionType() + "."))
+                            .setErrorMessage("Unknown election type " + request.electionType() + "."))
                             .toList()));
         return response;
     }

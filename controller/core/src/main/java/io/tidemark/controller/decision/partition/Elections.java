@@ -46,7 +46,7 @@ final class Elections {
         PartitionImage was = topic == null ? null : image.topics().partition(topic.id(), partition);
         if (topic == null || was == null)
             return result(partition, Errors.UNKNOWN_TOPIC_OR_PARTITION,
-                    topic == null ? "There is no topic " + name + "."
+                    topic == null ? "Unknown topic " + name + "."
                             : "Topic " + name + " has no partition " + partition + ".");
         return elect(topic, partition, was);
     }
@@ -65,8 +65,8 @@ final class Elections {
     private PartitionResult elect(TopicImage topic, int partition, PartitionImage was) {
         if (!isNeeded(was) || elected.contains(topic.id(), partition))
             return result(partition, Errors.ELECTION_NOT_NEEDED,
-                    type == ElectionType.PREFERRED ? "The preferred leader leads already."
-                            : "The partition has a leader.");
+                    type == ElectionType.PREFERRED ? "The preferred replica is already the leader."
+                            : "The partition already has a leader.");
         if (!isPossible(was))
             return impossible(partition, was);
         RequestedChange requested = RequestedChange.none(was);
@@ -77,8 +77,8 @@ final class Elections {
             return impossible(partition, was);
         exhausted = records.size() >= ElectLeaders.MAX_ELECTIONS;
         if (exhausted)
-            return result(partition, Errors.POLICY_VIOLATION, "One request elects "
-                    + ElectLeaders.MAX_ELECTIONS + " leaders at most: ask again for the others.");
+            return result(partition, Errors.POLICY_VIOLATION, "One request may elect "
+                    + ElectLeaders.MAX_ELECTIONS + " leaders at most: send the rest in another request.");
         elected.add(topic.id(), partition);
         records.add(change.record().get());
         return result(partition, Errors.NONE, null);
@@ -100,9 +100,9 @@ final class Elections {
         return type == ElectionType.PREFERRED
                 ? result(partition, Errors.PREFERRED_LEADER_NOT_AVAILABLE,
                         "The preferred leader, broker " + was.preferredLeader()
-                                + ", is not in sync, is damaged or on a full disk, or may not lead.")
+                                + ", is not in sync, is damaged or on a full disk, or is not eligible.")
                 : result(partition, Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE,
-                        "No replica may lead: they are fenced, shutting down, or in a log directory that failed.");
+                        "No replica is eligible: all are fenced, shutting down, or in a failed log directory.");
     }
 
     private static PartitionResult result(int partition, Errors error, @Nullable String message) {

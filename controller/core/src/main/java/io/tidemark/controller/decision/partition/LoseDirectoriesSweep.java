@@ -79,6 +79,7 @@ public final class LoseDirectoriesSweep implements Sweep {
 
     @Override
     public String toString() {
-        return "taking from broker " + brokerId + " of epoch " + brokerEpoch + " what is in " + offline;
+        return "removing the replicas of broker " + brokerId + " of epoch " + brokerEpoch
+                + " in the offline directories " + offline;
     }
 }

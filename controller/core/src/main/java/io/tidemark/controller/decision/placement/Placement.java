@@ -41,7 +41,7 @@ public sealed interface Placement {
             return new TooFewBrokers("A replication factor of " + replicationFactor
                     + " needs as many brokers, but " + there(candidates.size(), ready) + ".");
         if (ready == 0)
-            return new TooFewBrokers("At least one broker has to be ready to lead, but "
+            return new TooFewBrokers("At least one broker must be available to lead, but "
                     + there(candidates.size(), ready) + ".");
         BrokerOrder order = new BrokerOrder(candidates, randomness);
         int[] quotas = ReplicaQuotas.of(order, partitions, replicationFactor,
@@ -62,7 +62,7 @@ public sealed interface Placement {
         int others = brokers - ready;
         if (others == 0)
             return count;
-        return count + ", of which " + others + (others == 1 ? " is" : " are") + " fenced or going away";
+        return count + ", of which " + others + (others == 1 ? " is" : " are") + " fenced or shutting down";
     }
 
     private static int[] byIndex(BrokerOrder order, Map<Integer, Integer> byId) {

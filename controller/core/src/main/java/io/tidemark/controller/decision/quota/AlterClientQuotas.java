@@ -45,7 +45,7 @@ public final class AlterClientQuotas
         AlterClientQuotasResponseData response = new AlterClientQuotasResponseData();
         for (EntryData entry : request.entries()) {
             Optional<Refusal> refusal = times.getOrDefault(new HashSet<>(entry.entity()), 0) > 1
-                    ? refused("Somebody may be in a request only once.")
+                    ? refused("The same entity is in the request more than once.")
                     : alter(image, entry, batch);
             response.entries().add(answer(entry, refusal));
         }
@@ -57,17 +57,17 @@ public final class AlterClientQuotas
         Map<String, @Nullable String> names = new HashMap<>();
         for (EntityData part : entry.entity()) {
             if (names.containsKey(part.entityType()))
-                return refused("Somebody has only one " + part.entityType() + ".");
+                return refused("An entity may have only one " + part.entityType() + ".");
             if (part.entityName() != null && part.entityName().isEmpty())
                 return refused(
-                        "A " + part.entityType() + " has a name that is not empty, or none for the default.");
+                        "A " + part.entityType() + " must have a non-empty name, or none for the default.");
             names.put(part.entityType(), part.entityName());
         }
         Optional<QuotaKeys> keys = keys(names);
         if (keys.isEmpty())
             return refused(
-                    "A quota is for a user, a client-id, a user with a client-id, or an ip, which is an"
-                            + " address in digits.");
+                    "A quota entity must be a user, a client-id, a user with a client-id, or an ip with a"
+                            + " numeric address.");
         return alter(image, entity(names), keys.get(), entry.ops(), batch);
     }
 
@@ -94,7 +94,7 @@ public final class AlterClientQuotas
         Set<String> seen = new HashSet<>();
         for (OpData operation : operations) {
             if (!seen.add(operation.key()))
-                return refused("A limit may be there only once.");
+                return refused("The same quota key is in the request more than once.");
             OptionalDouble now = image.quotas().limit(entity, operation.key());
             Optional<String> problem = operation.remove() ? Optional.empty()
                     : keys.problem(operation.key(), operation.value());

@@ -30,12 +30,12 @@ enum QuotaKeys {
     Optional<String> problem(String key, double value) {
         Numbers numbers = keys.get(key);
         if (numbers == null)
-            return Optional.of("There is no such limit; there are "
+            return Optional.of("Unknown quota key; the valid keys are "
                     + String.join(", ", keys.keySet().stream().sorted().toList()) + ".");
         if (!Double.isFinite(value) || value <= 0)
-            return Optional.of("The limit " + key + " has to be a number above 0; to lift it, remove it.");
+            return Optional.of("The limit " + key + " must be greater than 0; to lift the quota, remove it.");
         boolean isWhole = Math.abs(Math.rint(value) - value) <= EPSILON;
         return numbers == Numbers.ANY || isWhole ? Optional.empty()
-                : Optional.of("The limit " + key + " has to be a whole number.");
+                : Optional.of("The limit " + key + " must be an integer.");
     }
 }

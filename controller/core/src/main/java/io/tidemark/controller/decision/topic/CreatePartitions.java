@@ -46,7 +46,8 @@ public final class CreatePartitions
                 continue;
             Optional<Refusal> refusal = times.getOrDefault(topic.name(), 0) > 1
                     ? Optional
-                            .of(new Refusal(Errors.INVALID_REQUEST, "A topic may be in a request only once."))
+                            .of(new Refusal(Errors.INVALID_REQUEST,
+                                    "The same topic is in the request more than once."))
                     : create(image, topic, context, batch);
             response.results().add(new CreatePartitionsTopicResult()
                     .setName(topic.name())
@@ -61,7 +62,7 @@ public final class CreatePartitions
             DecisionContext context, BoundedBatch batch) {
         TopicImage topic = image.topics().topic(request.name());
         if (topic == null)
-            return refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic of that name.");
+            return refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The topic does not exist.");
         if (Topic.isInternal(topic.name()))
             return refused(Errors.INVALID_TOPIC_EXCEPTION, "Partitions cannot be added to " + topic.name()
                     + ": groups and transactions are found by the number of its partitions, and would lose their"
@@ -69,7 +70,7 @@ public final class CreatePartitions
         int size = topic.partitions().size();
         if (request.count() <= size)
             return refused(Errors.INVALID_PARTITIONS, "The topic has " + size
-                    + " partitions, and can only get more, not " + request.count() + ".");
+                    + " partitions; the count can only be increased, not set to " + request.count() + ".");
         return switch (newPartitions(image, request, topic, context, batch)) {
             case NewPartitions.Refused(Refusal why) -> Optional.of(why);
             case NewPartitions.Placed placed -> context.quota().charge(placed.replicas().size())

@@ -39,7 +39,7 @@ public final class CreateTopics implements Decision<CreateTopicsRequestData, Cre
                 continue;
             TopicCreation.Outcome outcome = times.getOrDefault(topic.name(), 0) > 1
                     ? new TopicCreation.Outcome.Refused(new Refusal(Errors.INVALID_REQUEST,
-                            "A topic may be in a request only once."))
+                            "The same topic is in the request more than once."))
                     : creation.create(topic);
             response.topics().add(result(topic.name(), outcome, creation, request.validateOnly()));
         }

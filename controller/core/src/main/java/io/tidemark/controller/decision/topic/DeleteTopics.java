@@ -62,7 +62,7 @@ public final class DeleteTopics implements Decision<DeleteTopicsRequestData, Del
     private static DeletableTopicResult repeated(List<Resolved> same) {
         DeletableTopicResult result = new DeletableTopicResult().setName(null)
                 .setErrorCode(Errors.INVALID_REQUEST.code())
-                .setErrorMessage("A topic may be in a request only once, by name or by id.");
+                .setErrorMessage("The same topic is in the request more than once, by name or by id.");
         for (Resolved each : same) {
             if (each.state().name() != null)
                 result.setName(each.state().name());
@@ -102,14 +102,14 @@ public final class DeleteTopics implements Decision<DeleteTopicsRequestData, Del
         TopicImage topic = each.topic();
         if (byName == byId)
             return refused(Errors.INVALID_REQUEST, byName
-                    ? "A topic is deleted by its name or by its id, not by both."
-                    : "There is neither the name of a topic nor its id.");
+                    ? "Specify either the name or the id of a topic, not both."
+                    : "Neither a topic name nor a topic id was specified.");
         if (!context.config().get(ReplicationKeys.DELETE_TOPIC_ENABLE))
-            return refused(Errors.TOPIC_DELETION_DISABLED, "Topics cannot be deleted here: "
+            return refused(Errors.TOPIC_DELETION_DISABLED, "Topic deletion is disabled: "
                     + ReplicationKeys.DELETE_TOPIC_ENABLE + " is false.");
         if (topic == null)
-            return byName ? refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic of that name.")
-                    : refused(Errors.UNKNOWN_TOPIC_ID, "There is no topic with that id.");
+            return byName ? refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The topic does not exist.")
+                    : refused(Errors.UNKNOWN_TOPIC_ID, "No topic with this id exists.");
         Optional<Refusal> overQuota = context.quota().charge(topic.partitions().size());
         if (overQuota.isPresent())
             return overQuota;

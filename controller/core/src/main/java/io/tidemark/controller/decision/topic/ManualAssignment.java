@@ -36,7 +36,7 @@ final class ManualAssignment {
             mayLead |= context.mayLead(image, broker);
         }
         return mayLead ? Optional.empty()
-                : refused(partition, "would have no leader: all its brokers are fenced or going away");
+                : refused(partition, "would have no leader: all its brokers are fenced or shutting down");
     }
 
     /** Returns the replicas of a valid assignment. */

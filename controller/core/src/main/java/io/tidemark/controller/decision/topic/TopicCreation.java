@@ -137,7 +137,7 @@ final class TopicCreation {
                             + " remote.storage.enable; 'tidemark tier restore' sets it.");
         return ids.isFree(restored.get().topicId()) ? Optional.empty()
                 : refused(Errors.INVALID_CONFIG,
-                        "There is a topic with the id " + restored.get().topicId() + " already.");
+                        "A topic already has the id " + restored.get().topicId() + " already.");
     }
 
     private static MetadataRecord configChanged(String topic, Map<String, String> own) {
@@ -154,13 +154,14 @@ final class TopicCreation {
             return refused(Errors.INVALID_TOPIC_EXCEPTION, problem.get());
         if (name.equals(Topic.CLUSTER_METADATA_TOPIC_NAME))
             return refused(Errors.INVALID_REQUEST,
-                    "The controllers keep their log under that name, which is no topic.");
+                    "This name is reserved for the metadata log.");
         if (image.topics().topic(name) != null)
-            return refused(Errors.TOPIC_ALREADY_EXISTS, "There is a topic of that name already.");
+            return refused(Errors.TOPIC_ALREADY_EXISTS, "A topic with this name already exists.");
         return TopicNameRules.colliding(name, image.topics().names())
                 .or(() -> TopicNameRules.colliding(name, created))
-                .flatMap(other -> refused(Errors.INVALID_TOPIC_EXCEPTION, "There is the topic " + other
-                        + ", which differs in dots and underscores alone: metrics cannot tell the two apart."));
+                .flatMap(other -> refused(Errors.INVALID_TOPIC_EXCEPTION, "The name collides with the topic "
+                        + other
+                        + ", which differs only in dots and underscores: their metric names would be the same."));
     }
 
     private Optional<Refusal> refuseConfigs(CreatableTopic topic) {
@@ -197,18 +198,17 @@ final class TopicCreation {
                 : topic.replicationFactor();
         if (replicationFactor < 1)
             return notPlaced(Errors.INVALID_REPLICATION_FACTOR,
-                    "A replication factor is at least 1, or -1 for the default.");
+                    "The replication factor must be at least 1, or -1 for the default.");
         if (partitions < 1)
             return notPlaced(Errors.INVALID_PARTITIONS,
-                    "A topic has at least one partition; -1 stands for the default number.");
+                    "The number of partitions must be at least 1, or -1 for the default.");
         return NewPartitions.place(image, context, partitions, replicationFactor, TopicLoad.NONE, batch);
     }
 
     private NewPartitions assigned(CreatableTopic topic) {
         if (topic.replicationFactor() != UNSPECIFIED || topic.numPartitions() != UNSPECIFIED)
             return notPlaced(Errors.INVALID_REQUEST,
-                    "Where the replicas are assigned, the number of partitions"
-                            + " and the replication factor follow from that, and have to be -1.");
+                    "With a manual assignment, the number of partitions and the replication factor must be -1.");
         if (!batch.hasRoomFor(topic.assignments().size(), NewPartitions.LEAST_RECORD_BYTES))
             return new NewPartitions.Refused(BoundedBatch.tooLarge());
         Map<Integer, List<Integer>> byNumber = new TreeMap<>();
@@ -231,7 +231,7 @@ final class TopicCreation {
         for (Map.Entry<Integer, List<Integer>> each : byNumber.entrySet()) {
             if (each.getKey() != replicas.size())
                 return notPlaced(Errors.INVALID_REPLICA_ASSIGNMENT,
-                        "Partitions are numbered from 0 without a gap, but there is no assignment of partition "
+                        "Partitions must be numbered consecutively from 0, but there is no assignment of partition "
                                 + replicas.size() + ".");
             replicas.add(ManualAssignment.replicas(each.getValue()));
         }

@@ -16,15 +16,15 @@ final class TopicNameRules {
     /** Returns what is wrong with a name, in a sentence; empty if it is valid. */
     static Optional<String> problem(String name) {
         if (name.isEmpty())
-            return Optional.of("A topic's name may not be empty.");
+            return Optional.of("A topic name must not be empty.");
         if (name.equals(".") || name.equals(".."))
-            return Optional.of("A topic may not be called \"" + name + "\", since a directory is.");
+            return Optional.of("A topic must not be named \"" + name + "\", which is reserved.");
         if (name.length() > MAX_CHARS)
-            return Optional.of("A topic's name may have " + MAX_CHARS + " characters, but this one has "
+            return Optional.of("A topic name may have " + MAX_CHARS + " characters, but this one has "
                     + name.length() + ".");
         if (!name.chars().allMatch(TopicNameRules::isLegal))
-            return Optional.of("A topic's name may only have the letters a to z and A to Z, the digits, dots,"
-                    + " underscores and hyphens.");
+            return Optional.of(
+                    "A topic name may contain only ASCII letters, digits, dots, underscores and hyphens.");
         return Optional.empty();
     }
 

@@ -73,15 +73,15 @@ class UpdateFeaturesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "metadata.version | 4 | 1 | INVALID_UPDATE_VERSION | the active controller does not know it",
+        "metadata.version | 4 | 1 | INVALID_UPDATE_VERSION | the active controller does not support it",
         "metadata.version | 1 | 2 | INVALID_UPDATE_VERSION | records of level 2 may be in the log",
         "metadata.version | 1 | 3 | INVALID_UPDATE_VERSION | records of level 2 may be in the log",
-        "group.version | 0 | 1 | INVALID_UPDATE_VERSION | a downgrade was not asked for",
-        "group.version | 2 | 2 | INVALID_UPDATE_VERSION | only a downgrade was asked for",
-        "group.version | -1 | 2 | INVALID_UPDATE_VERSION | a level is not negative",
-        "group.version | 2 | 9 | INVALID_REQUEST | The kind of the update",
-        "only.here | 1 | 1 | INVALID_UPDATE_VERSION | broker 0 does not know it",
-        "no.such.feature | 1 | 1 | INVALID_UPDATE_VERSION | the active controller does not know it"})
+        "group.version | 0 | 1 | INVALID_UPDATE_VERSION | no downgrade was requested",
+        "group.version | 2 | 2 | INVALID_UPDATE_VERSION | only a downgrade was requested",
+        "group.version | -1 | 2 | INVALID_UPDATE_VERSION | a level must not be negative",
+        "group.version | 2 | 9 | INVALID_REQUEST | Unknown feature upgrade type",
+        "only.here | 1 | 1 | INVALID_UPDATE_VERSION | broker 0 does not support it",
+        "no.such.feature | 1 | 1 | INVALID_UPDATE_VERSION | the active controller does not support it"})
     void oneBadUpdateSpoilsAll(String name, short level, int type, Errors error, String why) {
         FeatureUpdateKey good = name.equals("group.version") ? update("metadata.version", 3, UPGRADE)
                 : update("group.version", 2, UPGRADE);
@@ -96,7 +96,7 @@ class UpdateFeaturesTest {
     @Test
     void aFencedBrokerWithoutTheLevelBlocksTheUpgrade() {
         assertThat(decide(broker(image, 5, 1), update("group.version", 2, UPGRADE)).response().errorMessage())
-                .contains("broker 5 does not know it");
+                .contains("broker 5 does not support it");
     }
 
     @Test
@@ -105,7 +105,7 @@ class UpdateFeaturesTest {
                 .setDirectoryId(UuidValue.newBuilder().setHigh(1).setLow(1))
                 .addFeatures(feature("group.version", 0, 1))).build());
         assertThat(decide(with, update("group.version", 2, UPGRADE)).response().errorMessage())
-                .contains("controller 7 does not know it");
+                .contains("controller 7 does not support it");
     }
 
     @Test

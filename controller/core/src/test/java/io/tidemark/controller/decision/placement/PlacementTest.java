@@ -147,8 +147,8 @@ class PlacementTest {
     @CsvSource(delimiter = '|', value = {
         "0 | 0 | 1 | A replication factor of 1 needs as many brokers, but there are 0.",
         "1 | 0 | 3 | A replication factor of 3 needs as many brokers, but there is 1.",
-        "3 | 1 | 5 | A replication factor of 5 needs as many brokers, but there are 3, of which 1 is fenced or going away.",
-        "3 | 3 | 2 | At least one broker has to be ready to lead, but there are 3, of which 3 are fenced or going away."})
+        "3 | 1 | 5 | A replication factor of 5 needs as many brokers, but there are 3, of which 1 is fenced or shutting down.",
+        "3 | 3 | 2 | At least one broker must be available to lead, but there are 3, of which 3 are fenced or shutting down."})
     void tooFewBrokersAreCounted(int brokers, int fenced, int replicationFactor, String why) {
         List<UsableBroker> candidates = brokers(brokers);
         for (int id = 0; id < fenced; id++)

@@ -59,7 +59,7 @@ class CreatePartitionsTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 0, -1, Integer.MIN_VALUE})
     void aTopicOnlyGrows(int count) {
-        assertRefused(decide(image, topic("a", count)), Errors.INVALID_PARTITIONS, "can only get more");
+        assertRefused(decide(image, topic("a", count)), Errors.INVALID_PARTITIONS, "can only be increased");
     }
 
     @Test
@@ -74,7 +74,7 @@ class CreatePartitionsTest {
         assertAssignment("has no replicas", topic("a", 2, List.of()));
         ClusterImage fenced = ClusterImages.fenced(image, 2, 3);
         assertRefused(decide(fenced, topic("a", 2, List.of(2, 3))), Errors.INVALID_REPLICA_ASSIGNMENT,
-                "fenced or going away");
+                "fenced or shutting down");
     }
 
     private void assertAssignment(String why, CreatePartitionsTopic topic) {

@@ -166,10 +166,10 @@ class CreateTopicsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "0 | 1 | INVALID_PARTITIONS | A topic has at least one partition; -1 stands for the default number.",
-        "-2 | 1 | INVALID_PARTITIONS | A topic has at least one partition; -1 stands for the default number.",
-        "1 | 0 | INVALID_REPLICATION_FACTOR | A replication factor is at least 1, or -1 for the default.",
-        "1 | -2 | INVALID_REPLICATION_FACTOR | A replication factor is at least 1, or -1 for the default.",
+        "0 | 1 | INVALID_PARTITIONS | The number of partitions must be at least 1, or -1 for the default.",
+        "-2 | 1 | INVALID_PARTITIONS | The number of partitions must be at least 1, or -1 for the default.",
+        "1 | 0 | INVALID_REPLICATION_FACTOR | The replication factor must be at least 1, or -1 for the default.",
+        "1 | -2 | INVALID_REPLICATION_FACTOR | The replication factor must be at least 1, or -1 for the default.",
         "1 | 4 | INVALID_REPLICATION_FACTOR | A replication factor of 4 needs as many brokers, but there are 3."})
     void sizesThatCannotBeAreRefused(int partitions, int replicationFactor, Errors error, String why) {
         assertRefused(decide(THREE, topic("t", partitions, replicationFactor)), error, why);
@@ -193,7 +193,8 @@ class CreateTopicsTest {
                 topic("a_b", 1, 1));
         assertThat(errors(controllerResult))
                 .isEqualTo(Map.of("a.b", Errors.NONE, "a_b", Errors.INVALID_TOPIC_EXCEPTION));
-        assertThat(result(controllerResult, "a_b").errorMessage()).contains("There is the topic a.b");
+        assertThat(result(controllerResult, "a_b").errorMessage())
+                .contains("The name collides with the topic a.b");
     }
 
     @ParameterizedTest
@@ -250,7 +251,7 @@ class CreateTopicsTest {
         assertThat(image.configs().of(ConfigResource.topic("t")).values())
                 .containsOnlyKeys("remote.storage.enable");
         assertRefused(tiered(image, "u", RestoredTopic.CONFIG, restored.toString()), Errors.INVALID_CONFIG,
-                "There is a topic with the id");
+                "A topic already has the id");
     }
 
     @ParameterizedTest
@@ -288,8 +289,9 @@ class CreateTopicsTest {
     @Test
     void assignmentsThatCannotBeAreRefused() {
         ClusterImage image = ClusterImages.fenced(ClusterImages.ofBrokers(4), 3);
-        assertAssignment(image, "Partitions are numbered from 0 without a gap, but there is no assignment of"
-                + " partition 1.", Map.of(0, List.of(0), 2, List.of(1)));
+        assertAssignment(image,
+                "Partitions must be numbered consecutively from 0, but there is no assignment of partition 1.",
+                Map.of(0, List.of(0), 2, List.of(1)));
         assertAssignment(image, "no assignment of partition 0", Map.of(1, List.of(0)));
         assertAssignment(image, "no assignment of partition 0", Map.of(-1, List.of(0)));
         assertAssignment(image, "The assignment of partition 0 has no replicas.", Map.of(0, List.of()));
@@ -297,8 +299,8 @@ class CreateTopicsTest {
         assertAssignment(image, "has broker 9, which is not registered", Map.of(0, List.of(1, 9)));
         assertAssignment(image, "has broker -1, which is not registered", Map.of(0, List.of(1, -1)));
         assertAssignment(image, "where the others have", Map.of(0, List.of(1, 2), 1, List.of(1)));
-        assertAssignment(image, "all its brokers are fenced or going away", Map.of(0, List.of(3)));
-        assertAssignment(ClusterImages.shuttingDown(image, 0), "all its brokers are fenced or going away",
+        assertAssignment(image, "all its brokers are fenced or shutting down", Map.of(0, List.of(3)));
+        assertAssignment(ClusterImages.shuttingDown(image, 0), "all its brokers are fenced or shutting down",
                 Map.of(0, List.of(3, 0)));
     }
 
@@ -315,9 +317,9 @@ class CreateTopicsTest {
         assertRefused(decide(THREE, twice), Errors.INVALID_REPLICA_ASSIGNMENT,
                 "Partition 0 is assigned more than once.");
         assertRefused(decide(THREE, assigned("t", Map.of(0, List.of(0))).setNumPartitions(1)),
-                Errors.INVALID_REQUEST, "have to be -1");
+                Errors.INVALID_REQUEST, "must be -1");
         assertRefused(decide(THREE, assigned("t", Map.of(0, List.of(0))).setReplicationFactor((short) 1)),
-                Errors.INVALID_REQUEST, "have to be -1");
+                Errors.INVALID_REQUEST, "must be -1");
     }
 
     @Test
@@ -340,7 +342,7 @@ class CreateTopicsTest {
     void withoutABrokerThatIsReadyNoTopicIsCreated() {
         assertRefused(decide(ClusterImages.fenced(THREE, 0, 1, 2), topic("t", 1, 1)),
                 Errors.INVALID_REPLICATION_FACTOR,
-                "At least one broker has to be ready to lead, but there are 3, of which 3 are fenced or going away.");
+                "At least one broker must be available to lead, but there are 3, of which 3 are fenced or shutting down.");
         assertRefused(decide(ClusterImage.EMPTY, topic("t", 1, 1)), Errors.INVALID_REPLICATION_FACTOR,
                 "there are 0");
     }
@@ -361,7 +363,7 @@ class CreateTopicsTest {
     @CsvSource({"10001, 1", "2147483647, 1", "2147483647, 32767", "10001, 32767"})
     void moreThanARequestMayCreateIsRefusedBeforeItIsPlaced(int partitions, int replicationFactor) {
         assertRefused(decide(THREE, topic("t", partitions, replicationFactor)), Errors.POLICY_VIOLATION,
-                "send what is beyond in another one");
+                "send the rest in another request");
         Map<Integer, List<Integer>> assignments = new HashMap<>();
         IntStream.range(0, 10_001).forEach(number -> assignments.put(number, List.of(0)));
         assertRefused(decide(THREE, assigned("t", assignments)), Errors.POLICY_VIOLATION, "10000");

@@ -23,7 +23,7 @@ class TopicNameRulesTest {
     void aNameMayHave249Characters() {
         assertThat(TopicNameRules.problem("n".repeat(249))).isEmpty();
         assertThat(TopicNameRules.problem("n".repeat(250))).contains(
-                "A topic's name may have 249 characters, but this one has 250.");
+                "A topic name may have 249 characters, but this one has 250.");
     }
 
     @ParameterizedTest

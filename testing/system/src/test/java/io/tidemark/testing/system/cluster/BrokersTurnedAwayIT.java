@@ -113,8 +113,8 @@ class BrokersTurnedAwayIT {
             first.await("the first one serves", () -> serves(first));
             try (ServerProcess second = broker("second")) {
                 assertThat(second.awaitEnd()).isEqualTo(1);
-                assertThat(second.output()).contains("Broker 7 cannot register yet",
-                        "tidemark node: Broker 7 could not register", "node.id=7 is taken");
+                assertThat(second.output()).contains("Failed to register broker 7",
+                        "tidemark node: Broker 7 failed to register", "node.id=7 is taken");
             }
             assertThat(first.terminate()).isZero();
         }

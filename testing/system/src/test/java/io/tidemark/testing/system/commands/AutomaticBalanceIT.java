@@ -91,7 +91,7 @@ class AutomaticBalanceIT {
     void fourthNodeGetsItsShareWhileTheBalanceIsSwitchedOn() throws Exception {
         assertThat(status(1)).as("it is off by default").isEmpty();
         set("auto.replica.rebalance.enable", "true", "replica.imbalance.check.interval.seconds", "10");
-        await("it finds three even nodes", () -> status(1), each -> each.contains("even shares"));
+        await("it finds three even nodes", () -> status(1), each -> each.contains("are balanced"));
         int fourth = cluster.addBroker();
         cluster.start(fourth);
         await("the new node has its share", () -> replicasOn(fourth), each -> each == SHARE);

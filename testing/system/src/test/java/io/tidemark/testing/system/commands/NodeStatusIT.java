@@ -66,7 +66,7 @@ class NodeStatusIT {
                 NodeStatusResponse last = awaitStatus(client, cluster,
                         status -> !status.getReady() && status.getUnavailableBrokersCount() == 2);
                 assertThat(last.getNotReadyBecause(0))
-                        .startsWith("No active controller has answered the node");
+                        .startsWith("No active controller has responded");
                 assertThat(last.getControllerSilentMs()).isPositive();
                 assertThat(last.getTroubledPartitionsList()).hasSize(6)
                         .allSatisfy(partition -> lacks(partition, 1, 2))

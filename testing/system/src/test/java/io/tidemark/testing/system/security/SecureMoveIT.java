@@ -37,7 +37,7 @@ class SecureMoveIT {
     private static final int PATIENCE_S = 60;
     private static final String LAUNCHER = ChosenServers.script("tidemark").toString();
     private static final String PASSWORD = "of-a-test";
-    private static final String NEW_KEYS = "New connections to the listener CLIENTS use its new keys";
+    private static final String NEW_KEYS = "Reloaded the keys of the listener CLIENTS; new connections use them";
 
     /** The lines that are the same in all steps. */
     private static final String OFFER = """

@@ -155,7 +155,7 @@ class RemoteLimitsIT {
             await("it is explained",
                     () -> cluster.run("explain", "topic", "events").out().contains("credentials"));
             Pause.ms(10_000);
-            assertThat(cluster.nodes().process(1).output()).containsOnlyOnce("The remote storage fails");
+            assertThat(cluster.nodes().process(1).output()).containsOnlyOnce("The remote storage is failing");
             assertThat(cluster.metrics(1)).contains("tidemark_remote_storage_up 0");
             assertThat(cluster.offset(PARTITION, OffsetSpec.earliestLocal())).isEqualTo(RECORDS_PER_MEGABYTE);
 
@@ -166,7 +166,7 @@ class RemoteLimitsIT {
             await("the slow store gets segments", () -> storedRecords(cluster) > 3 * RECORDS_PER_MEGABYTE);
             EVENTS.readAll(cluster, written);
             assertThat(cluster.nodes().process(1).output())
-                    .containsOnlyOnce("The remote storage works again");
+                    .containsOnlyOnce("The remote storage has recovered");
         }
     }
 

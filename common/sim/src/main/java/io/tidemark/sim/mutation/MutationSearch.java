@@ -16,11 +16,13 @@ public final class MutationSearch {
 
     private final Mutation mutation;
     private final LongConsumer simulation;
-    private int caught;
+    private final LongConsumer unchanged;
+private int caught;
 
     private MutationSearch(Mutation mutation, Path patched) throws IOException, ReflectiveOperationException {
         this.mutation = mutation;
         simulation = new MutatedProduct(mutation, patched).simulation(mutation.simulation());
+unchanged = mutation.simulation().getConstructor().newInstance();
     }
 
     /**
@@ -46,8 +48,11 @@ public final class MutationSearch {
         try {
             simulation.accept(seed);
         } catch (AssertionError found) {
-            if (caught++ == 0)
-                System.err.println(mutation + ": caught by seed " + seed + ": " + firstLine(found));
+            if (caught++ == 0) {
+// A seed that fails without the bug too would prove nothing.
+unchanged.accept(seed);
+System.err.println(mutation + ": caught by seed " + seed + ": " + firstLine(found));
+}
         }
     }
 

@@ -107,7 +107,7 @@ class ControllerSessionTest {
         assertThat(world.events)
                 .containsExactly(
                         "fatal: Broker 11 cannot register: the cluster is at level 2 of metadata.version, and it"
-                                + " knows 1 to 1.");
+                                + " supports 1 to 1.");
     }
 
     @Test

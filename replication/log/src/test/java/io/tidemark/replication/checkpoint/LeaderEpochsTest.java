@@ -155,7 +155,7 @@ class LeaderEpochsTest {
     void damageIsReportedWithItsLine(@TempDir Path directory) throws Exception {
         assertDamage(directory, "1\n0\n", 1, "version '1', not 0");
         assertDamage(directory, "0\n", 2, "no number of entries");
-        assertDamage(directory, "0\nmany\n", 2, "is no number");
+        assertDamage(directory, "0\nmany\n", 2, "is not a non-negative number");
         assertDamage(directory, "0\n2\n1 0\n", 2, "1 entries, not 2");
         assertDamage(directory, "0\n2147483647\n1 0\n", 2, "1 entries, not 2147483647");
         assertDamage(directory, "0\n1\n1 0 5\n", 3, "has 3 fields, not 2");

@@ -17,12 +17,12 @@ public final class MutationSearch {
     private final Mutation mutation;
     private final LongConsumer simulation;
     private final LongConsumer unchanged;
-private int caught;
+    private int caught;
 
     private MutationSearch(Mutation mutation, Path patched) throws IOException, ReflectiveOperationException {
         this.mutation = mutation;
         simulation = new MutatedProduct(mutation, patched).simulation(mutation.simulation());
-unchanged = mutation.simulation().getConstructor().newInstance();
+        unchanged = mutation.simulation().getConstructor().newInstance();
     }
 
     /**
@@ -49,10 +49,10 @@ unchanged = mutation.simulation().getConstructor().newInstance();
             simulation.accept(seed);
         } catch (AssertionError found) {
             if (caught++ == 0) {
-// A seed that fails without the bug too would prove nothing.
-unchanged.accept(seed);
-System.err.println(mutation + ": caught by seed " + seed + ": " + firstLine(found));
-}
+                // A seed that fails without the bug too would prove nothing.
+                unchanged.accept(seed);
+                System.err.println(mutation + ": caught by seed " + seed + ": " + firstLine(found));
+            }
         }
     }
 

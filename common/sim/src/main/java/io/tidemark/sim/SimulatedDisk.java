@@ -2,6 +2,7 @@ package io.tidemark.sim;
 
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.FileIdentity;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.sim.SimulatedNamespace.Binding;
 import io.tidemark.sim.SimulatedNamespace.Name;
@@ -39,6 +40,7 @@ public final class SimulatedDisk implements Disk {
     private final DiskFaults faults;
     private final SimulatedNamespace names = new SimulatedNamespace();
     private final Map<SimulatedFile, Lock> locks = new HashMap<>();
+    private final Map<SimulatedFile, Long> inodes = new HashMap<>();
     private Clock clock = new SimulatedClock();
     private boolean crashed;
     private int incarnation;
@@ -164,6 +166,13 @@ public final class SimulatedDisk implements Disk {
     public synchronized void setModifiedMs(Path file, long timeMs) throws IOException {
         checkFault(DiskOperation.LIST, file);
         file(file).setModifiedMs(timeMs);
+    }
+
+    @Override
+    public synchronized FileIdentity identity(Path file) throws IOException {
+        checkFault(DiskOperation.LIST, file);
+        return new FileIdentity(String.valueOf(SimulatedNamespace.absolute(file).getParent()),
+                inodes.computeIfAbsent(file(file), _ -> inodes.size() + 1L), 0);
     }
 
     @Override

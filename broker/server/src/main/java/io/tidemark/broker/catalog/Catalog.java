@@ -29,6 +29,7 @@ import org.apache.kafka.common.Uuid;
  *                                                    last one counts
  *   catalog/clusters/CLUSTERID.WRITERID              {@link CatalogHeartbeat}
  *   catalog/writers/WRITERID                         {@link WriterLease}
+ *   catalog/grants/RUNID                             an operator has allowed this process to write from a copy of disks
  *   catalog/probes/CLUSTERID.BROKERID                a broker has seen the store before it had an id
  *   catalog/identity                                 the id of the store
  * </pre>
@@ -39,6 +40,7 @@ public record Catalog(ObjectStore store) {
     private static final String OFFSETS = FOLDER + "offsets/";
     private static final String CLUSTERS = FOLDER + "clusters/";
     private static final String WRITERS = FOLDER + "writers/";
+    private static final String GRANTS = FOLDER + "grants/";
     private static final String PROBES = FOLDER + "probes/";
     private static final String IDENTITY = FOLDER + "identity";
 
@@ -47,7 +49,8 @@ public record Catalog(ObjectStore store) {
 
     private record Identity(int format, String storeId) {}
 
-    private record Probe(int format) {}
+    /** The content of an object whose name says all. */
+    private record Marker(int format) {}
 
     /** Returns the objects whose names begin with a prefix. */
     public List<StoredObject> list(String prefix) throws IOException {
@@ -164,7 +167,7 @@ public record Catalog(ObjectStore store) {
 
     /** Leaves an object by which the other brokers of a cluster can tell that they see the same store. */
     void putProbe(String clusterId, int brokerId) throws IOException {
-        put(probesOf(clusterId) + brokerId, new Probe(JsonObject.FORMAT));
+        put(probesOf(clusterId) + brokerId, new Marker(JsonObject.FORMAT));
     }
 
     /** Returns whether another broker of a cluster has left a probe. */
@@ -184,6 +187,16 @@ public record Catalog(ObjectStore store) {
     /** Reads the lease of one broker's disks. */
     public Optional<WriterLease> lease(String writerId) throws IOException {
         return readRewritable(leaseOf(writerId), WriterLease.class);
+    }
+
+    /** Allows one process to write although it runs on a copy of a broker's disks. */
+    public void grant(String runId) throws IOException {
+        put(grantOf(runId), new Marker(JsonObject.FORMAT));
+    }
+
+    /** The name of the object that {@link #grant} writes. */
+    public static String grantOf(String runId) {
+        return GRANTS + encode(runId);
     }
 
     /** Reads the leases of all clusters, by their names. */

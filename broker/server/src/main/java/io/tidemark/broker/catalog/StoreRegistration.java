@@ -12,6 +12,7 @@ import io.tidemark.replication.tier.JsonObject;
 import io.tidemark.replication.tier.ReplacedLeaderException;
 import io.tidemark.replication.tier.StoreWriter;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,7 +21,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Ties this broker's disks to one store. The disks remember the store's identity, which an empty mount point or a wrong
  * prefix lacks. The store has a {@link WriterLease} of these disks, whose generation the broker advances in each interval,
- * on its disks first. A copy of the disks therefore finds a lease that it has not written, and writes nothing.
+ * on its disks first. A copy of the disks therefore finds a lease that it has not written, and writes nothing. While the
+ * original is stopped the lease does not advance, so a broker that {@link OriginFiles} show to be a copy also needs an
+ * operator's grant.
  *
  * <p>Thread-safe. The methods that block run on I/O threads, which take turns at renewing.
  */
@@ -30,8 +33,17 @@ public final class StoreRegistration implements StoreWriter {
     /** The metadata when this process was registered in its cluster. */
     private record Start(ClusterImage image, TopicSettings settings) {}
 
+    /**
+     * Why the broker only reads.
+     *
+     * @param needsGrant whether its disks are a copy, which writes only with a {@link Catalog#grant}
+     * @param leaseRunId the process in the store's lease if no other copy of the disks has written since; else empty
+     */
+    public record Refusal(String reason, boolean needsGrant, String leaseRunId) {}
+
     private final Catalog catalog;
     private final WriterFiles files;
+    private final OriginFiles origin;
     private final MetadataCache images;
     private final Clock clock;
     private final long intervalMs;
@@ -39,7 +51,8 @@ public final class StoreRegistration implements StoreWriter {
     private volatile @Nullable Start start;
     private volatile WriterState state = WriterState.unbound(false);
     private volatile boolean isRegistered;
-    private volatile @Nullable String refusal;
+    private volatile @Nullable Refusal refusal;
+    private volatile @Nullable String evidenceOfCopy;
     private boolean isLoaded;
     private boolean hasProbed;
 
@@ -47,6 +60,7 @@ public final class StoreRegistration implements StoreWriter {
             Randomness randomness, long intervalMs) {
         this.catalog = catalog;
         this.files = files;
+        this.origin = new OriginFiles(files.disk(), files.directories());
         this.images = images;
         this.clock = clock;
         this.intervalMs = intervalMs;
@@ -66,6 +80,11 @@ public final class StoreRegistration implements StoreWriter {
     /** The id of this process in its lease and its claims. */
     public String runId() {
         return runId;
+    }
+
+    /** Why the last check has found that this broker must not write; null if it has not. */
+    public @Nullable Refusal refusal() {
+        return refusal;
     }
 
     private static boolean hasTopicWith(ConfigKey<Boolean> key, ClusterImage image, TopicSettings settings) {
@@ -105,8 +124,12 @@ public final class StoreRegistration implements StoreWriter {
 
     /** A broker that starts while no topic uses the store is free to use another one. */
     private void load() throws IOException {
-        if (!isLoaded)
+        if (!isLoaded) {
             state = files.read().orElse(state);
+            evidenceOfCopy = origin.evidenceOfCopy().orElse(null);
+            if (evidenceOfCopy == null)
+                origin.record();
+        }
         isLoaded = true;
         Start first = start;
         if (first != null && !isRegistered
@@ -122,7 +145,7 @@ public final class StoreRegistration implements StoreWriter {
     }
 
     private void renew() throws IOException {
-        Optional<WriterLease> stored = state.isBound() ? check() : Optional.empty();
+        Optional<WriterLease> stored = check();
         WriterState next = state.next(identify(), runId, stored.map(WriterLease::runId).orElse(""));
         try {
             files.write(next);
@@ -164,11 +187,37 @@ public final class StoreRegistration implements StoreWriter {
         return catalog.hasOtherProbe(images.get().clusterId(), images.brokerId());
     }
 
-    /** Returns the lease of these disks. Fails if the store is another one, or if a copy of the disks has used it. */
+    /** Returns the lease of these disks. Fails unless the broker may write. */
     private Optional<WriterLease> check() throws IOException {
+        Optional<WriterLease> lease = state.isBound() ? ownLease() : Optional.empty();
+        String evidence = evidenceOfCopy;
+        if (evidence != null)
+            requireGrant(evidence, lease.map(WriterLease::runId).orElse(""));
+        if (refusal != null)
+            LOG.info("This broker writes to the remote storage again");
+        refusal = null;
+        return lease;
+    }
+
+    private void requireGrant(String evidence, String leaseRunId) throws IOException {
+        if (!catalog.store().exists(Catalog.grantOf(runId)))
+            throw refuse(
+                    "the broker's log directories are a copy, or have moved: " + evidence
+                            + ". If the original is gone for"
+                            + " good, or the store is a copy too, run 'tidemark tier repair --take-over'",
+                    leaseRunId);
+        origin.record();
+        evidenceOfCopy = null;
+        catalog.store().delete(List.of(Catalog.grantOf(runId)));
+    }
+
+    /** Fails if the store is another one, or if a copy of the disks has used it. */
+    private Optional<WriterLease> ownLease() throws IOException {
         Optional<WriterLease> lease = catalog.lease(state.writerId());
         if (lease.isPresent() && !state.hasWritten(lease.get()))
-            refuse(lease.get());
+            throw refuse("another copy of the disks of broker " + lease.get().brokerId()
+                    + " has used the remote storage since these did. Give a trial cluster a copy of the store; if the"
+                    + " other copy is gone for good, run 'tidemark tier repair --take-over'", "");
         if (lease.isEmpty() && catalog.identity().filter(state.storeId()::equals).isEmpty())
             throw new IOException(
                     "The store at remote.log.storage.url is not the one that this broker has used (id "
@@ -176,19 +225,14 @@ public final class StoreRegistration implements StoreWriter {
                             + "): mount its file system, or correct the URL. If that store is gone for good,"
                             + " delete " + WriterFiles.NAME
                             + " in the log directories, and restart the broker.");
-        refusal = null;
         return lease;
     }
 
-    private void refuse(WriterLease other) throws ReplacedLeaderException {
-        String reason = "another copy of the disks of broker " + other.brokerId()
-                + " has used the remote storage since"
-                + " these did. Give a trial cluster a copy of the store; if the other copy is gone for good, run"
-                + " 'tidemark tier repair --take-over'";
+    private ReplacedLeaderException refuse(String reason, String leaseRunId) {
         if (refusal == null)
             LOG.error("This broker only reads from the remote storage: {}", reason);
-        refusal = reason;
-        throw new ReplacedLeaderException(reason);
+        refusal = new Refusal(reason, evidenceOfCopy != null, leaseRunId);
+        return new ReplacedLeaderException(reason);
     }
 
     private String incarnationOf(int brokerId) {
@@ -209,9 +253,9 @@ public final class StoreRegistration implements StoreWriter {
 
     @Override
     public void requireNotReplaced() throws ReplacedLeaderException {
-        String reason = refusal;
-        if (reason != null)
-            throw new ReplacedLeaderException(reason);
+        Refusal last = refusal;
+        if (last != null)
+            throw new ReplacedLeaderException(last.reason);
     }
 
     @Override

@@ -53,7 +53,7 @@ final class StatusService implements BrokerService {
         certificates = new CertificateStatus(context.tls()::expiries, context.environment().clock());
         tiers = new TierStatuses(replicas.host().shards(),
                 replicas.remoteStorage().map(RemoteStorage::health).orElse(null),
-                replicas.remoteStorage().map(each -> each.writer().runId()).orElse(""),
+                replicas.remoteStorage().map(RemoteStorage::writer).orElse(null),
                 context.environment().clock());
         scrubs = new RequestedScrubs(context.firstShard(), context.environment().clock(), replicas.host());
     }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.status;
 
+import io.tidemark.broker.catalog.StoreRegistration;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Countdown;
@@ -27,14 +28,15 @@ import org.jspecify.annotations.Nullable;
 public final class TierStatuses {
     private final List<ShardReplicas> shards;
     private final @Nullable StoreHealth health;
-    private final String runId;
+    private final @Nullable StoreRegistration writer;
     private final Clock clock;
 
-    /** @param health null on a node without remote storage, which reports only partitions that need one */
-    public TierStatuses(List<ShardReplicas> shards, @Nullable StoreHealth health, String runId, Clock clock) {
+    /** Health and writer are null on a node without remote storage, which reports only partitions that need one. */
+    public TierStatuses(List<ShardReplicas> shards, @Nullable StoreHealth health,
+            @Nullable StoreRegistration writer, Clock clock) {
         this.shards = shards;
         this.health = health;
-        this.runId = runId;
+        this.writer = writer;
         this.clock = clock;
     }
 
@@ -45,7 +47,7 @@ public final class TierStatuses {
      */
     public void addTo(NodeStatusResponse.Builder response, NodeStatusRequest request, Runnable done) {
         Outage outage = health == null ? null : health.outage();
-        RemoteStorageStatus.Builder status = RemoteStorageStatus.newBuilder().setRunId(runId);
+        RemoteStorageStatus.Builder status = describeWriter();
         if (outage != null)
             status.setProblem(outage.cause())
                     .setProblemSinceMs(
@@ -66,6 +68,17 @@ public final class TierStatuses {
                         .forEach(each -> add(each, wantsAll, found));
                 running.countDown();
             }, running::countDown);
+    }
+
+    private RemoteStorageStatus.Builder describeWriter() {
+        RemoteStorageStatus.Builder status = RemoteStorageStatus.newBuilder();
+        if (writer == null)
+            return status;
+        StoreRegistration.Refusal refusal = writer.refusal();
+        if (refusal != null)
+            status.setRefusal(refusal.reason()).setNeedsGrant(refusal.needsGrant())
+                    .setLeaseRunId(refusal.leaseRunId());
+        return status.setRunId(writer.runId());
     }
 
     private static List<TieredPartition> first(Queue<TieredPartition> found) {

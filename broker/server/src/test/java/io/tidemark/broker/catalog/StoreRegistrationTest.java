@@ -3,6 +3,7 @@ package io.tidemark.broker.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.broker.catalog.StoreRegistration.Refusal;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.Events;
@@ -12,6 +13,7 @@ import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.tier.Contents;
 import io.tidemark.replication.tier.DirectoryStore;
+import io.tidemark.replication.tier.ObjectStore.StoredObject;
 import io.tidemark.replication.tier.ReplacedLeaderException;
 import io.tidemark.replication.tier.StoreWriter.Token;
 import io.tidemark.sim.SeededRandomness;
@@ -85,9 +87,68 @@ class StoreRegistrationTest {
         return writer;
     }
 
+    /** Returns a copy that only the lease can detect, as an image of the whole machine is. */
     private WriterFiles copyOfTheDisk() throws IOException {
         files("/copy").write(files("/data").read().orElseThrow());
         return files("/copy");
+    }
+
+    private WriterFiles copyOfTheFiles() throws Exception {
+        WriterFiles copy = copyOfTheDisk();
+        OriginFilesTest.copy(disk, "/data", "/copy");
+        return copy;
+    }
+
+    @Test
+    void aCopyThatStartsWhileTheOriginalIsStoppedLeavesItTheStore() throws Exception {
+        original();
+        WriterFiles copy = copyOfTheFiles();
+        List<StoredObject> before = store.list("");
+        for (boolean hasTieredTopic : List.of(true, true, false, true)) {
+            StoreRegistration trial = start(store, copy, hasTieredTopic);
+            assertThatThrownBy(trial::verify).isInstanceOf(ReplacedLeaderException.class)
+                    .hasMessageContainingAll("/copy was /data", "--take-over");
+        }
+        assertThat(store.list("")).isEqualTo(before);
+        start(store, files("/data"), true).verify();
+    }
+
+    @Test
+    void aCopyWritesOnceItsProcessHasAGrantAndIsTheOriginalFromThenOn() throws Exception {
+        Token first = original().verify();
+        WriterFiles files = copyOfTheFiles();
+        StoreRegistration copy = start(store, files, true);
+        assertThatThrownBy(copy::verify).isInstanceOf(ReplacedLeaderException.class);
+        assertThat(copy.refusal()).returns(true, Refusal::needsGrant).returns(first.runId(),
+                Refusal::leaseRunId);
+        store.store().delete(List.of(Catalog.leaseOf(first.writerId())));
+        store.grant("another process");
+        assertThatThrownBy(copy::verify).isInstanceOf(ReplacedLeaderException.class);
+        store.grant(copy.runId());
+        assertThat(copy.verify().writerId()).isEqualTo(first.writerId());
+        assertThat(copy.refusal()).isNull();
+        assertThat(store.list(Catalog.grantOf(copy.runId()))).isEmpty();
+        start(store, files, true).verify();
+        assertThatThrownBy(start(store, files("/data"), true)::verify).hasMessageContaining("another copy");
+    }
+
+    @Test
+    void aGrantDoesNotDisplaceAnOriginalThatHasWrittenSince() throws Exception {
+        StoreRegistration original = original();
+        StoreRegistration copy = start(store, copyOfTheFiles(), true);
+        original.renewIfInUse();
+        store.grant(copy.runId());
+        assertThatThrownBy(copy::verify).hasMessageContaining("another copy");
+        assertThat(copy.refusal()).returns("", Refusal::leaseRunId);
+        assertThat(original.renewIfInUse()).isTrue();
+    }
+
+    @Test
+    void disksOfAnEarlierReleaseAreTheOriginal() throws Exception {
+        original();
+        disk.delete(Path.of("/data", OriginFiles.NAME));
+        start(store, files("/data"), true).verify();
+        assertThatThrownBy(start(store, copyOfTheFiles(), true)::verify).hasMessageContaining("are a copy");
     }
 
     @Test

@@ -51,7 +51,9 @@ final class RemoteStorageFindings {
         List<TieredPartition> affected = listed.stream().filter(each -> !store.getProblem().isEmpty()
                 || !each.getProblem().isEmpty() || each.getRefusesRecords()).toList();
         String problem = problemOf(store, affected);
-        if (!problem.isEmpty())
+        if (store.getProblem().isEmpty() && !store.getRefusal().isEmpty())
+            findings.add(readOnly(broker, store.getRefusal(), names.apply(affected)));
+        else if (!problem.isEmpty())
             findings.add(failing(broker, store, problem, affected, names.apply(affected)));
         return findings;
     }
@@ -83,6 +85,14 @@ final class RemoteStorageFindings {
                         : "Consumers of old records of %s wait, and %s stay on the disks until they are uploaded."
                                 .formatted(names.counted("partition"), Wording.bytes(pendingBytes)),
                 REMEDY).about(List.of(broker)).affecting(names);
+    }
+
+    private static HealthFinding readOnly(int broker, String reason, PartitionNames names) {
+        return new HealthFinding("remoteStorageFails", Severity.DEGRADED, Subject.broker(broker), null,
+                "Broker " + broker + " only reads from the remote storage: " + reason + ".",
+                "It uploads and deletes nothing there, and the segments that it leads stay on the disks.",
+                "Leave it so in a trial cluster that shares the store with its original.")
+                .about(List.of(broker)).affecting(names);
     }
 
     private static HealthFinding damaged(int broker, List<TieredPartition> damaged, PartitionNames names) {

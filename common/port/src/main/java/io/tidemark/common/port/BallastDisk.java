@@ -242,6 +242,11 @@ public final class BallastDisk implements Disk {
     }
 
     @Override
+    public FileIdentity identity(Path file) throws IOException {
+        return disk.identity(file);
+    }
+
+    @Override
     public boolean exists(Path path) throws IOException {
         return disk.exists(path);
     }

@@ -61,6 +61,9 @@ public interface Disk {
     /** Sets the time of a file's last modification. */
     void setModifiedMs(Path file, long timeMs) throws IOException;
 
+    /** What distinguishes a file from a copy of it. Fails when there is none. */
+    FileIdentity identity(Path file) throws IOException;
+
     /** Whether a file or a directory of this name exists; fails when the disk cannot be read. */
     boolean exists(Path path) throws IOException;
 

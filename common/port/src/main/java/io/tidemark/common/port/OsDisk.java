@@ -98,6 +98,18 @@ public final class OsDisk implements Disk {
     }
 
     @Override
+    public FileIdentity identity(Path file) throws IOException {
+        BasicFileAttributes times = Files.readAttributes(file, BasicFileAttributes.class);
+        // Where the birth time is not recorded, Java returns the time of the last modification in its place.
+        boolean hasBirth = !times.creationTime().equals(times.lastModifiedTime());
+        boolean hasInode = file.getFileSystem().supportedFileAttributeViews().contains("unix");
+        return new FileIdentity(
+                Objects.requireNonNull(file.toAbsolutePath().getParent()).toRealPath().toString(),
+                hasInode ? (Long) Files.getAttribute(file, "unix:ino") : 0,
+                hasBirth ? times.creationTime().toMillis() : 0);
+    }
+
+    @Override
     public boolean exists(Path path) throws IOException {
         try {
             return path.getFileSystem().provider().readAttributesIfExists(path,

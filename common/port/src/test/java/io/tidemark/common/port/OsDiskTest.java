@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +28,18 @@ final class OsDiskTest {
             assertThat(anotherProcessGets(lockFile)).isFalse();
         }
         assertThat(anotherProcessGets(lockFile)).isTrue();
+    }
+
+    @Test
+    void aFileKeepsItsIdentityWhenItIsRenamedOrReachedByALinkButACopyHasAnother() throws IOException {
+        Path file = Files.createFile(directory.resolve("file"));
+        OsDisk.INSTANCE.setModifiedMs(file, 1_000);
+        FileIdentity identity = OsDisk.INSTANCE.identity(file);
+        Path copy = Files.copy(file, directory.resolve("copy"), StandardCopyOption.COPY_ATTRIBUTES);
+        OsDisk.INSTANCE.rename(file, directory.resolve("renamed"));
+        Path link = Files.createSymbolicLink(directory.resolve("link"), directory);
+        assertThat(OsDisk.INSTANCE.identity(link.resolve("renamed"))).isEqualTo(identity);
+        assertThat(OsDisk.INSTANCE.identity(copy)).isNotEqualTo(identity);
     }
 
     @Test

@@ -57,7 +57,7 @@ final class RepairCommand extends StoreCommand {
             + "that is not mounted.")
     private boolean initializes;
 
-    @Option(names = "--take-over", description = "Instead, take the failing partitions back from a copy of this cluster "
+    @Option(names = "--take-over", description = "Instead, take the store over from the original or a copy of this cluster "
             + "that is gone for good. What that one has added is listed as diverged.")
     private boolean takesOver;
 
@@ -156,37 +156,58 @@ final class RepairCommand extends StoreCommand {
 
     // ---- taking over
 
-    /**
-     * A folder whose owner is a running broker of this cluster stays as it is: that was an earlier leader. The leases go
-     * last, and only if nothing was left out: without them the brokers write again.
-     */
+    /** Leases and grants go last, and only if nothing was left out: with that the brokers write again. */
     private void takeOver(ClusterClient cluster, Catalog catalog, StoredTopics stored)
             throws CommandException, IOException {
         List<RemoteStorageStatus> statuses = statuses(cluster);
         for (TieredPartition each : failing(statuses)) {
             TopicIdPartition partition = new TopicIdPartition(cluster.topic(each.getTopic()).topicId(),
                     each.getPartition(), each.getTopic());
-            Optional<WriterLease> owner = stored.runningOwnerOf(ObjectNames.folderOf(partition));
-            if (owner.isEmpty())
+            Optional<WriterLease> owner = stored.ownerOf(ObjectNames.folderOf(partition));
+            if (owner.filter(StoredTopics::isRunning).isPresent())
+                requireOwnBroker(partition, owner.get(), statuses);
+            else if (owner.filter(lease -> isUnchanged(lease, statuses)).isEmpty())
                 carryOut(partition, "take over",
                         FolderRepair.of(catalog.store(), partition).takeOver(each.getLocalStartOffset()));
-            else if (statuses.stream().noneMatch(broker -> broker.getRunId().equals(owner.get().runId())))
-                problems.add(
-                        "Left out %s: its owner, broker %d of the cluster %s, counts as running for another %s"
-                                .formatted(partition.topicPartition(), owner.get().brokerId(),
-                                        owner.get().clusterId(),
-                                        Wording.duration(
-                                                owner.get().remainingMs(SystemClock.INSTANCE.wallMs()))));
         }
         if (problems.isEmpty())
-            releaseLeases(catalog, cluster.await(cluster.admin().describeCluster().clusterId()));
+            releaseLeases(catalog, cluster.await(cluster.admin().describeCluster().clusterId()), statuses);
+        if (problems.isEmpty())
+            grant(catalog, statuses);
     }
 
-    private void releaseLeases(Catalog catalog, String clusterId) throws IOException {
+    /** A folder whose owner is a running broker of this cluster stays as it is: that was an earlier leader. */
+    private void requireOwnBroker(TopicIdPartition partition, WriterLease owner,
+            List<RemoteStorageStatus> statuses) {
+        if (statuses.stream().noneMatch(broker -> broker.getRunId().equals(owner.runId())))
+            problems.add(
+                    "Left out %s: its owner, broker %d of the cluster %s, counts as running for another %s"
+                            .formatted(partition.topicPartition(), owner.brokerId(), owner.clusterId(),
+                                    Wording.duration(owner.remainingMs(SystemClock.INSTANCE.wallMs()))));
+    }
+
+    /** Returns whether a lease is as a broker's disks left it. Then they have only moved, and nothing has diverged. */
+    private static boolean isUnchanged(WriterLease lease, List<RemoteStorageStatus> statuses) {
+        return statuses.stream().anyMatch(broker -> broker.getLeaseRunId().equals(lease.runId()));
+    }
+
+    private void grant(Catalog catalog, List<RemoteStorageStatus> statuses) throws IOException {
+        for (RemoteStorageStatus each : statuses) {
+            if (!each.getNeedsGrant())
+                continue;
+            if (!dryRun)
+                catalog.grant(each.getRunId());
+            repairs.add(new Repair(Catalog.grantOf(each.getRunId()), "grant", Optional.empty()));
+        }
+    }
+
+    private void releaseLeases(Catalog catalog, String clusterId, List<RemoteStorageStatus> statuses)
+            throws IOException {
         for (Map.Entry<String, WriterLease> each : catalog.leases(damage -> problems.add(damage.getMessage()))
                 .entrySet()) {
             WriterLease lease = each.getValue();
-            if (!lease.clusterId().equals(clusterId) || lease.remainingMs(SystemClock.INSTANCE.wallMs()) > 0)
+            if (!lease.clusterId().equals(clusterId) || StoredTopics.isRunning(lease)
+                    || isUnchanged(lease, statuses))
                 continue;
             if (!dryRun)
                 catalog.store().delete(List.of(each.getKey()));

@@ -79,11 +79,14 @@ final class StoredTopics {
         return isInCluster(topicId);
     }
 
-    /** Returns the lease of the broker that has claimed a partition's folder, if that broker still runs. */
-    Optional<WriterLease> runningOwnerOf(String folder) throws IOException {
+    /** Returns the lease of the broker that has claimed a partition's folder. */
+    Optional<WriterLease> ownerOf(String folder) throws IOException {
         Optional<Owner> owner = PartitionClaim.ownerOf(catalog.store(), folder);
-        return owner.isEmpty() ? Optional.empty() : catalog.lease(owner.get().token().writerId())
-                .filter(lease -> lease.remainingMs(SystemClock.INSTANCE.wallMs()) > 0);
+        return owner.isEmpty() ? Optional.empty() : catalog.lease(owner.get().token().writerId());
+    }
+
+    static boolean isRunning(WriterLease lease) {
+        return lease.remainingMs(SystemClock.INSTANCE.wallMs()) > 0;
     }
 
     /** Returns whether a running cluster has restored a topic, and has not described it yet. */
@@ -92,7 +95,7 @@ final class StoredTopics {
         return PartitionClaim.ownerOf(catalog.store(), first)
                 .filter(owner -> RestoredTopic.isBetween(topic.leaderEpoch(), owner.leaderEpoch()))
                 .isPresent()
-                && runningOwnerOf(first).isPresent();
+                && ownerOf(first).filter(StoredTopics::isRunning).isPresent();
     }
 
     /** Says in a sentence which running cluster uses a topic, if one does. */

@@ -98,6 +98,8 @@ final class TierStatusCommand implements Callable<Integer> {
         if (!store.getProblem().isEmpty())
             problems.add("The remote storage has failed for broker %d for %s: %s".formatted(broker,
                     Wording.duration(store.getProblemSinceMs()), store.getProblem()));
+        else if (!store.getRefusal().isEmpty())
+            problems.add("Broker " + broker + " only reads from the remote storage: " + store.getRefusal());
         else
             store.getPartitionsList().stream().filter(each -> !each.getProblem().isEmpty()).findFirst()
                     .ifPresent(each -> problems.add("%s-%d on broker %d: %s".formatted(each.getTopic(),

@@ -2,6 +2,7 @@ package io.tidemark.testing.bench.log;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
+import io.tidemark.common.port.FileIdentity;
 import io.tidemark.common.port.OsDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -80,6 +81,11 @@ final class UnsyncedDisk implements Disk {
     @Override
     public void setModifiedMs(Path file, long timeMs) throws IOException {
         OsDisk.INSTANCE.setModifiedMs(file, timeMs);
+    }
+
+    @Override
+    public FileIdentity identity(Path file) throws IOException {
+        return OsDisk.INSTANCE.identity(file);
     }
 
     @Override

@@ -2,16 +2,20 @@ package io.tidemark.testing.system.tier;
 
 import static io.tidemark.testing.cluster.TieredCluster.await;
 import static io.tidemark.testing.cluster.TieredCluster.get;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.cluster.TieredCluster;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
@@ -19,10 +23,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One broker of a running cluster comes back from a backup, and so finds a lease that its disks have not written. */
+/** Brokers that run on copies of their disks only read in the store, until an operator lets them take it over. */
 class TakeOverIT {
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");
     private static final NumberedRecords EVENTS = new NumberedRecords(new TopicPartition("events", 0), 1);
+    private static final int NODES = 3;
     private static final int RESTORED = 3;
     private static final int RECORDS = 100;
 
@@ -31,14 +36,8 @@ class TakeOverIT {
 
     @Test
     void aRestoredBrokerTakesOverFromAnEarlierLeaderThatStillRuns() throws Exception {
-        Path store = Files.createDirectory(directory.resolve("store"));
-        try (TieredCluster cluster = new TieredCluster(directory, LAUNCHER, TidemarkCluster.PATIENT
-                + "remote.log.manager.task.interval.ms=1000\nremote.log.storage.url=file://" + store)) {
-            get(cluster.admin()
-                    .createTopics(List.of(new NewTopic("events", Map.of(0, List.of(RESTORED, 1, 2)))
-                            .configs(Map.of("remote.storage.enable", "true", "segment.ms", "1000"))))
-                    .all());
-            store(cluster, 0);
+        try (TieredCluster cluster = start()) {
+            createAndStore(cluster);
             restoreFromABackup(cluster);
             await("the restored broker leads", () -> isLedByTheRestoredBroker(cluster));
             await("it is refused", () -> cluster.run("tier", "status").err().contains("--take-over"));
@@ -47,6 +46,45 @@ class TakeOverIT {
             store(cluster, 2 * RECORDS);
             EVENTS.readAll(cluster, 3 * RECORDS);
         }
+    }
+
+    @Test
+    void aClusterWhoseFilesWereCopiedWhileItWasStoppedTakesOverWithoutDivergedSegments() throws Exception {
+        try (TieredCluster cluster = start()) {
+            createAndStore(cluster);
+            for (int node = 1; node <= NODES; node++) {
+                cluster.nodes().process(node).kill();
+                replaceByACopy(cluster.nodes().logDirectory(node).resolve("remote-storage.origin"));
+            }
+            cluster.nodes().startAll();
+            await("all brokers are refused", () -> cluster.run("tier", "status").err().lines()
+                    .filter(each -> each.contains("have been copied or restored")).count() == NODES);
+            assertThat(cluster.run("cluster", "status").out()).contains("only reads");
+            await("they get their grants",
+                    () -> cluster.run("tier", "repair", "--take-over").out().contains("grant"));
+            store(cluster, RECORDS);
+            EVENTS.readAll(cluster, 2 * RECORDS);
+            try (Stream<Path> objects = Files.walk(directory.resolve("store"))) {
+                assertThat(objects).noneMatch(each -> each.toString().contains("diverged"));
+            }
+        }
+    }
+
+    private static void replaceByACopy(Path file) throws IOException {
+        Path copy = Files.copy(file, file.resolveSibling("copy"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.move(copy, file, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private TieredCluster start() throws Exception {
+        Path store = Files.createDirectory(directory.resolve("store"));
+        return new TieredCluster(directory, LAUNCHER, TidemarkCluster.PATIENT
+                + "remote.log.manager.task.interval.ms=1000\nremote.log.storage.url=file://" + store);
+    }
+
+    private static void createAndStore(TieredCluster cluster) throws Exception {
+        get(cluster.admin().createTopics(List.of(new NewTopic("events", Map.of(0, List.of(RESTORED, 1, 2)))
+                .configs(Map.of("remote.storage.enable", "true", "segment.ms", "1000")))).all());
+        store(cluster, 0);
     }
 
     private static void store(TieredCluster cluster, int from) throws Exception {

@@ -1,0 +1,117 @@
+package io.tidemark.broker.catalog;
+
+import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.DiskFile;
+import io.tidemark.common.port.FileIdentity;
+import io.tidemark.replication.checkpoint.AtomicFile;
+import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.tier.DamagedObjectException;
+import io.tidemark.replication.tier.JsonObject;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Detects that a broker runs on a copy of its log directories. Each has a file that records its own {@link FileIdentity}: a
+ * copy of the files has another one, and a snapshot that is mounted beside the original has another path. Addresses are no
+ * evidence, since all of them may change while the disks stay the same. Blocks.
+ */
+record OriginFiles(Disk disk, List<Path> directories) {
+    static final String NAME = "remote-storage.origin";
+
+    private static final Logger LOG = LoggerFactory.getLogger(OriginFiles.class);
+    private static final int MAX_BYTES = 1 << 16;
+
+    /**
+     * How far the modification time is set back: a birth time is recognized only if the two differ. It must not be a constant,
+     * or rsync would skip the file when it refreshes an earlier copy.
+     */
+    private static final long BACKDATING_MS = Duration.ofMinutes(1).toMillis();
+
+    private record Origin(int format, FileIdentity file) {}
+
+    /** What a file says, and what it is now. */
+    private record Found(FileIdentity recorded, FileIdentity actual) {
+        /** @param paths those of all directories, which may have swapped their mount points */
+        Optional<String> difference(List<String> paths) {
+            if (!paths.contains(recorded.directory()))
+                return Optional.of(actual.directory() + " was " + recorded.directory());
+            return actual.isSameFileAs(recorded) ? Optional.empty()
+                    : Optional.of("the files in " + actual.directory() + " have been copied or restored");
+        }
+    }
+
+    OriginFiles {
+        directories = List.copyOf(directories);
+    }
+
+    /**
+     * Says why the directories are a copy; nothing if one of them is the original, or none has a record. One is enough,
+     * since an operator may have replaced the other disks, and the original cannot run without it.
+     */
+    Optional<String> evidenceOfCopy() throws IOException {
+        List<Found> found = new ArrayList<>();
+        List<String> evidence = new ArrayList<>();
+        List<IOException> failures = new ArrayList<>();
+        for (Path directory : directories) {
+            try {
+                read(directory).ifPresent(found::add);
+            } catch (DamagedObjectException | CorruptStateFileException e) {
+                evidence.add(directory.resolve(NAME) + " is damaged");
+            } catch (IOException e) {
+                failures.add(e);
+            }
+        }
+        if (failures.size() == directories.size())
+            throw new IOException("Failed to read " + NAME + ": " + failures.getFirst(), failures.getFirst());
+        List<String> paths = found.stream().map(each -> each.actual.directory()).toList();
+        for (Found each : found) {
+            Optional<String> difference = each.difference(paths);
+            if (difference.isEmpty())
+                return difference;
+            evidence.addFirst(difference.get());
+        }
+        return evidence.stream().findFirst();
+    }
+
+    private Optional<Found> read(Path directory) throws IOException, CorruptStateFileException {
+        Path path = directory.resolve(NAME);
+        ByteBuffer content = new AtomicFile(disk, path).read(MAX_BYTES);
+        if (content == null)
+            return Optional.empty();
+        return Optional.of(new Found(JsonObject.decode(path.toString(), content, Origin.class).file,
+                disk.identity(path)));
+    }
+
+    /** Records the directories as the original. A disk that is full or has failed keeps what it has. */
+    void record() {
+        for (Path directory : directories) {
+            try {
+                write(directory);
+            } catch (IOException e) {
+                LOG.warn("Failed to write {}: {}", directory.resolve(NAME), e.toString());
+            }
+        }
+    }
+
+    /** Replaces the file as {@link AtomicFile} does, which needs the content before the new file exists. */
+    private void write(Path directory) throws IOException {
+        Path temporary = directory.resolve(NAME + AtomicFile.TEMPORARY_SUFFIX);
+        disk.delete(temporary);
+        try (DiskFile file = disk.open(temporary, Disk.Mode.APPEND)) {
+            long modifiedMs = disk.modifiedMs(temporary) - BACKDATING_MS;
+            disk.setModifiedMs(temporary, modifiedMs);
+            file.append(JsonObject.encode(new Origin(JsonObject.FORMAT, disk.identity(temporary))));
+            file.force();
+            disk.setModifiedMs(temporary, modifiedMs);
+        }
+        disk.rename(temporary, directory.resolve(NAME));
+        disk.syncDirectory(directory);
+    }
+}

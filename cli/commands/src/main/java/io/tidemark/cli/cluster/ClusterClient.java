@@ -13,6 +13,8 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
@@ -102,6 +104,17 @@ public final class ClusterClient implements AutoCloseable {
         requested.noteClient(AclOperation.READ);
         try {
             return new KafkaConsumer<>(settings(fixed, defaults), new ByteArrayDeserializer(),
+                    new ByteArrayDeserializer());
+        } catch (KafkaException e) {
+            throw failure(e);
+        }
+    }
+
+    /** Creates a member of a share group that reads bytes. */
+    public ShareConsumer<byte[], byte[]> shareConsumer(Map<String, Object> fixed) throws CommandException {
+        requested.noteClient(AclOperation.READ);
+        try {
+            return new KafkaShareConsumer<>(settings(fixed, Map.of()), new ByteArrayDeserializer(),
                     new ByteArrayDeserializer());
         } catch (KafkaException e) {
             throw failure(e);

@@ -20,9 +20,10 @@ public final class HistoryChecker {
         AnomalyLog log = new AnomalyLog();
         HistoryCollector collector = new HistoryCollector();
         TopicChecks topics = new TopicChecks(log);
-        HistoryReader.read(directory, new Visitors(List.of(collector, new GroupChecks(log), topics)));
+        ShareChecks shares = new ShareChecks(collector.history(), log);
+        HistoryReader.read(directory, new Visitors(List.of(collector, shares, new GroupChecks(log), topics)));
         topics.check();
-        return check(collector.history(), log);
+        return check(collector.history(), shares, log);
     }
 
     /** Passes a history on to several visitors. */
@@ -40,9 +41,10 @@ public final class HistoryChecker {
         }
     }
 
-    private static CheckResult check(RunHistory history, AnomalyLog log) {
+    private static CheckResult check(RunHistory history, ShareChecks shares, AnomalyLog log) {
         Evidence evidence = new Evidence(history, log);
         Outcomes outcomes = new Outcomes(history);
+        SupersededRecords.mark(history, outcomes);
         RecordOrder order = new RecordOrder(history);
         new RecordPlaces(history, outcomes, evidence).check();
         new ForbiddenReads(history, outcomes, evidence).check();
@@ -51,6 +53,7 @@ public final class HistoryChecker {
         new PollOrder(history, order, outcomes, evidence).check();
         new SendOrder(history, order, outcomes, evidence).check();
         new ConsumeCounts(history, evidence).check();
+        shares.checkDeliveries(outcomes);
         new TransactionCycles(history, order, outcomes, evidence).check();
         return new CheckResult(history.operations().size(), confirmed(history, outcomes),
                 history.reads().size(),

@@ -35,7 +35,10 @@ final class HistoryCollector implements HistoryVisitor {
             case GAINED, LOST -> addPositions(index, operation.steps());
             case SUBSCRIBE -> history.subscribers().set(history.operations().clientIndex(index));
             case DELETE_TOPIC -> addDeletion(operation);
-            case COMMIT, CREATE_TOPIC, LIST_TOPICS, ADD_PARTITIONS, MOVE_REPLICAS, FAULT -> {
+            case USE_KEYS -> operation.steps().forEach(each -> history.compactedTopics().add(each.topic()));
+            case ACQUIRE -> addDeliveries(index, operation);
+            case COMMIT, ACCEPT, SHARE_OFFSETS, CREATE_TOPIC, LIST_TOPICS, ADD_PARTITIONS, MOVE_REPLICAS,
+                    FAULT -> {
                 // Other rules look at them, or none.
             }
         }
@@ -80,6 +83,20 @@ final class HistoryCollector implements HistoryVisitor {
         }
         if (operation.result() != OperationResult.OK)
             history.reads().addPosition(index, ReadTable.ALL, OperationStep.UNKNOWN_OFFSET);
+    }
+
+    /** A share group delivers records in any order, so its member has no position after a record. */
+    private void addDeliveries(int index, Operation operation) {
+        for (OperationStep each : operation.steps()) {
+            if (!(each instanceof OperationStep.Polled polled))
+                continue;
+            int partition = history.partitions().number(polled.topic(), polled.partition());
+            for (OperationStep.ReadRecordValue value : polled.records()) {
+                history.reads().addRecord(records.read(value.value(), partition, value.offset(), index));
+                history.reads().endRead(index, partition);
+                history.reads().addPosition(index, partition, OperationStep.UNKNOWN_OFFSET);
+            }
+        }
     }
 
     private static FinalRead later(FinalRead before, FinalRead now) {

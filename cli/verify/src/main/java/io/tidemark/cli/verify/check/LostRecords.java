@@ -30,7 +30,7 @@ final class LostRecords {
 
     void check() {
         for (int record = 0; record < records.size(); record++) {
-            if (records.is(record, RecordTable.COPY | RecordTable.READ_ELSEWHERE))
+            if (records.is(record, RecordTable.COPY | RecordTable.READ_ELSEWHERE | RecordTable.SUPERSEDED))
                 continue;
             int rank = order.rank(record);
             if (rank != RecordOrder.NONE && isMissing(record, rank, false))

@@ -23,8 +23,9 @@ final class PollOrder implements ReaderPositions.Visitor {
         committed = new int[order.size() + 1];
         for (int rank = 0; rank < order.size(); rank++) {
             int record = order.record(rank);
-            boolean isCommitted = outcomes.isCommitted(record) && outcomes.isRead(record, true);
-            visible[rank + 1] = visible[rank] + (outcomes.isRead(record, false) ? 1 : 0);
+            boolean stays = !history.records().is(record, RecordTable.SUPERSEDED);
+            boolean isCommitted = stays && outcomes.isCommitted(record) && outcomes.isRead(record, true);
+            visible[rank + 1] = visible[rank] + (stays && outcomes.isRead(record, false) ? 1 : 0);
             committed[rank + 1] = committed[rank] + (isCommitted ? 1 : 0);
         }
     }

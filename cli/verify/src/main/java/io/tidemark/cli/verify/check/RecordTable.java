@@ -29,6 +29,8 @@ final class RecordTable {
 
     /** The record has a lower offset than one that its transaction had sent to the partition before. */
     static final int OUT_OF_ORDER = 32;
+    /** A later record of a compacted partition has the same key, so compaction may have removed this one. */
+    static final int SUPERSEDED = 64;
 
     private final LongColumn values = new LongColumn();
     private final LongColumn offsets = new LongColumn();

@@ -49,6 +49,10 @@ public enum Rule {
     COMMITTED_OFFSET_BACK("committed-offset-back", "the committed offset of a group went back"),
     /** A member began to read before the offset that its group had committed. */
     FORGOTTEN_COMMIT("forgotten-commit", "a group was given records again that it had committed"),
+    /** A share group has confirmed the acceptance of a record twice. */
+    ACCEPTED_TWICE("accepted-twice", "a share group has delivered a record again that was accepted"),
+    /** The start offset of a share group has passed a record that no member has received. */
+    UNDELIVERED("undelivered", "a share group has skipped a record"),
     /** A topic exists whose deletion was confirmed. */
     RESURRECTED_TOPIC("resurrected-topic", "a deleted topic came back"),
     /** A topic is missing whose creation was confirmed. */

@@ -11,10 +11,12 @@ import java.util.Set;
  *
  * @param subscribers the clients that are members of groups, by their indexes
  * @param deletedTopics topics that clients may have deleted. What becomes of their records is not checked.
+ * @param compactedTopics topics that may lose a record once it has a successor with the same key
  * @param finalReads the last complete read of each partition
  */
 record RunHistory(OperationTable operations, PartitionTable partitions, RecordTable records, ReadTable reads,
-        BitSet subscribers, Set<String> deletedTopics, Map<Integer, FinalRead> finalReads) {
+        BitSet subscribers, Set<String> deletedTopics, Set<String> compactedTopics,
+        Map<Integer, FinalRead> finalReads) {
     /**
      * A complete read of a partition after the faults.
      *
@@ -24,7 +26,7 @@ record RunHistory(OperationTable operations, PartitionTable partitions, RecordTa
 
     RunHistory() {
         this(new OperationTable(), new PartitionTable(), new RecordTable(), new ReadTable(), new BitSet(),
-                new HashSet<>(), new HashMap<>());
+                new HashSet<>(), new HashSet<>(), new HashMap<>());
     }
 
     boolean isDeleted(int partition) {

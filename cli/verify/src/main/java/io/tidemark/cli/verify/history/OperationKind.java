@@ -33,6 +33,14 @@ public enum OperationKind {
     ADD_PARTITIONS,
     /** Moves replicas to other brokers. */
     MOVE_REPLICAS,
+    /** Declares that topics are compacted, and that their records have the keys of {@link RecordKeys}. */
+    USE_KEYS,
+    /** Receives records as the member of a share group, in any order. */
+    ACQUIRE,
+    /** Acknowledges records of one partition as processed, so that their share group never delivers them again. */
+    ACCEPT,
+    /** Reads the start offsets of a share group: it has finished with all records before them. */
+    SHARE_OFFSETS,
     /**
      * Adds a fault, from its beginning until it is removed. Its detail is the kind of fault, a colon, and what it was.
      */

@@ -1,5 +1,7 @@
 package io.tidemark.cli.verify.workload;
 
+import org.apache.kafka.clients.consumer.GroupProtocol;
+
 /** What the clients of a process do. */
 public enum ClientWorkload {
     /** Sends records without idempotence. */
@@ -13,7 +15,13 @@ public enum ClientWorkload {
     /** Reads as the member of a group. */
     SUBSCRIBE,
     /** Creates, changes and deletes topics of its own, and sends records to them. */
-    TOPICS;
+    TOPICS,
+    /** Reads as the member of a group with the protocol of KIP-848. */
+    CONSUMER,
+    /** Reads as the member of a share group, and accepts or releases each record. */
+    SHARE,
+    /** Sends records with idempotence and with keys, to compacted topics. */
+    COMPACTED;
 
     private static final double SEND_RATE = 50;
     private static final double READ_RATE = 2_000;
@@ -21,18 +29,21 @@ public enum ClientWorkload {
     /** Records per second of a client, unless the operator says otherwise. Readers must keep up with all writers. */
     public double defaultRate() {
         return switch (this) {
-            case PLAIN, IDEMPOTENT, TRANSACTIONS, TOPICS -> SEND_RATE;
-            case ASSIGN, SUBSCRIBE -> READ_RATE;
+            case PLAIN, IDEMPOTENT, TRANSACTIONS, TOPICS, COMPACTED -> SEND_RATE;
+            case ASSIGN, SUBSCRIBE, CONSUMER, SHARE -> READ_RATE;
         };
     }
 
     ClientSession session(SessionContext context) {
         return switch (this) {
-            case PLAIN -> new SendSession(context, false);
-            case IDEMPOTENT -> new SendSession(context, true);
+            case PLAIN -> new SendSession(context, SendSession.Mode.PLAIN);
+            case IDEMPOTENT -> new SendSession(context, SendSession.Mode.IDEMPOTENT);
+            case COMPACTED -> new SendSession(context, SendSession.Mode.KEYED);
             case TRANSACTIONS -> new TransactionSession(context);
             case ASSIGN -> new AssignedReadSession(context);
-            case SUBSCRIBE -> new GroupReadSession(context);
+            case SUBSCRIBE -> new GroupReadSession(context, GroupProtocol.CLASSIC);
+            case CONSUMER -> new GroupReadSession(context, GroupProtocol.CONSUMER);
+            case SHARE -> new ShareReadSession(context);
             case TOPICS -> new TopicSession(context);
         };
     }

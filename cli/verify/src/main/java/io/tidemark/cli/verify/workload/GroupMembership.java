@@ -34,6 +34,13 @@ final class GroupMembership implements ConsumerRebalanceListener {
                 ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG, SESSION_TIMEOUT_MS / 5);
     }
 
+    /** Returns the settings of a member with the protocol of KIP-848, whose timeouts the broker sets. */
+    static Map<String, Object> consumerProtocolConfig(String group) {
+        return Map.of(ConsumerConfig.GROUP_ID_CONFIG, group, ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
+                "earliest",
+                ConsumerConfig.GROUP_PROTOCOL_CONFIG, "consumer");
+    }
+
     static void subscribe(Consumer<byte[], byte[]> consumer, List<String> topics, ClientHistory history) {
         ClientHistory.OpenOperation operation = history.begin(OperationKind.SUBSCRIBE,
                 String.join(",", topics),

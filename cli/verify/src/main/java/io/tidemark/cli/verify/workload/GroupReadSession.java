@@ -8,6 +8,7 @@ import io.tidemark.cli.verify.history.OperationStep.Position;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.GroupProtocol;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -17,19 +18,22 @@ final class GroupReadSession implements ClientSession {
     private static final int COMMIT_PERCENT = 80;
 
     private final SessionContext context;
+    private final GroupProtocol protocol;
 
-    GroupReadSession(SessionContext context) {
+    GroupReadSession(SessionContext context, GroupProtocol protocol) {
         this.context = context;
+        this.protocol = protocol;
     }
 
     @Override
     public void run() throws CommandException {
         boolean isReadCommitted = context.chance(50);
-        String group = "%s-group-%d".formatted(context.plan().prefix(),
+        boolean isClassic = protocol == GroupProtocol.CLASSIC;
+        String group = "%s-%s-%d".formatted(context.plan().prefix(), isClassic ? "group" : "consumer-group",
                 context.random().nextInt(context.plan().groups()));
         ClientHistory history = context.history(false, 0, isReadCommitted, group);
         try (Consumer<byte[], byte[]> consumer = context.consumer(isReadCommitted,
-                GroupMembership.config(group))) {
+                isClassic ? GroupMembership.config(group) : GroupMembership.consumerProtocolConfig(group))) {
             GroupMembership.subscribe(consumer, context.plan().topics(), history);
             Pacing pacing = context.pacing();
             while (!context.isOver()) {

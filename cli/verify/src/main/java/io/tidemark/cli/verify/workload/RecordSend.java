@@ -29,8 +29,12 @@ final class RecordSend implements Callback {
     }
 
     void run(Producer<byte[], byte[]> producer, int recordBytes) {
+        run(producer, null, recordBytes);
+    }
+
+    void run(Producer<byte[], byte[]> producer, byte @Nullable [] key, int recordBytes) {
         try {
-            var _ = producer.send(new ProducerRecord<>(sent.topic(), sent.partition(), null,
+            var _ = producer.send(new ProducerRecord<>(sent.topic(), sent.partition(), key,
                     RecordNumbers.toBytes(sent.value(), recordBytes)), this);
         } catch (KafkaException | IllegalStateException e) {
             end(ClientFailures.ofSend(e, true), e, sent);

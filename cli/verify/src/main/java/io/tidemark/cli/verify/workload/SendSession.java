@@ -1,7 +1,9 @@
 package io.tidemark.cli.verify.workload;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.verify.history.OperationKind;
 import io.tidemark.cli.verify.history.OperationStep;
+import io.tidemark.cli.verify.history.RecordKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,14 +21,23 @@ import org.apache.kafka.common.TopicPartition;
 final class SendSession implements ClientSession {
     private static final int MAX_IN_FLIGHT = 500;
 
+    /** How records are sent. */
+    enum Mode {
+        PLAIN, IDEMPOTENT,
+        /** With idempotence, and with the keys of {@link RecordKeys}. */
+        KEYED
+    }
+
     private final SessionContext context;
     private final boolean isIdempotent;
+    private final boolean hasKeys;
     private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
     private volatile boolean isBroken;
 
-    SendSession(SessionContext context, boolean isIdempotent) {
+    SendSession(SessionContext context, Mode mode) {
         this.context = context;
-        this.isIdempotent = isIdempotent;
+        isIdempotent = mode != Mode.PLAIN;
+        hasKeys = mode == Mode.KEYED;
     }
 
     @Override
@@ -45,6 +56,9 @@ final class SendSession implements ClientSession {
 
     private void sendAll(Producer<byte[], byte[]> producer, ClientHistory history) {
         List<TopicPartition> partitions = partitions(producer, context.plan().topics());
+        if (hasKeys)
+            history.event(OperationKind.USE_KEYS,
+                    context.plan().topics().stream().map(each -> new OperationStep.Topic(each, 0)).toList());
         RecordNumbers numbers = new RecordNumbers(context.number());
         Pacing pacing = context.pacing();
         while (!context.isOver() && !isBroken) {
@@ -52,8 +66,11 @@ final class SendSession implements ClientSession {
             if (!hasRoom())
                 continue;
             TopicPartition to = context.oneOf(partitions);
-            new RecordSend(history, new OperationStep.Sent(to.topic(), to.partition(), numbers.next(),
-                    OperationStep.UNKNOWN_OFFSET), this::ended).run(producer, context.plan().recordBytes());
+            long number = numbers.next();
+            new RecordSend(history,
+                    new OperationStep.Sent(to.topic(), to.partition(), number, OperationStep.UNKNOWN_OFFSET),
+                    this::ended)
+                    .run(producer, hasKeys ? RecordKeys.toBytes(number) : null, context.plan().recordBytes());
         }
     }
 

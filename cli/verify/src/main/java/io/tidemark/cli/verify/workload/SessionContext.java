@@ -14,6 +14,7 @@ import java.util.Map;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 
@@ -118,6 +119,15 @@ record SessionContext(ProcessContext process, int slot, int number, Randomness r
                 ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES));
         all.putAll(config);
         return process.cluster().producer(all, Map.of());
+    }
+
+    /** Creates a member of a share group that acknowledges each record itself. */
+    ShareConsumer<byte[], byte[]> shareConsumer(String group) throws CommandException {
+        return process.cluster().shareConsumer(Map.of(ConsumerConfig.GROUP_ID_CONFIG, group,
+                ConsumerConfig.SHARE_ACKNOWLEDGEMENT_MODE_CONFIG, "explicit",
+                ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, (int) MAX_BLOCK.toMillis(),
+                ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) MAX_BLOCK.toMillis(),
+                CommonClientConfigs.CLIENT_ID_CONFIG, plan().process() + "-" + number));
     }
 
     /** Creates a consumer that neither commits nor creates topics on its own. */

@@ -127,4 +127,13 @@ class LostRecordsTest {
 
         assertThat(run.check().findings()).isEmpty();
     }
+
+    @Test
+    void segmentsThatLeftTheDiskAndAreMissingInTheObjectStoreAreLost() {
+        HistoryClient writer = run.producer();
+        run.sendAll(writer, 0, 4);
+        run.ok(run.reader(), FINAL_READ, polled(writer, 0, 2, 3));
+
+        assertThat(run.faults()).containsExactly(Rule.LOST_WRITE);
+    }
 }

@@ -14,9 +14,6 @@ public final class ChosenServers {
     public static final Path INSTALLATION = Path.of(System.getProperty("tidemark.home",
             ROOT.resolve("deploy/target/tidemark").toAbsolutePath().toString())).toAbsolutePath();
 
-    /** The folder with the image's Dockerfile. */
-    public static final Path IMAGE = ROOT.resolve("deploy").toAbsolutePath();
-
     private static final Path LAUNCHER = INSTALLATION.resolve("bin/tidemark");
 
     /** The published jars of Apache Kafka; {@code -Dkafka.jars} names those of another release. */

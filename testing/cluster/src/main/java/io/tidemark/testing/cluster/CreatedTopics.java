@@ -39,16 +39,23 @@ public final class CreatedTopics {
     /** The same, with what clients need to connect beside the address. */
     public static void create(String bootstrapServers, List<String> names, int partitions, int replicas,
             Map<String, Object> clientSettings) throws Exception {
+        createAll(bootstrapServers,
+                names.stream().map(name -> new NewTopic(name, partitions, (short) replicas)).toList(),
+                clientSettings);
+    }
+
+    /** The same for topics that differ from each other. */
+    public static void createAll(String bootstrapServers, List<NewTopic> topics,
+            Map<String, Object> clientSettings) throws Exception {
         Map<String, Object> settings = new HashMap<>(clientSettings);
         settings.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
         settings.put(AdminClientConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, 200);
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
         try (Admin admin = Admin.create(settings)) {
-            for (String name : names) {
-                while (!isThere(
-                        admin.createTopics(List.of(new NewTopic(name, partitions, (short) replicas))))) {
+            for (NewTopic topic : topics) {
+                while (!isThere(admin.createTopics(List.of(topic)))) {
                     if (System.nanoTime() > end)
-                        throw new AssertionError(name + " cannot be created");
+                        throw new AssertionError(topic.name() + " cannot be created");
                     Pause.ms(POLL_MS);
                 }
             }

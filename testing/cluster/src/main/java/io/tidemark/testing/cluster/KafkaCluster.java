@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -27,12 +28,12 @@ public final class KafkaCluster implements ServerCluster {
     private final Path home;
     private final IntFunction<Path> data;
     private final Path jars;
-    private final NodeHosts hosts;
+    private final NodeLauncher hosts;
     private final List<Integer> clientPorts;
-    private final Map<Integer, ServerProcess> running = new HashMap<>();
+    private final Map<Integer, ServerProcess> running = new ConcurrentHashMap<>();
     private Map<String, Object> clientSettings = Map.of();
 
-    private KafkaCluster(Path home, IntFunction<Path> data, Path jars, NodeHosts hosts,
+    private KafkaCluster(Path home, IntFunction<Path> data, Path jars, NodeLauncher hosts,
             List<Integer> clientPorts) {
         this.home = home;
         this.data = data;
@@ -59,7 +60,7 @@ public final class KafkaCluster implements ServerCluster {
      */
     public static KafkaCluster format(Path home, IntFunction<Path> data, Path jars, int nodes,
             String settings,
-            NodeHosts hosts) throws Exception {
+            NodeLauncher hosts) throws Exception {
         List<Integer> ports = FreePorts.take(2 * nodes);
         KafkaCluster cluster = new KafkaCluster(home, data, jars, hosts, ports.subList(0, nodes));
         String voters = IntStream.rangeClosed(1, nodes)

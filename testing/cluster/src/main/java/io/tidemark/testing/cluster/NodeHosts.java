@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The places where a cluster's nodes run: the address of each one, and how to start a process there. */
-public interface NodeHosts {
+/** The places on this machine where a cluster's nodes run: the address of each one, and how to start a process there. */
+public interface NodeHosts extends NodeLauncher {
     /** Runs all nodes on the loopback interface. */
     NodeHosts LOOPBACK = new NodeHosts() {
         @Override
@@ -22,13 +22,10 @@ public interface NodeHosts {
         }
     };
 
-    /** The address that a node listens on. */
-    String address(int node);
-
     /** Returns the command that runs {@code command} in a node's place. */
     List<String> inside(int node, List<String> command);
 
-    /** Starts a process in a node's place; its output is added to a file. */
+    @Override
     default ServerProcess start(int node, List<String> command, Map<String, String> environment, Path output)
             throws IOException {
         return ServerProcess.start(inside(node, command), environment, output);

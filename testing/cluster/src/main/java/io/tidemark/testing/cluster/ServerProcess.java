@@ -19,7 +19,7 @@ public final class ServerProcess implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final CountDownLatch NEVER = new CountDownLatch(1);
 
-    /** Sends a signal, such as KILL, to the process behind another one that stands for it here. */
+    /** Sends a signal, such as STOP, to a process that does not run on this machine. */
     public interface RemoteSignals {
         void send(String name);
     }
@@ -37,19 +37,18 @@ public final class ServerProcess implements AutoCloseable {
     /** Starts a process whose output is added to a file. */
     public static ServerProcess start(List<String> command, Map<String, String> environment, Path output)
             throws IOException {
-        return start(command, environment, output, null);
-    }
-
-    /** Starts a process that stands for one elsewhere, and ends with it. */
-    public static ServerProcess start(List<String> command, Map<String, String> environment, Path output,
-            @Nullable RemoteSignals remote) throws IOException {
         Files.writeString(output, "--- " + command.getLast() + "\n", StandardOpenOption.CREATE,
                 StandardOpenOption.APPEND);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
         builder.environment().keySet().removeAll(List.of("TIDEMARK_DEBUG", "JAVA_TOOL_OPTIONS"));
         builder.environment().putAll(environment);
-        return new ServerProcess(builder.start(), remote, output);
+        return new ServerProcess(builder.start(), null, output);
+    }
+
+    /** Wraps a process that runs elsewhere, and whose output arrives in a file of this machine. */
+    public static ServerProcess remote(Process process, RemoteSignals signals, Path output) {
+        return new ServerProcess(process, signals, output);
     }
 
     public long pid() {
@@ -82,10 +81,7 @@ public final class ServerProcess implements AutoCloseable {
 
     /** SIGKILL, and waits until it is gone. */
     public void kill() throws Exception {
-        if (remote == null)
-            process.destroyForcibly();
-        else
-            remote.send("KILL");
+        process.destroyForcibly();
         awaitEnd();
     }
 
@@ -97,10 +93,7 @@ public final class ServerProcess implements AutoCloseable {
 
     /** SIGTERM, and SIGKILL where it has not ended after {@code patience}. */
     public void terminate(Duration patience) throws Exception {
-        if (remote == null)
-            process.destroy();
-        else
-            remote.send("TERM");
+        process.destroy();
         if (!endsWithin(patience))
             kill();
     }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,12 +26,12 @@ public final class TidemarkCluster implements ServerCluster {
     private final Path home;
     private final IntFunction<Path> data;
     private final Path launcher;
-    private final NodeHosts hosts;
+    private final NodeLauncher hosts;
     private final List<Integer> clientPorts;
     private final List<Integer> controllerPorts;
-    private final Map<Integer, ServerProcess> running = new HashMap<>();
+    private final Map<Integer, ServerProcess> running = new ConcurrentHashMap<>();
 
-    private TidemarkCluster(Path home, IntFunction<Path> data, Path launcher, NodeHosts hosts,
+    private TidemarkCluster(Path home, IntFunction<Path> data, Path launcher, NodeLauncher hosts,
             List<Integer> clientPorts, List<Integer> controllerPorts) {
         this.home = home;
         this.data = data;
@@ -74,7 +75,7 @@ public final class TidemarkCluster implements ServerCluster {
 
     /** The same, with each node where {@code hosts} runs it. */
     public static TidemarkCluster create(Path home, IntFunction<Path> data, Path launcher, int nodes,
-            IntFunction<String> settings, NodeHosts hosts) throws IOException {
+            IntFunction<String> settings, NodeLauncher hosts) throws IOException {
         List<Integer> ports = FreePorts.take(2 * nodes);
         TidemarkCluster cluster = new TidemarkCluster(home, data, launcher, hosts, ports.subList(0, nodes),
                 ports.subList(nodes, 2 * nodes));
@@ -84,16 +85,18 @@ public final class TidemarkCluster implements ServerCluster {
     }
 
     private void write(int id, String settings) throws IOException {
+        String listeners = hosts.listenerSettings(id,
+                "PLAINTEXT://" + hosts.address(id) + ":" + clientPort(id),
+                "CONTROLLER://" + hosts.address(id) + ":" + controllerPort(id));
         Files.createDirectories(directory(id));
         Files.writeString(directory(id).resolve("server.properties"), """
                 process.roles=broker,controller
                 node.id=%1$d
-                listeners=PLAINTEXT://%7$s:%2$d,CONTROLLER://%7$s:%3$d
-                controller.quorum.voters=%4$s
-                log.dirs=%5$s
-                %6$s
-                """.formatted(id, clientPorts.get(id - 1), controllerPorts.get(id - 1), voters(),
-                data.apply(id), settings, hosts.address(id)));
+                %2$s
+                controller.quorum.voters=%3$s
+                log.dirs=%4$s
+                %5$s
+                """.formatted(id, listeners, voters(), data.apply(id), settings));
     }
 
     /** Adds a node that is a broker alone; its number. It is not started yet. */

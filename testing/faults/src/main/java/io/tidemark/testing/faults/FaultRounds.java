@@ -88,11 +88,11 @@ final class FaultRounds {
 
     private void inject(Planned planned) throws Exception {
         Pause.ms(planned.beginMs());
-        long number = log.begin(planned);
+        long number = log.begin(planned.kind().option(), planned.fault());
         planned.fault().inject(bed);
         Pause.ms(planned.lastsMs());
         planned.fault().heal(bed);
-        log.end(number, planned);
+        log.end(number, planned.fault());
     }
 
     private static void await(Future<?> fault, List<String> findings) throws InterruptedException {

@@ -7,26 +7,30 @@ import io.tidemark.testing.faults.injection.TestBed;
 import io.tidemark.testing.faults.machine.ClientProcesses;
 import io.tidemark.testing.faults.machine.ClusterHealth;
 import io.tidemark.testing.faults.machine.Equipment;
+import io.tidemark.testing.faults.machine.FaultWorkload;
+import io.tidemark.testing.faults.machine.MachinePlan;
 import io.tidemark.testing.faults.machine.Machines;
 import io.tidemark.testing.faults.machine.NodeSupervisor;
 import io.tidemark.testing.faults.machine.NodeSupervisor.UnexpectedEnd;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Collectors;
+import java.util.function.IntFunction;
 
-/** One run, from the start of the nodes to the comparison of their logs. */
-final class FaultRun {
+/**
+ * One run, from the start of the nodes to the comparison of their logs. Faults are injected between {@link #start} and
+ * {@link #finish}. Owned by the thread that has created it.
+ */
+final class FaultRun implements AutoCloseable {
     private static final Duration STARTS_WITHIN = Duration.ofMinutes(4);
-    private static final List<String> TOPICS = List.of("faults-a", "faults-b");
-    private static final int PARTITIONS = 4;
-    private static final int REPLICAS = 3;
-
     /**
      * Segments close soon, so that there are some to damage. Only the clients' own requests create topics: a broker
      * that was cut off would create a deleted one again, for a producer that has asked it before.
@@ -41,78 +45,124 @@ final class FaultRun {
             log.roll.ms=15000
             """;
 
+    /** Groups notice a killed member within a round of faults, and compaction happens several times in one. */
+    private static final String WORKLOAD_SETTINGS = """
+            group.consumer.min.session.timeout.ms=10000
+            group.consumer.session.timeout.ms=10000
+            group.consumer.min.heartbeat.interval.ms=1000
+            group.consumer.heartbeat.interval.ms=1000
+            group.share.min.heartbeat.interval.ms=1000
+            group.share.heartbeat.interval.ms=1000
+            group.share.min.record.lock.duration.ms=5000
+            group.share.record.lock.duration.ms=5000
+            group.share.delivery.count.limit=10
+            share.coordinator.state.topic.num.partitions=8
+            log.cleaner.backoff.ms=2000
+            """;
+
     private final RunOptions options;
     private final RunDirectory directory;
+    private final RunLog log;
+    private final Machines machines;
+    private final NodeSupervisor nodes;
+    private final ClientProcesses clients;
+    private final ClusterHealth health;
     private final List<String> findings = new ArrayList<>();
+    private boolean isClosed;
 
-    private FaultRun(RunOptions options, RunDirectory directory) {
-        this.options = options;
+    private FaultRun(RunOptions wanted, RunDirectory directory, RunLog log, Machines machines) {
+        this.options = wanted.withMissing(machines.missing());
         this.directory = directory;
+        this.log = log;
+        this.machines = machines;
+        nodes = new NodeSupervisor(machines);
+        clients = new ClientProcesses(machines, wanted.workloads(), directory.file("clients.txt"),
+                wanted.seed());
+        health = new ClusterHealth(machines);
     }
 
-    /** Runs it, and returns what was found. */
-    static RunResult run(RunOptions options, Path parent) throws Exception {
-        FaultRun run = new FaultRun(options, RunDirectory.create(parent));
-        run.directory.describe(options);
-        try (RunLog log = new RunLog(run.directory);
-                Machines machines = run.machines();
-                NodeSupervisor nodes = new NodeSupervisor(machines);
-                ClientProcesses clients = new ClientProcesses(machines, run.directory.history(),
-                        run.directory.file("clients.txt"),
-                        TOPICS, options.seed())) {
-            run.run(machines, nodes, clients, log);
+    /**
+     * Creates the machines of a run, and its directory below {@code parent}.
+     *
+     * @throws IOException if the platform is not available, with the reason
+     */
+    static FaultRun create(RunOptions options, Set<Equipment> equipment, Path parent) throws Exception {
+        boolean needsFlush = options.faults().stream().filter(options::isPossible)
+                .anyMatch(FaultKind::needsFlush);
+        String settings = SETTINGS + WORKLOAD_SETTINGS
+                + (needsFlush ? "log.flush.interval.messages=1\n" : "");
+        RunDirectory directory = RunDirectory.create(parent);
+        RunLog log = new RunLog(directory);
+        try {
+            return new FaultRun(options, directory, log, Machines.create(directory.nodes(),
+                    new MachinePlan(options.platform(), options.software(), options.nodes(), settings,
+                            equipment,
+                            options.workloads().contains(FaultWorkload.TIERED))));
+        } catch (Exception e) {
+            log.close();
+            throw e;
         }
-        RunVerdict verdict = RunVerdict.of(run.directory, run.findings);
-        verdict.write(run.directory);
-        return new RunResult(options, run.directory, verdict);
     }
 
-    private Machines machines() throws Exception {
-        List<FaultKind> faults = options.faults().stream().filter(options::isPossible).toList();
-        String settings = faults.stream().anyMatch(FaultKind::needsFlush)
-                ? SETTINGS + "log.flush.interval.messages=1\n"
-                : SETTINGS;
-        if (options.inContainers())
-            return Machines.inContainers(directory.nodes(), options.nodes(), settings);
-        Set<Equipment> equipment = faults.stream().flatMap(each -> each.equipment().stream())
-                .collect(Collectors.toSet());
-        return Machines.inNamespaces(directory.nodes(), options.product(), options.nodes(), settings,
-                equipment);
+    /** What is run, with what the machines have turned out to lack. */
+    RunOptions options() {
+        return options;
     }
 
-    private void run(Machines machines, NodeSupervisor nodes, ClientProcesses clients, RunLog log)
-            throws Exception {
-        log.event("starts " + options.nodes() + " nodes; " + directory.path());
+    TestBed bed() {
+        return new TestBed(machines, nodes, clients, health);
+    }
+
+    RunLog log() {
+        return log;
+    }
+
+    /** Starts the nodes and the clients, and returns once each client has completed an operation. */
+    void start() throws Exception {
+        directory.describe(options);
+        log.event("starts " + options.nodes() + " nodes in "
+                + options.platform().name().toLowerCase(Locale.ROOT) + "; " + directory.path());
         for (int node = 1; node <= machines.nodes(); node++)
             nodes.release(node);
-        ClusterHealth health = new ClusterHealth(machines);
         String problem = health.await(STARTS_WITHIN);
         if (problem != null)
             throw new IllegalStateException("the cluster does not start: " + problem);
-        CreatedTopics.create(machines.bootstrapServers(), TOPICS, PARTITIONS, REPLICAS);
-        clients.start(options.workloads());
+        CreatedTopics.createAll(machines.outsideServers(), FaultWorkload.allTopics(options.workloads()),
+                Map.of());
+        clients.start();
         if (!clients.awaitBegun(STARTS_WITHIN))
             throw new IllegalStateException("not all clients can begin; see clients.txt");
+    }
+
+    /** Injects the rounds of faults that the seed determines. */
+    void injectRounds() throws Exception {
         RoundSchedule schedule = new RoundSchedule(options.seed(), options.faults(), machines.nodes(),
                 machines.clientMachines());
-        findings.addAll(
-                new FaultRounds(schedule, new TestBed(machines, nodes, clients, health), log, directory)
-                        .run(options.duration(), options::isPossible));
-        boolean isWhole = recover(machines, health, log);
+        findings.addAll(new FaultRounds(schedule, bed(), log, directory).run(options.duration(),
+                options::isPossible));
+    }
+
+    /** Waits until the cluster has recovered, reads everything, removes the machines, and judges the run. */
+    RunResult finish() throws Exception {
+        boolean isWhole = recover();
         findings.addAll(clients.stop());
         log.event("the clients have ended");
         if (isWhole) {
             if (!clients.readAll())
                 findings.add("not all partitions can be read to their ends; see clients.txt");
-            compare(machines, nodes, log);
+            compare();
         }
         for (UnexpectedEnd each : nodes.unexpectedEnds())
             findings.add(
                     "node %d ended by itself, with exit code %d".formatted(each.node(), each.exitCode()));
+        close();
+        RunVerdict verdict = RunVerdict.of(directory, findings);
+        verdict.write(directory);
+        return new RunResult(options, directory, verdict);
     }
 
     /** Waits until the cluster is whole, and says what its own diagnosis is if it is not. */
-    private boolean recover(Machines machines, ClusterHealth health, RunLog log) throws Exception {
+    private boolean recover() throws Exception {
         long begin = System.nanoTime();
         String problem = health.await(ClusterHealth.RECOVERS_WITHIN);
         if (problem == null) {
@@ -128,18 +178,21 @@ final class FaultRun {
         return false;
     }
 
-    private void compare(Machines machines, NodeSupervisor nodes, RunLog log) throws Exception {
-        FinalState state = FinalState.read(machines);
-        stopAll(machines, nodes);
+    private void compare() throws Exception {
+        IntFunction<Path> logs = node -> directory.nodes().resolve("logs-" + node);
+        FinalState state = FinalState.read(machines, logs);
+        stopAll();
+        for (int node = 1; node <= machines.nodes(); node++)
+            machines.collect(node, machines.logDirectory(node), logs.apply(node));
         List<String> differences = state.differences(directory.file("replicas"));
         findings.addAll(differences);
         for (int node = 1; node <= machines.nodes(); node++)
-            DirectoryTree.delete(machines.logDirectory(node));
+            DirectoryTree.delete(logs.apply(node));
         log.event("the replicas of " + (state.replicas().size() - differences.size()) + " of "
                 + state.replicas().size() + " partitions are equal");
     }
 
-    private static void stopAll(Machines machines, NodeSupervisor nodes) throws Exception {
+    private void stopAll() throws Exception {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> stops = new ArrayList<>();
             for (int node = 1; node <= machines.nodes(); node++) {
@@ -151,6 +204,19 @@ final class FaultRun {
             }
             for (Future<?> each : stops)
                 each.get();
+        }
+    }
+
+    /** Removes the machines. The histories are kept, also those of a run that has failed. */
+    @Override
+    public void close() throws IOException {
+        if (isClosed)
+            return;
+        isClosed = true;
+        try (log; machines) {
+            nodes.close();
+            clients.close();
+            clients.collectHistories(directory.history());
         }
     }
 }

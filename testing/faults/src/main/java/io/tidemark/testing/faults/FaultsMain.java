@@ -1,10 +1,12 @@
 package io.tidemark.testing.faults;
 
 import io.tidemark.testing.faults.injection.FaultKind;
-import io.tidemark.testing.faults.machine.Equipment;
-import io.tidemark.testing.faults.machine.EquipmentCheck;
+import io.tidemark.testing.faults.machine.FaultWorkload;
+import io.tidemark.testing.faults.machine.NodeSoftware;
+import io.tidemark.testing.faults.machine.Platform;
 import io.tidemark.testing.faults.machine.Product;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,11 +39,11 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--nodes", paramLabel = "3|5", defaultValue = "3", description = "The number of nodes (default: 3).")
     private int nodes;
 
-    @Option(names = "--faults", split = ",", paramLabel = "NAME[,..]", description = "The kinds of faults; by default all but power that this machine supports.")
+    @Option(names = "--faults", split = ",", paramLabel = "NAME[,..]", description = "The kinds of faults; by default all but power and upgrade that the machines support.")
     private List<String> faults = List.of();
 
-    @Option(names = "--workload", split = ",", paramLabel = "NAME[,..]", description = "The workloads; all by default.")
-    private List<String> workloads = RunOptions.ALL_WORKLOADS;
+    @Option(names = "--workload", split = ",", paramLabel = "NAME[,..]", description = "Of plain, idempotent, transactions, assign, subscribe, topics, consumer, share, compacted and tiered; all by default.")
+    private List<String> workloads = List.of();
 
     @Option(names = "--seed", paramLabel = "S", description = "Repeats the faults of another run.")
     private @Nullable Long seed;
@@ -49,8 +51,17 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--against", paramLabel = "kafka", description = "Then runs the same on Apache Kafka. The report has both side by side.")
     private @Nullable String against;
 
-    @Option(names = "--containers", description = "Runs the nodes in containers, with a local Docker engine.")
+    @Option(names = "--containers", description = "Runs in containers. That is the default if a Docker engine answers.")
     private boolean inContainers;
+
+    @Option(names = "--namespaces", description = "Runs in network namespaces, which needs root. That is the default without an engine, and for power and --against.")
+    private boolean inNamespaces;
+
+    @Option(names = "--upgrade-from", paramLabel = "DIR|COMMIT", description = "Starts the nodes from this distribution, or a build of this commit, and adds the fault upgrade (default for that fault: 8c3dbce4).")
+    private @Nullable Path upgradeFrom;
+
+    @Option(names = "--insert-bug", description = "Runs a build whose high watermark ignores a follower, to see that the checker finds it.")
+    private boolean insertsBug;
 
     @Option(names = "--dir", paramLabel = "DIR", required = true, description = "The directory for the directories of runs.")
     private Path directory;
@@ -74,37 +85,64 @@ final class FaultsMain implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (nodes != 3 && nodes != 5)
-            throw new ParameterException(spec.commandLine(), "--nodes is 3 or 5");
-        if (!(minutes > 0 && minutes <= MAX_MINUTES))
-            throw new ParameterException(spec.commandLine(),
-                    "--minutes is above 0, and at most " + MAX_MINUTES);
-        if (against != null && !against.equals("kafka"))
-            throw new ParameterException(spec.commandLine(), "--against takes 'kafka' only");
-        for (String each : workloads) {
-            if (!RunOptions.ALL_WORKLOADS.contains(each))
-                throw new ParameterException(spec.commandLine(),
-                        "There is no workload '" + each + "'. There are "
-                                + String.join(", ", RunOptions.ALL_WORKLOADS));
-        }
-        if (inContainers && against != null)
-            throw new ParameterException(spec.commandLine(), "Kafka's nodes do not run in containers");
+        validate();
         long chosenSeed = seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed;
-        Map<Equipment, String> missing = missingEquipment();
+        List<NodeSoftware> contenders = new ArrayList<>(List.of(new NodeSoftware(Product.TIDEMARK,
+                upgradeFrom == null ? null : upgradeFrom.toAbsolutePath(), insertsBug)));
+        if (against != null)
+            contenders.add(new NodeSoftware(Product.KAFKA, null, false));
         List<RunResult> results = new ArrayList<>();
-        for (Product product : against == null ? List.of(Product.TIDEMARK)
-                : List.of(Product.TIDEMARK, Product.KAFKA))
-            results.add(run(
-                    new RunOptions(product, inContainers, nodes, Duration.ofMillis((long) (minutes * 60_000)),
-                            kinds(), workloads, chosenSeed, missing)));
+        for (NodeSoftware each : contenders)
+            results.add(
+                    run(new RunOptions(each, platform(), nodes, Duration.ofMillis((long) (minutes * 60_000)),
+                            kinds(), workloads(), chosenSeed, Map.of())));
         System.out.println("Report: " + RunResult.report(results));
         return results.getFirst().verdict().broken() == 0 ? 0 : 1;
     }
 
-    private RunResult run(RunOptions options) throws Exception {
-        System.err.println("Repeat it with: " + options.command());
-        reportLeftOut(options);
-        RunResult result = FaultRun.run(options, directory);
+    private void validate() {
+        require(nodes == 3 || nodes == 5, "--nodes is 3 or 5");
+        require(minutes > 0 && minutes <= MAX_MINUTES, "--minutes is above 0, and at most " + MAX_MINUTES);
+        require(against == null || against.equals("kafka"), "--against takes 'kafka' only");
+        require(!inContainers || !inNamespaces, "--containers and --namespaces exclude each other");
+        require(!inContainers || against == null, "Kafka's nodes do not run in containers");
+        require(!workloads().contains(FaultWorkload.TIERED) || against == null,
+                "Kafka's nodes have no object store for the workload tiered");
+        require(!kinds().contains(FaultKind.UPGRADE) || upgradeFrom != null,
+                "The fault upgrade needs --upgrade-from");
+        require(upgradeFrom == null || Files.isRegularFile(upgradeFrom.resolve("bin/tidemark")),
+                "--upgrade-from names no distribution: " + upgradeFrom + " has no bin/tidemark");
+    }
+
+    private void require(boolean condition, String message) {
+        if (!condition)
+            throw new ParameterException(spec.commandLine(), message);
+    }
+
+    private Platform platform() {
+        if (inContainers)
+            return Platform.CONTAINERS;
+        return inNamespaces || against != null || kinds().contains(FaultKind.POWER) ? Platform.NAMESPACES
+                : Platform.available();
+    }
+
+    private RunResult run(RunOptions wanted) throws Exception {
+        try (FaultRun run = FaultRun.create(wanted, wanted.equipment(), directory)) {
+            RunOptions options = run.options();
+            if (!faults.isEmpty() && !options.missing().isEmpty())
+                throw new IOException(String.join("; ", options.missing().values()));
+            options.leftOut().forEach(each -> System.err.println("Left out: " + each));
+            require(options.faults().stream().anyMatch(options::isPossible),
+                    "These nodes can have none of the faults");
+            System.err.println("Repeat it with: " + options.command());
+            run.start();
+            run.injectRounds();
+            return print(run.finish());
+        }
+    }
+
+    private static RunResult print(RunResult result) throws IOException {
+        RunOptions options = result.options();
         System.out.println(options.product() + " " + options.product().version());
         result.verdict().lines().forEach(System.out::println);
         options.leftOut().forEach(each -> System.out.println("Left out: " + each));
@@ -113,27 +151,27 @@ final class FaultsMain implements Callable<Integer> {
     }
 
     private List<FaultKind> kinds() {
-        return faults.isEmpty() ? RunOptions.usualFaults()
-                : faults.stream().map(this::kind).toList();
+        List<FaultKind> kinds = new ArrayList<>(
+                faults.isEmpty() ? RunOptions.usualFaults() : faults.stream().map(this::kind).toList());
+        if (upgradeFrom != null && !kinds.contains(FaultKind.UPGRADE))
+            kinds.add(FaultKind.UPGRADE);
+        return kinds;
     }
 
-    /** Returns what the faults need and this machine lacks; that is an error if the faults were asked for by name. */
-    private Map<Equipment, String> missingEquipment() throws IOException {
-        if (inContainers)
-            return Map.of();
-        Map<Equipment, String> missing = EquipmentCheck
-                .missing(kinds().stream().flatMap(each -> each.equipment().stream())
-                        .collect(Collectors.toSet()));
-        if (!faults.isEmpty() && !missing.isEmpty())
-            throw new IOException(String.join("; ", missing.values()));
-        return missing;
+    private List<FaultWorkload> workloads() {
+        return workloads.isEmpty()
+                ? Arrays.stream(FaultWorkload.values())
+                        .filter(each -> each != FaultWorkload.TIERED || against == null)
+                        .toList()
+                : workloads.stream().map(this::workload).toList();
     }
 
-    /** Says which faults the schedule has and the nodes do not. */
-    private void reportLeftOut(RunOptions options) {
-        if (options.faults().stream().noneMatch(options::isPossible))
-            throw new ParameterException(spec.commandLine(), "These nodes can have none of the faults");
-        options.leftOut().forEach(each -> System.err.println("Left out: " + each));
+    private FaultWorkload workload(String name) {
+        return Arrays.stream(FaultWorkload.values()).filter(each -> each.option().equals(name)).findFirst()
+                .orElseThrow(() -> new ParameterException(spec.commandLine(),
+                        "There is no workload '" + name + "'. There are "
+                                + Arrays.stream(FaultWorkload.values()).map(FaultWorkload::option)
+                                        .collect(Collectors.joining(", "))));
     }
 
     private FaultKind kind(String name) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
@@ -28,9 +29,10 @@ import org.apache.kafka.common.config.TopicConfig;
 record FinalState(List<ReplicaLogs> replicas) {
     private static final int TIMEOUT_S = 60;
 
-    static FinalState read(Machines machines) throws Exception {
-        ReportedCluster view = ReportedCluster.read(machines.clientAddress(1));
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", machines.bootstrapServers()))) {
+    /** @param logs where the caller will put the logs of a node */
+    static FinalState read(Machines machines, IntFunction<Path> logs) throws Exception {
+        ReportedCluster view = ReportedCluster.read(machines.outsideAddress(1));
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", machines.outsideServers()))) {
             Map<TopicPartition, ListOffsetsResultInfo> ends = admin
                     .listOffsets(view.partitions().values().stream().collect(Collectors.toMap(
                             each -> new TopicPartition(each.topic(), each.partition()),
@@ -42,16 +44,17 @@ record FinalState(List<ReplicaLogs> replicas) {
                 ListOffsetsResultInfo end = Objects
                         .requireNonNull(ends.get(new TopicPartition(each.topic(), each.partition())));
                 all.add(new ReplicaLogs(name, end.offset(), compacted.contains(each.topic()),
-                        directories(machines, name, each)));
+                        directories(logs, name, each)));
             });
             return new FinalState(all);
         }
     }
 
-    private static Map<Integer, Path> directories(Machines machines, String name, PartitionView partition) {
+    private static Map<Integer, Path> directories(IntFunction<Path> logs, String name,
+            PartitionView partition) {
         Map<Integer, Path> directories = new HashMap<>();
         for (int node : partition.replicas())
-            directories.put(node, machines.logDirectory(node).resolve(name));
+            directories.put(node, logs.apply(node).resolve(name));
         return directories;
     }
 

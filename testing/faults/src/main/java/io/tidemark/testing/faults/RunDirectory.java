@@ -13,6 +13,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The directory of a run, from which a report can be made later:
@@ -34,8 +35,10 @@ record RunDirectory(Path path) {
 
     /** Creates a directory named after the present time below another one. */
     static RunDirectory create(Path parent) throws IOException {
-        RunDirectory created = new RunDirectory(
-                parent.toAbsolutePath().resolve(NAME.format(LocalDateTime.now(ZoneId.systemDefault()))));
+        // Tests in several processes may begin within the same second.
+        String name = NAME.format(LocalDateTime.now(ZoneId.systemDefault())) + "-"
+                + ProcessHandle.current().pid();
+        RunDirectory created = new RunDirectory(parent.toAbsolutePath().resolve(name));
         Files.createDirectories(created.history());
         Files.createDirectories(created.nodes());
         return created;
@@ -48,6 +51,7 @@ record RunDirectory(Path path) {
                 json.writeStringField("product", options.product().toString());
                 json.writeStringField("version", options.product().version());
                 json.writeStringField("command", options.command());
+                json.writeStringField("platform", options.platform().name().toLowerCase(Locale.ROOT));
                 json.writeNumberField("seed", options.seed());
                 json.writeNumberField("nodes", options.nodes());
                 json.writeNumberField("seconds", options.duration().toSeconds());
@@ -58,7 +62,7 @@ record RunDirectory(Path path) {
                 json.writeNumberField("processors", Runtime.getRuntime().availableProcessors());
                 writeAll(json, "faults", options.faults().stream().map(FaultKind::option).toList());
                 writeAll(json, "leftOut", options.leftOut());
-                writeAll(json, "workloads", options.workloads());
+                writeAll(json, "workloads", options.workloadNames());
             });
         }
     }

@@ -4,7 +4,7 @@ import io.tidemark.cli.verify.history.HistoryClient;
 import io.tidemark.cli.verify.history.HistoryWriter;
 import io.tidemark.cli.verify.history.OperationKind;
 import io.tidemark.cli.verify.history.OperationResult;
-import io.tidemark.testing.faults.RoundSchedule.Planned;
+import io.tidemark.testing.faults.injection.ClusterFault;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,16 +35,14 @@ final class RunLog implements AutoCloseable {
     }
 
     /** Adds a fault that begins now; its number, for {@link #end}. */
-    long begin(Planned planned) throws IOException {
-        event(planned.fault().toString());
-        return history.begin(FAULTS.number(), OperationKind.FAULT,
-                planned.kind().option() + ": " + planned.fault(),
-                List.of());
+    long begin(String kind, ClusterFault fault) throws IOException {
+        event(fault.toString());
+        return history.begin(FAULTS.number(), OperationKind.FAULT, kind + ": " + fault, List.of());
     }
 
-    void end(long number, Planned planned) throws IOException {
+    void end(long number, ClusterFault fault) throws IOException {
         history.end(number, OperationResult.OK, "", List.of());
-        event("end of " + planned.fault());
+        event("end of " + fault);
     }
 
     @Override

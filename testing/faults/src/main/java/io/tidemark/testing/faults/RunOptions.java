@@ -1,38 +1,54 @@
 package io.tidemark.testing.faults;
 
-import io.tidemark.cli.verify.workload.ClientWorkload;
 import io.tidemark.testing.faults.injection.FaultKind;
 import io.tidemark.testing.faults.machine.Equipment;
+import io.tidemark.testing.faults.machine.FaultWorkload;
+import io.tidemark.testing.faults.machine.NodeSoftware;
+import io.tidemark.testing.faults.machine.Platform;
 import io.tidemark.testing.faults.machine.Product;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What is run.
  *
- * @param inContainers whether the nodes run in containers, and not in network namespaces of this machine
  * @param duration for how long faults are injected
  * @param faults the kinds that are planned; those that are not {@link #isPossible} are left out of the rounds
- * @param workloads the names of the workloads, each of which gets a process
- * @param missing what this machine lacks, each with a sentence
+ * @param workloads the workloads, each of which gets a process
+ * @param missing what the machines lack, each with the reason; known once they exist
  */
-record RunOptions(Product product, boolean inContainers, int nodes, Duration duration, List<FaultKind> faults,
-        List<String> workloads, long seed, Map<Equipment, String> missing) {
-    /** All workloads of the product's clients. */
-    static final List<String> ALL_WORKLOADS = Arrays.stream(ClientWorkload.values())
-            .map(each -> each.name().toLowerCase(Locale.ROOT)).toList();
-
+record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration duration,
+        List<FaultKind> faults,
+        List<FaultWorkload> workloads, long seed, Map<Equipment, String> missing) {
     RunOptions {
         faults = List.copyOf(faults);
         workloads = List.copyOf(workloads);
         missing = Map.copyOf(missing);
+    }
+
+    Product product() {
+        return software.product();
+    }
+
+    RunOptions withMissing(Map<Equipment, String> lacking) {
+        return new RunOptions(software, platform, nodes, duration, faults, workloads, seed, lacking);
+    }
+
+    List<String> workloadNames() {
+        return workloads.stream().map(FaultWorkload::option).toList();
+    }
+
+    /** What the possible faults need. */
+    Set<Equipment> equipment() {
+        return faults.stream().filter(this::isPossible).flatMap(each -> each.equipment().stream())
+                .collect(Collectors.toSet());
     }
 
     /** Whether the nodes of the run can be subjected to a kind of fault. */
@@ -41,11 +57,14 @@ record RunOptions(Product product, boolean inContainers, int nodes, Duration dur
     }
 
     private Optional<String> whyNot(FaultKind kind) {
-        if (product == Product.KAFKA && !kind.isForKafka())
+        if (product() == Product.KAFKA && !kind.isForKafka())
             return Optional.of("Kafka's nodes cannot have them");
-        if (inContainers && !kind.equipment().stream().allMatch(Equipment::isOfNetwork))
-            return Optional.of("Nodes in containers cannot have them");
-        return kind.equipment().stream().flatMap(each -> Stream.ofNullable(missing.get(each))).findFirst();
+        if (kind == FaultKind.STORE && !workloads.contains(FaultWorkload.TIERED))
+            return Optional.of("The run lacks the workload tiered");
+        return kind.equipment().stream()
+                .flatMap(each -> platform.lacks(each).or(() -> Optional.ofNullable(missing.get(each)))
+                        .stream())
+                .findFirst();
     }
 
     /** The kinds that are planned and not injected: one line for each reason, with their names. */
@@ -66,13 +85,16 @@ record RunOptions(Product product, boolean inContainers, int nodes, Duration dur
 
     /** The command that runs the same again. It does not name faults that this machine lacks, which would be an error. */
     String command() {
+        boolean isUsual = faults.stream().filter(each -> each != FaultKind.UPGRADE).toList()
+                .equals(usualFaults());
         return "scripts/faults --minutes " + minutes() + " --nodes " + nodes
-                + (!missing.isEmpty() && faults.equals(usualFaults()) ? ""
+                + (isUsual && !leftOut().isEmpty() ? ""
                         : " --faults " + String.join(",", faults.stream().map(FaultKind::option).toList()))
-                + " --workload "
-                + String.join(",", workloads) + " --seed " + seed
-                + (product == Product.KAFKA ? " --against kafka" : "")
-                + (inContainers ? " --containers" : "");
+                + " --workload " + String.join(",", workloadNames()) + " --seed " + seed + " "
+                + platform.option()
+                + (product() == Product.KAFKA ? " --against kafka" : "")
+                + (software.upgradeFrom() == null ? "" : " --upgrade-from " + software.upgradeFrom())
+                + (software.hasInsertedBug() ? " --insert-bug" : "");
     }
 
     private String minutes() {

@@ -36,7 +36,7 @@ record RunResult(RunOptions options, RunDirectory directory, RunVerdict verdict)
         String system = options.product() == Product.KAFKA ? "Apache Kafka" : "Tidemark";
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("Faults for", options.duration().toSeconds() + " s");
-        facts.put("Workloads", String.join(", ", options.workloads()));
+        facts.put("Workloads", String.join(", ", options.workloadNames()));
         if (!options.leftOut().isEmpty())
             facts.put("Faults left out", String.join("; ", options.leftOut()));
         facts.put("Seed", String.valueOf(options.seed()));

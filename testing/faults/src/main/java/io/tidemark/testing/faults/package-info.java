@@ -6,7 +6,7 @@
  * <p>A {@link io.tidemark.testing.faults.RoundSchedule} makes rounds of faults from a seed, and
  * {@link io.tidemark.testing.faults.FaultRun} goes through them: the faults of a round overlap, each in a thread of its
  * own, and quiet times lie between the rounds. At the end everything heals, all replicas must be in sync again, the
- * nodes stop, and their logs are compared.
+ * nodes stop, and their logs are compared. A test that chooses its own faults uses {@link io.tidemark.testing.faults.FaultCluster}.
  */
 @NullMarked
 package io.tidemark.testing.faults;

@@ -2,44 +2,52 @@ package io.tidemark.testing.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.testing.cluster.ChosenServers;
-import io.tidemark.testing.cluster.Namespaces;
-import io.tidemark.testing.faults.injection.FaultKind;
-import io.tidemark.testing.faults.machine.Equipment;
-import io.tidemark.testing.faults.machine.Product;
-import java.io.IOException;
+import io.tidemark.testing.faults.machine.FaultWorkload;
+import io.tidemark.testing.faults.machine.NodeSoftware;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Assumptions;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A short run of {@code scripts/faults} with all kinds of faults that need nothing but network namespaces. Each run has
- * another seed; {@code -Dseed=K} repeats one.
+ * A short run of {@code scripts/faults} with the usual faults. Each run has another seed, and so other faults and other
+ * workloads; {@code -Dseed=K} repeats one.
  */
 class FaultsIT {
     private static final int NODES = 3;
-    private static final Duration DURATION = Duration.ofSeconds(45);
+    private static final Duration DURATION = Duration.ofSeconds(15);
+    /** Each workload is a JVM, and to start all of them takes longer than the faults last. */
+    private static final int FURTHER_WORKLOADS = 3;
+
+    /** Returns transactions, which both write and read, and some other workloads. */
+    private static List<FaultWorkload> workloads(long seed) {
+        List<FaultWorkload> others = new ArrayList<>(List.of(FaultWorkload.values()));
+        others.remove(FaultWorkload.TRANSACTIONS);
+        Collections.shuffle(others, new Random(seed));
+        return Stream.concat(Stream.of(FaultWorkload.TRANSACTIONS), others.stream().limit(FURTHER_WORKLOADS))
+                .toList();
+    }
 
     @Test
     void noPromiseIsBrokenUnderMixedFaults() throws Exception {
-        try {
-            Namespaces.make(1).close();
-        } catch (IOException notHere) {
-            Assumptions.abort(String.valueOf(notHere.getMessage()));
+        long seed = Long.getLong("seed", System.nanoTime());
+        RunOptions options = new RunOptions(NodeSoftware.BUILT, FaultCluster.assumePlatform(), NODES,
+                DURATION,
+                RunOptions.usualFaults(), workloads(seed), seed,
+                Map.of());
+
+        try (FaultRun run = FaultRun.create(options, options.equipment(), FaultCluster.RUNS)) {
+            String command = run.options().command();
+            System.out.println("Repeat it with: " + command);
+            run.start();
+            run.injectRounds();
+            RunVerdict verdict = run.finish().verdict();
+
+            assertThat(verdict.broken()).as(String.join("\n", verdict.lines()) + "\n" + command).isZero();
         }
-        List<FaultKind> kinds = Arrays.stream(FaultKind.values())
-                .filter(each -> each.isUsual() && each.equipment().stream().allMatch(Equipment::isOfNetwork))
-                .toList();
-        RunOptions options = new RunOptions(Product.TIDEMARK, false, NODES, DURATION, kinds,
-                RunOptions.ALL_WORKLOADS,
-                Long.getLong("seed", System.nanoTime()), Map.of());
-        System.out.println("Repeat it with: " + options.command());
-        RunVerdict verdict = FaultRun.run(options, ChosenServers.INSTALLATION.resolveSibling("faults"))
-                .verdict();
-        assertThat(verdict.broken()).as(String.join("\n", verdict.lines()) + "\n" + options.command())
-                .isZero();
     }
 }

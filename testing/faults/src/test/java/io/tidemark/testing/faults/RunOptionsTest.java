@@ -4,15 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.faults.injection.FaultKind;
 import io.tidemark.testing.faults.machine.Equipment;
-import io.tidemark.testing.faults.machine.Product;
+import io.tidemark.testing.faults.machine.FaultWorkload;
+import io.tidemark.testing.faults.machine.NodeSoftware;
+import io.tidemark.testing.faults.machine.Platform;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RunOptionsTest {
-    private final RunOptions withoutClocks = new RunOptions(Product.TIDEMARK, false, 3, Duration.ofMinutes(1),
-            RunOptions.usualFaults(), List.of("plain"), 7, Map.of(Equipment.CLOCKS, "needs faketime"));
+    private final RunOptions withoutClocks = new RunOptions(NodeSoftware.BUILT, Platform.CONTAINERS, 3,
+            Duration.ofMinutes(1),
+            RunOptions.usualFaults(), List.of(FaultWorkload.TIERED), 7,
+            Map.of(Equipment.CLOCKS, "needs faketime"));
 
     @Test
     void aMachineWithoutFaketimeLeavesOutTheFaultsOfClocksAndSaysSo() {
@@ -24,6 +28,18 @@ class RunOptionsTest {
     @Test
     void theCommandThatRepeatsSuchARunDoesNotAskForThem() {
         assertThat(withoutClocks.command())
-                .isEqualTo("scripts/faults --minutes 1 --nodes 3 --workload plain --seed 7");
+                .isEqualTo("scripts/faults --minutes 1 --nodes 3 --workload tiered --seed 7 --containers");
+    }
+
+    @Test
+    void eachPlatformNamesTheFaultsThatItCannotHave() {
+        assertThat(leftOutOn(Platform.CONTAINERS)).singleElement().asString().startsWith("power (");
+        assertThat(leftOutOn(Platform.NAMESPACES)).singleElement().asString().startsWith("store (");
+    }
+
+    private static List<String> leftOutOn(Platform platform) {
+        return new RunOptions(NodeSoftware.BUILT, platform, 3, Duration.ofMinutes(1),
+                List.of(FaultKind.values()),
+                List.of(FaultWorkload.values()), 7, Map.of()).leftOut();
     }
 }

@@ -10,7 +10,7 @@ record ChangedVoters(int node) implements ClusterFault {
     @Override
     public void heal(TestBed bed) throws Exception {
         OperatorCommand.run(bed, node, "quorum", "add", "--config",
-                bed.machines().home(node).resolve("server.properties").toString());
+                bed.machines().properties(node).toString());
     }
 
     @Override

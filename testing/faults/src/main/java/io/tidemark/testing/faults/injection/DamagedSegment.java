@@ -1,13 +1,12 @@
 package io.tidemark.testing.faults.injection;
 
+import io.tidemark.testing.faults.machine.Machines;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
-import java.util.stream.Stream;
 
 /**
  * Damages a closed segment of one replica while the node runs.
@@ -15,43 +14,41 @@ import java.util.stream.Stream;
  * @param seed selects the segment and the place in it
  */
 record DamagedSegment(Damage damage, int node, long seed) implements ClusterFault {
-    private static final int PAGE_BYTES = 4_096;
+    private static final String LIST = "find \"$1\" -mindepth 2 -maxdepth 2 -name '*.log' ! -path \"$1/__*\" 2> /dev/null || true";
+    /** Opens the segment, and selects a byte. Retention or compaction may have deleted the file meanwhile. */
+    private static final String OPEN = """
+            open my $file, '+<', $ARGV[0] or $!{ENOENT} ? exit : die $!;
+            my $size = -s $file or exit;
+            my $at = $ARGV[1] % $size;
+            """;
 
-    /** The kinds of damage. */
+    /** The kinds of damage, each with the Perl that does it on the node's machine. */
     enum Damage {
-        FLIPPED_BIT("a flipped bit") {
-            @Override
-            void apply(RandomAccessFile file, Random random) throws IOException {
-                long position = random.nextLong(file.length());
-                file.seek(position);
-                int wrong = file.read() ^ (1 << random.nextInt(Byte.SIZE));
-                file.seek(position);
-                file.write(wrong);
-            }
-        },
-        TRUNCATED_FILE("a truncated file") {
-            @Override
-            void apply(RandomAccessFile file, Random random) throws IOException {
-                file.setLength(random.nextLong(file.length()));
-            }
-        },
-        ZEROED_PAGE("a zeroed page") {
-            @Override
-            void apply(RandomAccessFile file, Random random) throws IOException {
-                long page = random.nextLong(file.length()) / PAGE_BYTES * PAGE_BYTES;
-                file.seek(page);
-                file.write(new byte[(int) Math.min(PAGE_BYTES, file.length() - page)]);
-            }
-        };
+        FLIPPED_BIT("a flipped bit", """
+                sysseek $file, $at, 0;
+                sysread $file, my $byte, 1;
+                sysseek $file, $at, 0;
+                syswrite $file, $byte ^ chr(1 << $ARGV[1] / $size % 8) or die $!;
+                """),
+        TRUNCATED_FILE("a truncated file", "truncate $file, $at or die $!;"),
+        ZEROED_PAGE("a zeroed page", """
+                $at -= $at % 4096;
+                sysseek $file, $at, 0;
+                syswrite $file, chr(0) x 4096, $size - $at or die $!;
+                """);
 
         private final String text;
+        private final String script;
 
-        Damage(String text) {
+        Damage(String text, String script) {
             this.text = text;
+            this.script = script;
         }
 
-        /** Changes a file that is not empty. */
-        abstract void apply(RandomAccessFile file, Random random) throws IOException;
+        /** Returns a Perl program that takes a file and a random number. */
+        String program() {
+            return OPEN + script;
+        }
     }
 
     static DamagedSegment choose(Damage damage, Choices choices) {
@@ -61,33 +58,23 @@ record DamagedSegment(Damage damage, int node, long seed) implements ClusterFaul
     @Override
     public void inject(TestBed bed) throws Exception {
         Random random = new Random(seed);
-        List<Path> segments = closedSegments(bed.machines().logDirectory(node));
-        if (segments.isEmpty())
-            return;
-        Path chosen = segments.get(random.nextInt(segments.size()));
-        try (RandomAccessFile file = new RandomAccessFile(chosen.toFile(), "rw")) {
-            if (file.length() > 0)
-                damage.apply(file, random);
-        }
+        List<Path> segments = closedSegments(bed.machines());
+        if (!segments.isEmpty())
+            bed.machines().shell(node, "perl -e \"$@\"", damage.program(),
+                    segments.get(random.nextInt(segments.size())),
+                    random.nextInt(Integer.MAX_VALUE));
     }
 
     /** Returns all closed segments of the topics that clients write to. */
-    private static List<Path> closedSegments(Path logs) throws IOException {
-        List<Path> found = new ArrayList<>();
-        try (Stream<Path> partitions = Files.list(logs)) {
-            for (Path partition : partitions.filter(each -> isWritten(each)).sorted().toList()) {
-                try (Stream<Path> files = Files.list(partition)) {
-                    List<Path> segments = files.filter(each -> each.toString().endsWith(".log")).sorted()
-                            .toList();
-                    found.addAll(segments.subList(0, Math.max(0, segments.size() - 1)));
-                }
-            }
+    private List<Path> closedSegments(Machines machines) throws IOException {
+        List<Path> segments = machines.shell(node, LIST, machines.logDirectory(node)).lines().map(Path::of)
+                .sorted().toList();
+        List<Path> closed = new ArrayList<>();
+        for (int i = 0; i + 1 < segments.size(); i++) {
+            if (Objects.equals(segments.get(i).getParent(), segments.get(i + 1).getParent()))
+                closed.add(segments.get(i));
         }
-        return found;
-    }
-
-    private static boolean isWritten(Path directory) {
-        return Files.isDirectory(directory) && !directory.getFileName().toString().startsWith("__");
+        return closed;
     }
 
     /** Lets the node search its logs; nothing may be damaged afterwards. */

@@ -1,13 +1,11 @@
 package io.tidemark.testing.faults.injection;
 
-import io.tidemark.testing.cluster.DirectoryTree;
-
 /** Replaces a node by an empty one, as operators do after the loss of a disk. */
 record EmptiedNode(int node) implements ClusterFault {
     @Override
     public void inject(TestBed bed) throws Exception {
         bed.nodes().holdDown(node);
-        DirectoryTree.delete(bed.machines().logDirectory(node));
+        bed.machines().delete(node, bed.machines().logDirectory(node));
         OperatorCommand.run(bed, node, "quorum", "remove", String.valueOf(node));
         bed.nodes().release(node);
     }
@@ -15,7 +13,7 @@ record EmptiedNode(int node) implements ClusterFault {
     @Override
     public void heal(TestBed bed) throws Exception {
         OperatorCommand.run(bed, node, "quorum", "add", "--config",
-                bed.machines().home(node).resolve("server.properties").toString());
+                bed.machines().properties(node).toString());
     }
 
     @Override

@@ -1,11 +1,16 @@
 package io.tidemark.testing.faults.injection;
 
-/** Lets everything that a node does with its disk fail with an I/O error; the node may end. */
+import io.tidemark.testing.cluster.ServerProcess;
+import java.io.IOException;
+import java.util.List;
+
+/** Lets the disk of a node fail; the node may end. */
 record FailedDisk(int node) implements ClusterFault {
     @Override
-    public void inject(TestBed bed) {
+    public void inject(TestBed bed) throws IOException {
         bed.nodes().allowEnd(node, true);
-        bed.machines().disks().fail(node);
+        ServerProcess process = bed.machines().process(node);
+        bed.machines().disks().fail(node, process.isAlive() ? List.of(process.pid()) : List.of());
     }
 
     @Override

@@ -16,18 +16,21 @@ public enum FaultKind {
     KILL_ALL("kill -9 of all nodes", choices -> new KilledNodes(choices.shuffledNodes())),
     KILL_CLIENTS("kill -9 of a client process, and another one in its place",
             choices -> new KilledClients(choices.between(0, 1_000))),
+    STOP("SIGTERM of one node", choices -> new StoppedNode(choices.node())),
     PAUSE("SIGSTOP of one node", choices -> new PausedNode(choices.node())),
     RESTART("all nodes are restarted one after the other",
             choices -> new RollingRestart(choices.shuffledNodes())),
-    CUT("one node is cut off from the others", NetworkCut::isolation),
-    CUT_ONE_WAY("the same, in one direction only", NetworkCut::oneWay),
-    CUT_BRIDGE("two halves, and a node that reaches both", NetworkCut::bridge),
-    CUT_RINGS("each node receives from a different majority", NetworkCut::rings),
-    CUT_CLIENTS("clients do not reach one node, or any", NetworkCut::clients),
+    CUT("one node is cut off from the others", NetworkCut::isolation, Trait.FILTER),
+    CUT_ONE_WAY("the same, in one direction only", NetworkCut::oneWay, Trait.FILTER),
+    CUT_BRIDGE("two halves, and a node that reaches both", NetworkCut::bridge, Trait.FILTER),
+    CUT_RINGS("each node receives from a different majority", NetworkCut::rings, Trait.FILTER),
+    CUT_CLIENTS("clients do not reach one node, or any", NetworkCut::clients, Trait.FILTER),
     SLOW("a node can send little", choices -> new SlowNetwork(choices.node(), choices.between(100, 2_000)),
             Trait.RATE),
     LOSSY("packets to a node are lost", choices -> new LossyNetwork(choices.node(), choices.between(5, 40)),
             Trait.LOSS),
+    DELAY("packets to a node arrive late",
+            choices -> new DelayedNetwork(choices.node(), choices.between(20, 1_000)), Trait.DELAY),
     CLOCK("a node's wall clock jumps", WrongClock::jump, Trait.CLOCK),
     DRIFT("a node's wall clock is too fast or too slow", WrongClock::drift, Trait.CLOCK),
     DISK_FULL("a node's disk has no space left", choices -> new FullDisk(choices.node()), Trait.DISK,
@@ -46,7 +49,11 @@ public enum FaultKind {
     REPLACE("a node is replaced by an empty one", choices -> new EmptiedNode(choices.node()), Trait.DAMAGE,
             Trait.TIDEMARK),
     VOTERS("a controller loses its vote and gets it back", choices -> new ChangedVoters(choices.node()),
-            Trait.TIDEMARK);
+            Trait.TIDEMARK),
+    STORE("the object store of the workload tiered fails", _ -> new FailedStore(), Trait.STORE,
+            Trait.TIDEMARK),
+    UPGRADE("all nodes are upgraded one after the other; see --upgrade-from",
+            choices -> new RollingUpgrade(choices.shuffledNodes()), Trait.TIDEMARK);
 
     /** What distinguishes some kinds. */
     private enum Trait {
@@ -58,6 +65,12 @@ public enum FaultKind {
         RATE,
         /** Needs random loss of packets. */
         LOSS,
+        /** Needs rules that drop packets. */
+        FILTER,
+        /** Needs a queue for packets. */
+        DELAY,
+        /** Needs an object store that can fail. */
+        STORE,
         /** Loses or damages data of one node, so it must not overlap with another one that does. */
         DAMAGE,
         /** The product only promises to survive it if each record is flushed before it is acknowledged. */
@@ -90,7 +103,7 @@ public enum FaultKind {
 
     /** Whether it belongs to a run that names no kinds. */
     public boolean isUsual() {
-        return !needsFlush();
+        return !needsFlush() && this != UPGRADE;
     }
 
     /** Whether it may damage the data of a node: all others must then be in sync. */
@@ -111,14 +124,21 @@ public enum FaultKind {
     /** What it needs on the machines. */
     public Set<Equipment> equipment() {
         Set<Equipment> equipment = EnumSet.noneOf(Equipment.class);
-        if (traits.contains(Trait.CLOCK))
-            equipment.add(Equipment.CLOCKS);
-        if (traits.contains(Trait.DISK))
-            equipment.add(Equipment.DISKS);
-        if (traits.contains(Trait.RATE))
-            equipment.add(Equipment.RATE_LIMITS);
-        if (traits.contains(Trait.LOSS))
-            equipment.add(Equipment.PACKET_LOSS);
+        for (Trait each : traits) {
+            switch (each) {
+                case CLOCK -> equipment.add(Equipment.CLOCKS);
+                case DISK -> equipment.add(Equipment.DISKS);
+                case RATE -> equipment.add(Equipment.RATE_LIMITS);
+                case LOSS -> equipment.add(Equipment.PACKET_LOSS);
+                case FILTER -> equipment.add(Equipment.PACKET_FILTER);
+                case DELAY -> equipment.add(Equipment.PACKET_DELAY);
+                case STORE -> equipment.add(Equipment.STORE_SWITCH);
+                case FLUSH -> equipment.add(Equipment.POWER_SWITCH);
+                case DAMAGE, REPAIR, TIDEMARK -> {
+                    // They need nothing on the machines.
+                }
+            }
+        }
         return equipment;
     }
 

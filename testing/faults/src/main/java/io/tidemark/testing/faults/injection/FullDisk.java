@@ -1,9 +1,11 @@
 package io.tidemark.testing.faults.injection;
 
+import java.io.IOException;
+
 /** Leaves no space on the disk of a node, which may end. */
 record FullDisk(int node) implements ClusterFault {
     @Override
-    public void inject(TestBed bed) {
+    public void inject(TestBed bed) throws IOException {
         bed.nodes().allowEnd(node, true);
         bed.machines().disks().fill(node);
     }

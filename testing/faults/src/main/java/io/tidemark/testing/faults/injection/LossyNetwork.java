@@ -1,19 +1,17 @@
 package io.tidemark.testing.faults.injection;
 
+import java.io.IOException;
+
 /** Drops some of the packets that a node receives. */
 record LossyNetwork(int node, int percent) implements ClusterFault {
     @Override
-    public void inject(TestBed bed) {
-        bed.machines().configure(node, "iptables -w -I " + rule());
+    public void inject(TestBed bed) throws IOException {
+        bed.machines().network().startLoss(node, percent);
     }
 
     @Override
-    public void heal(TestBed bed) {
-        bed.machines().configure(node, "iptables -w -D " + rule());
-    }
-
-    private String rule() {
-        return "INPUT -m statistic --mode random --probability 0.%02d -j DROP".formatted(percent);
+    public void heal(TestBed bed) throws IOException {
+        bed.machines().network().endLoss(node, percent);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.testing.faults.injection;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,9 +15,12 @@ record NetworkCut(String text, List<Way> blocked) implements ClusterFault {
 
     /** Cuts one node off from all others; clients still reach it. */
     static NetworkCut isolation(Choices choices) {
-        int node = choices.node();
+        return isolation(choices.node(), choices.shuffledNodes());
+    }
+
+    static NetworkCut isolation(int node, List<Integer> nodes) {
         List<Way> blocked = new ArrayList<>();
-        for (int other : choices.shuffledNodes())
+        for (int other : nodes)
             addBoth(blocked, node, other);
         return new NetworkCut("cut between node " + node + " and the others", blocked);
     }
@@ -85,15 +89,15 @@ record NetworkCut(String text, List<Way> blocked) implements ClusterFault {
     }
 
     @Override
-    public void inject(TestBed bed) {
+    public void inject(TestBed bed) throws IOException {
         for (Way each : blocked)
-            bed.machines().block(each.from(), each.to());
+            bed.machines().network().block(each.from(), each.to());
     }
 
     @Override
-    public void heal(TestBed bed) {
+    public void heal(TestBed bed) throws IOException {
         for (Way each : blocked)
-            bed.machines().pass(each.from(), each.to());
+            bed.machines().network().pass(each.from(), each.to());
     }
 
     @Override

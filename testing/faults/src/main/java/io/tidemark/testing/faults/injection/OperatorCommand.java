@@ -1,6 +1,7 @@
 package io.tidemark.testing.faults.injection;
 
 import io.tidemark.testing.cluster.Pause;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,7 @@ final class OperatorCommand {
     private OperatorCommand() {}
 
     /** Runs {@code tidemark} on the machine of a node, again and again until it succeeds. */
-    static void run(TestBed bed, int node, String... words) throws InterruptedException {
+    static void run(TestBed bed, int node, String... words) throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of(words));
         arguments.addAll(List.of("--bootstrap-server", bed.machines().bootstrapServers()));
         long end = System.nanoTime() + PATIENCE.toNanos();

@@ -1,16 +1,17 @@
 package io.tidemark.testing.faults.injection;
 
+import java.io.IOException;
+
 /** Limits what a node can send; what waits for its turn is delayed by up to 400 ms, and then lost. */
 record SlowNetwork(int node, int kilobits) implements ClusterFault {
     @Override
-    public void inject(TestBed bed) {
-        bed.machines().configure(node,
-                "tc qdisc add dev eth0 root tbf rate " + kilobits + "kbit burst 16kb latency 400ms");
+    public void inject(TestBed bed) throws IOException {
+        bed.machines().network().startRateLimit(node, kilobits);
     }
 
     @Override
-    public void heal(TestBed bed) {
-        bed.machines().configure(node, "tc qdisc del dev eth0 root");
+    public void heal(TestBed bed) throws IOException {
+        bed.machines().network().endRateLimit(node);
     }
 
     @Override

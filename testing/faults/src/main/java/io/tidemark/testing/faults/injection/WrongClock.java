@@ -1,5 +1,6 @@
 package io.tidemark.testing.faults.injection;
 
+import java.io.IOException;
 import java.util.Locale;
 
 /** Sets the wall clock of a node by some seconds, and lets it run at another rate. */
@@ -18,12 +19,12 @@ record WrongClock(int node, int seconds, double rate) implements ClusterFault {
     }
 
     @Override
-    public void inject(TestBed bed) {
+    public void inject(TestBed bed) throws IOException {
         bed.machines().clocks().set(node, seconds, rate);
     }
 
     @Override
-    public void heal(TestBed bed) {
+    public void heal(TestBed bed) throws IOException {
         bed.machines().clocks().reset(node);
     }
 

@@ -3,11 +3,11 @@ package io.tidemark.testing.faults.machine;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerProcess;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.clients.admin.NewTopic;
 
 /**
  * The processes of the workload: one for each of its parts, spread over the machines for clients. Each writes a history
@@ -20,18 +20,20 @@ public final class ClientProcesses implements AutoCloseable {
     /** The most processes of a run: each has a file, and the checker has all of them open. */
     private static final int MAX_STARTS = 900;
 
-    private static final int POLL_MS = 100;
+    private static final int POLL_MS = 500;
+    /** Prints the files that have no completed operation yet. */
+    private static final String NOT_BEGUN = "for file; do grep -qs '\"result\":\"ok\"' \"$file\" || echo \"$file\"; done";
     private static final Duration ENDS_WITHIN = Duration.ofMinutes(1);
     private static final Duration READS_WITHIN = Duration.ofSeconds(150);
 
     /** A part of the workload, and the process that runs it now. */
     private static final class Part {
-        private final String workload;
+        private final FaultWorkload workload;
         private final int machine;
         private final String name;
         private ServerProcess process;
 
-        Part(String workload, int machine, String name, ServerProcess process) {
+        Part(FaultWorkload workload, int machine, String name, ServerProcess process) {
             this.workload = workload;
             this.machine = machine;
             this.name = name;
@@ -42,45 +44,51 @@ public final class ClientProcesses implements AutoCloseable {
     private final Machines machines;
     private final Path histories;
     private final Path output;
-    private final List<String> topics;
+    private final List<FaultWorkload> workloads;
     private final long seed;
     private final List<Part> parts = new ArrayList<>();
     private final List<Path> written = new ArrayList<>();
     private int starts;
 
-    /**
-     * @param histories the directory for the histories
-     * @param output the file for the output of all processes
-     * @param topics the topics to write and read
-     */
-    public ClientProcesses(Machines machines, Path histories, Path output, List<String> topics, long seed) {
+    /** @param output the file for the output of all processes */
+    public ClientProcesses(Machines machines, List<FaultWorkload> workloads, Path output, long seed) {
         this.machines = machines;
-        this.histories = histories;
+        this.histories = machines.shared().resolve("history");
         this.output = output;
-        this.topics = List.copyOf(topics);
+        this.workloads = List.copyOf(workloads);
         this.seed = seed;
     }
 
     /** Starts a process for each workload. */
-    public synchronized void start(List<String> workloads) throws IOException {
-        for (String workload : workloads) {
-            int machine = machines.nodes() + 1 + parts.size() % machines.clientMachines();
-            String name = workload + "-" + (parts.size() + 1);
+    public synchronized void start() throws IOException {
+        machines.shell(firstMachine(), "mkdir \"$1\"", histories);
+        for (FaultWorkload workload : workloads) {
+            int machine = firstMachine() + parts.size() % machines.clientMachines();
+            String name = workload.option() + "-" + (parts.size() + 1);
             parts.add(new Part(workload, machine, name, launch(workload, machine, name)));
         }
+    }
+
+    private int firstMachine() {
+        return machines.nodes() + 1;
     }
 
     /** Waits until each process has completed an operation; returns whether all have. */
     public synchronized boolean awaitBegun(Duration patience) throws IOException, InterruptedException {
         long end = System.nanoTime() + patience.toNanos();
-        for (Path each : written) {
-            while (!Files.exists(each) || !Files.readString(each).contains("\"result\":\"ok\"")) {
-                if (System.nanoTime() > end)
-                    return false;
-                Pause.ms(POLL_MS);
-            }
+        while (!machines.shell(firstMachine(), NOT_BEGUN, written.toArray()).isEmpty()) {
+            if (System.nanoTime() > end)
+                return false;
+            Pause.ms(POLL_MS);
         }
         return true;
+    }
+
+    /** Moves the histories from the machines into a directory of this one. */
+    public synchronized void collectHistories(Path target) throws IOException {
+        if (!written.isEmpty())
+            machines.collect(firstMachine(), histories, target);
+        written.clear();
     }
 
     /** The number of processes that run at a time. */
@@ -95,12 +103,14 @@ public final class ClientProcesses implements AutoCloseable {
         part.process = launch(part.workload, part.machine, part.name);
     }
 
-    private ServerProcess launch(String workload, int machine, String name) throws IOException {
-        return launch(machine, name, List.of("client", "--workload", workload, "--name", name, "--seed",
-                String.valueOf(seed)));
+    private ServerProcess launch(FaultWorkload workload, int machine, String name) throws IOException {
+        return launch(machine, name, workload.topics(workloads),
+                List.of("client", "--workload", workload.clients(), "--name", name, "--seed",
+                        String.valueOf(seed)));
     }
 
-    private ServerProcess launch(int machine, String name, List<String> words) throws IOException {
+    private ServerProcess launch(int machine, String name, List<String> topics, List<String> words)
+            throws IOException {
         if (++starts > MAX_STARTS)
             throw new IOException("more than " + MAX_STARTS + " client processes were started");
         List<String> command = new ArrayList<>(
@@ -140,7 +150,9 @@ public final class ClientProcesses implements AutoCloseable {
      * @return whether the end of each partition was reached
      */
     public synchronized boolean readAll() throws IOException, InterruptedException {
-        ServerProcess reader = launch(machines.nodes() + 1, "final", List.of("final-read"));
+        ServerProcess reader = launch(firstMachine(), "final",
+                FaultWorkload.allTopics(workloads).stream().map(NewTopic::name).toList(),
+                List.of("final-read"));
         try {
             return reader.endsWithin(READS_WITHIN) && reader.exitCode() == 0;
         } finally {

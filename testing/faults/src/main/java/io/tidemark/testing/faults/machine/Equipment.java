@@ -4,15 +4,18 @@ package io.tidemark.testing.faults.machine;
 public enum Equipment {
     /** A file system for each node. */
     DISKS,
+    /** File systems that can lose what was not synced. */
+    POWER_SWITCH,
+    /** An object store that can be made to fail. */
+    STORE_SWITCH,
     /** A wall clock for each node. */
     CLOCKS,
+    /** Rules that drop packets. */
+    PACKET_FILTER,
     /** A limit on what a node sends. */
     RATE_LIMITS,
     /** Random loss of packets. */
-    PACKET_LOSS;
-
-    /** Whether it is part of a node's network, which containers have as well. */
-    public boolean isOfNetwork() {
-        return this == RATE_LIMITS || this == PACKET_LOSS;
-    }
+    PACKET_LOSS,
+    /** A queue that holds packets back. */
+    PACKET_DELAY
 }

@@ -1,11 +1,8 @@
 package io.tidemark.testing.faults.machine;
 
 import io.tidemark.testing.cluster.ChosenServers;
-import io.tidemark.testing.cluster.Namespaces;
-import io.tidemark.testing.cluster.NodeHosts;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.ServerProcess;
-import io.tidemark.testing.cluster.SystemCommand;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -13,80 +10,65 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The machines of a run. They are numbered from 1: first one for each node, then those of the clients. They are network
- * namespaces of this machine, in which plain processes run, or containers. Machines are independent of each other; the
- * caller handles one machine in one thread at a time.
+ * The machines of a run. They are numbered from 1: first one for each node, then those of the clients. Machines are
+ * independent of each other; the caller starts and stops one node in one thread at a time.
  */
 public final class Machines implements AutoCloseable {
     private static final int CLIENT_MACHINES = 2;
+    private static final String LAUNCHER = "bin/tidemark";
 
-    private final NodeHosts hosts;
-    private final Path installation;
-    private final @Nullable NodeDisks disks;
-    private final @Nullable NodeClocks clocks;
-    private final Removal removal;
+    private final Hosts hosts;
+    private final MachineNetwork network;
+    private final InstalledEquipment equipment;
+    private final @Nullable ObjectDirectory store;
+    private final Path launcher;
+    private final NodeStarts starts;
     private final ServerCluster cluster;
 
-    private Machines(NodeHosts hosts, Path installation, @Nullable NodeDisks disks,
-            @Nullable NodeClocks clocks,
-            Removal removal, ServerCluster cluster) {
+    private Machines(Path directory, MachinePlan plan, Hosts hosts) throws Exception {
         this.hosts = hosts;
-        this.installation = installation;
-        this.disks = disks;
-        this.clocks = clocks;
-        this.removal = removal;
-        this.cluster = cluster;
+        network = new MachineNetwork(hosts);
+        equipment = InstalledEquipment.install(plan, hosts);
+        store = plan.hasObjectStore() ? ObjectDirectory.create(hosts) : null;
+        NodeSoftware software = plan.software();
+        launcher = hosts.install(software.hasInsertedBug()
+                ? InsertedBug.copyOf(ChosenServers.INSTALLATION, directory.resolve("inserted-bug"))
+                : ChosenServers.INSTALLATION).resolve(LAUNCHER);
+        Path earlier = software.upgradeFrom();
+        starts = new NodeStarts(hosts, equipment,
+                earlier == null ? null : hosts.install(earlier).resolve(LAUNCHER));
+        IntFunction<Path> data = node -> equipment.disks().map(disks -> disks.directory(node).resolve("data"))
+                .orElse(hosts.shared().resolve("data-" + node));
+        cluster = software.product().cluster(directory, data, launcher, plan.nodes(),
+                plan.settings() + (store == null ? "" : store.settings()), starts);
+        for (int node : cluster.nodes())
+            hosts.upload(node, properties(node));
     }
 
     /**
-     * Creates network namespaces, with the nodes' files below a directory; no node is started.
+     * Creates the machines, with the nodes' configuration and output below a directory; no node is started.
      *
-     * @param settings lines of a properties file for each node, beside what a cluster needs
-     * @throws IOException if this machine does not support it, with a sentence that says why
+     * @throws IOException if the platform is not available, with the reason
      */
-    public static Machines inNamespaces(Path directory, Product product, int nodes, String settings,
-            Set<Equipment> equipment) throws Exception {
-        Removal removal = Removal.start();
+    public static Machines create(Path directory, MachinePlan plan) throws Exception {
+        Hosts hosts = plan.platform().create(directory, plan.nodes(), plan.nodes() + CLIENT_MACHINES,
+                plan.equipment().contains(Equipment.DISKS));
         try {
-            removal.add(List.of("rm -rf '" + directory + "'/data-*"));
-            NodeClocks clocks = equipment.contains(Equipment.CLOCKS) ? NodeClocks.create(directory, nodes)
-                    : null;
-            NodeDisks disks = equipment.contains(Equipment.DISKS) ? NodeDisks.create(directory, nodes) : null;
-            if (disks != null)
-                removal.add(disks.removal());
-            Namespaces namespaces = Namespaces.make(nodes + CLIENT_MACHINES);
-            removal.add(namespaces.removal());
-            IntFunction<Path> data = node -> disks == null ? directory.resolve("data-" + node)
-                    : disks.directory(node).resolve("data");
-            Path installation = ChosenServers.INSTALLATION;
-            ServerCluster cluster = product.cluster(directory, data, installation, nodes, settings,
-                    clocks == null ? namespaces : clocks.of(namespaces));
-            return new Machines(namespaces, installation, disks, clocks, removal, cluster);
-        } catch (Exception e) {
-            removal.close();
+            return new Machines(directory, plan, hosts);
+        } catch (Exception | AssertionError e) {
+            hosts.close();
             throw e;
         }
     }
 
-    /** The same with containers of an image that is built from the distribution, for nodes without equipment. */
-    public static Machines inContainers(Path directory, int nodes, String settings) throws Exception {
-        Removal removal = Removal.start();
-        try {
-            removal.add(List.of("rm -rf '" + directory + "'/data-*"));
-            Containers containers = Containers.create(directory, nodes + CLIENT_MACHINES, removal);
-            ServerCluster cluster = Product.TIDEMARK.cluster(directory,
-                    node -> directory.resolve("data-" + node),
-                    Containers.INSTALLATION, nodes, settings, containers);
-            return new Machines(containers, Containers.INSTALLATION, null, null, removal, cluster);
-        } catch (Exception e) {
-            removal.close();
-            throw e;
-        }
+    /** What the plan has asked for and the machines lack, each with the reason. */
+    public Map<Equipment, String> missing() {
+        return equipment.missing();
     }
 
     /** The number of nodes. */
@@ -99,14 +81,26 @@ public final class Machines implements AutoCloseable {
         return CLIENT_MACHINES;
     }
 
-    /** The bootstrap servers: the client addresses of all nodes. */
+    /** The bootstrap servers for clients on the machines. */
     public String bootstrapServers() {
         return cluster.bootstrapServers();
     }
 
-    /** The address of a node for clients. */
-    public InetSocketAddress clientAddress(int node) {
-        return cluster.clientAddress(node);
+    /** The bootstrap servers for clients in this process. */
+    public String outsideServers() {
+        return cluster.nodes().stream().map(this::outsideAddress)
+                .map(each -> each.getHostString() + ":" + each.getPort())
+                .collect(Collectors.joining(","));
+    }
+
+    /** The address of a node for clients in this process. */
+    public InetSocketAddress outsideAddress(int node) {
+        return hosts.fromOutside(node, cluster.clientAddress(node));
+    }
+
+    /** Makes a node run the built distribution from its next start on. */
+    public void upgrade(int node) {
+        starts.upgrade(node);
     }
 
     /** Starts a node without waiting until it serves. */
@@ -121,27 +115,44 @@ public final class Machines implements AutoCloseable {
 
     /** The disks of the nodes, in a run that was given {@link Equipment#DISKS}. */
     public NodeDisks disks() {
-        return Objects.requireNonNull(disks, "the run has no disks");
+        return equipment.disks()
+                .orElseThrow(() -> new IllegalStateException("The run has no Equipment.DISKS"));
     }
 
     /** The clocks of the nodes, in a run that was given {@link Equipment#CLOCKS}. */
     public NodeClocks clocks() {
-        return Objects.requireNonNull(clocks, "the run has no clocks");
+        return equipment.clocks()
+                .orElseThrow(() -> new IllegalStateException("The run has no Equipment.CLOCKS"));
     }
 
-    /** Makes a machine drop the packets from another one, until {@link #pass} is called as often. */
-    public void block(int from, int to) {
-        hosts.block(from, to);
+    /** The object store, in a run that has one. */
+    public ObjectDirectory store() {
+        return Objects.requireNonNull(store, "The run has no tiered topic");
     }
 
-    /** Removes one {@link #block}. */
-    public void pass(int from, int to) {
-        hosts.pass(from, to);
+    public MachineNetwork network() {
+        return network;
     }
 
-    /** Runs a command of words without spaces in the network of a machine, with all rights on it. */
-    public void configure(int machine, String command) {
-        SystemCommand.run(hosts.inside(machine, List.of(command.split(" "))));
+    /** Runs a Bash script that must succeed on a machine, with {@code $1} and so on, and returns its output. */
+    public String shell(int machine, String script, Object... arguments) throws IOException {
+        return hosts.shell(machine, script, arguments);
+    }
+
+    /** A directory that all machines see. */
+    Path shared() {
+        return hosts.shared();
+    }
+
+    /** Moves the content of a machine's directory into a directory of this machine. */
+    public void collect(int machine, Path directory, Path target) throws IOException {
+        hosts.download(machine, directory, target);
+        delete(machine, directory);
+    }
+
+    /** Deletes a directory of a machine. */
+    public void delete(int machine, Path directory) throws IOException {
+        hosts.shell(machine, "rm -rf \"$1\"", directory);
     }
 
     /** Starts {@code tidemark} on a machine; its output is added to a file. */
@@ -150,24 +161,25 @@ public final class Machines implements AutoCloseable {
     }
 
     /** Runs {@code tidemark} on a machine to its end. Returns null if it succeeded, or otherwise why not. */
-    public @Nullable String run(int machine, List<String> arguments) {
-        return SystemCommand.failureOf(hosts.inside(machine, tidemark(arguments)));
+    public @Nullable String run(int machine, List<String> arguments) throws IOException {
+        CommandResult result = hosts.run(machine, tidemark(arguments));
+        return result.exitCode() == 0 ? null : result.failure("tidemark " + String.join(" ", arguments));
     }
 
     private List<String> tidemark(List<String> arguments) {
-        List<String> command = new ArrayList<>(List.of(installation.resolve("bin/tidemark").toString()));
+        List<String> command = new ArrayList<>(List.of(launcher.toString()));
         command.addAll(arguments);
         return command;
     }
 
-    /** The directory with a node's logs, which has a directory for each partition. */
+    /** The directory of a node's machine with its logs, which has a directory for each partition. */
     public Path logDirectory(int node) {
         return cluster.logDirectory(node);
     }
 
-    /** The directory with a node's {@code server.properties}. */
-    public Path home(int node) {
-        return cluster.output(node).resolveSibling("");
+    /** A node's {@code server.properties}, on its machine and on this one. */
+    public Path properties(int node) {
+        return cluster.output(node).resolveSibling("server.properties");
     }
 
     /** The file with a node's output. */
@@ -178,7 +190,6 @@ public final class Machines implements AutoCloseable {
     /** Ends everything that runs, and removes the machines. */
     @Override
     public void close() throws IOException {
-        cluster.close();
-        removal.close();
+        hosts.close();
     }
 }

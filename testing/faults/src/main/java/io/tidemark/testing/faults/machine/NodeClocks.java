@@ -2,15 +2,10 @@ package io.tidemark.testing.faults.machine;
 
 import io.tidemark.testing.cluster.NodeHosts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A wall clock for each node, by the library faketime, which the nodes load. Their monotonic clocks stay as they are,
@@ -19,57 +14,51 @@ import org.jspecify.annotations.Nullable;
 public final class NodeClocks {
     private static final String LIBRARY = "libfaketimeMT.so.1";
 
-    /** Where distributions install it. */
-    private static final List<Path> FOLDERS = List.of(Path.of("/usr/lib"), Path.of("/usr/lib64"),
-            Path.of("/usr/local/lib"));
+    private static final String FIND = "find /usr/lib /usr/lib64 /usr/local/lib -maxdepth 3 -name \"$1\" 2> /dev/null || true";
+    /** The library reads the file again each second; it must never find half of a line. */
+    private static final String WRITE = "echo \"$2\" > \"$1.$$\" && mv \"$1.$$\" \"$1\"";
 
-    private static final int SEARCHED_LEVELS = 3;
-
-    private final Path library;
+    private final MachineShell hosts;
     private final Path directory;
+    private final String library;
 
-    private NodeClocks(Path library, Path directory) {
-        this.library = library;
+    private NodeClocks(MachineShell hosts, Path directory, String library) {
+        this.hosts = hosts;
         this.directory = directory;
+        this.library = library;
     }
 
-    /** Creates clocks that are right, with their files in a directory. */
+    /**
+     * Creates clocks that are right.
+     *
+     * @throws IOException if the machines lack the library
+     */
+    static NodeClocks create(Hosts hosts, int nodes) throws IOException {
+        return create(hosts, hosts.shared(), nodes);
+    }
+
+    /** The same for nodes of this machine, with the clocks' files in a directory. */
     public static NodeClocks create(Path directory, int nodes) throws IOException {
-        Path library = null;
-        for (Path folder : FOLDERS) {
-            if (library == null && Files.isDirectory(folder))
-                library = find(folder);
-        }
-        if (library == null)
-            throw new IOException("Faults of clocks need " + LIBRARY + ", as in Debian's package faketime");
-        NodeClocks clocks = new NodeClocks(library, directory);
+        return create((_, command) -> CommandResult.ofLocal(command), directory, nodes);
+    }
+
+    private static NodeClocks create(MachineShell hosts, Path directory, int nodes) throws IOException {
+        String library = hosts.shell(1, FIND, LIBRARY).lines().findFirst().orElseThrow(
+                () -> new IOException(
+                        "Faults of clocks need " + LIBRARY + ", as in Debian's package faketime"));
+        NodeClocks clocks = new NodeClocks(hosts, directory, library);
         for (int node = 1; node <= nodes; node++)
             clocks.reset(node);
         return clocks;
     }
 
-    private static @Nullable Path find(Path folder) throws IOException {
-        try (Stream<Path> files = Files.find(folder, SEARCHED_LEVELS,
-                (file, _) -> file.getFileName().toString().equals(LIBRARY))) {
-            return files.findFirst().orElse(null);
-        }
-    }
-
     /** Sets a node's clock by seconds, which may be negative, and lets it run faster or slower. */
-    public void set(int node, long seconds, double rate) {
-        // The library reads the file again each second; it must never find half of a line.
-        Path written = directory.resolve("clock-" + node + ".new");
-        try {
-            Files.writeString(written, String.format(Locale.ROOT, "%+d x%.3f%n", seconds, rate));
-            Files.move(written, file(node), StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    public void set(int node, long seconds, double rate) throws IOException {
+        hosts.shell(node, WRITE, file(node), String.format(Locale.ROOT, "%+d x%.3f", seconds, rate));
     }
 
     /** Sets a node's clock right again. */
-    public void reset(int node) {
+    public void reset(int node) throws IOException {
         set(node, 0, 1);
     }
 
@@ -77,25 +66,25 @@ public final class NodeClocks {
         return directory.resolve("clock-" + node);
     }
 
-    /** Returns hosts whose nodes use these clocks. */
-    public NodeHosts of(NodeHosts hosts) {
+    /** Returns places of this machine whose nodes use these clocks. */
+    public NodeHosts of(NodeHosts places) {
         return new NodeHosts() {
             @Override
             public String address(int node) {
-                return hosts.address(node);
+                return places.address(node);
             }
 
             @Override
             public List<String> inside(int node, List<String> command) {
                 List<String> all = new ArrayList<>(prefix(node));
                 all.addAll(command);
-                return hosts.inside(node, all);
+                return places.inside(node, all);
             }
         };
     }
 
     /** Returns the words before a command that make a node use its clock. */
-    private List<String> prefix(int node) {
+    List<String> prefix(int node) {
         // With the library's "fix", which it chooses by itself, each timed wait of the JVM ends at once, in a busy loop.
         return List.of("env", "LD_PRELOAD=" + library, "FAKETIME_DONT_FAKE_MONOTONIC=1",
                 "FAKETIME_FORCE_MONOTONIC_FIX=0", "FAKETIME_DISABLE_SHM=1", "FAKETIME_CACHE_DURATION=1",

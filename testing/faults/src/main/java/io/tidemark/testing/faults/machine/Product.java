@@ -3,7 +3,7 @@ package io.tidemark.testing.faults.machine;
 import io.tidemark.deploy.node.ProductVersion;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.KafkaCluster;
-import io.tidemark.testing.cluster.NodeHosts;
+import io.tidemark.testing.cluster.NodeLauncher;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.io.IOException;
@@ -22,9 +22,9 @@ public enum Product {
         }
 
         @Override
-        ServerCluster cluster(Path home, IntFunction<Path> data, Path installation, int nodes,
-                String settings, NodeHosts hosts) throws Exception {
-            return TidemarkCluster.create(home, data, installation.resolve("bin/tidemark"), nodes,
+        ServerCluster cluster(Path home, IntFunction<Path> data, Path launcher, int nodes,
+                String settings, NodeLauncher hosts) throws Exception {
+            return TidemarkCluster.create(home, data, launcher, nodes,
                     _ -> settings,
                     hosts);
         }
@@ -44,8 +44,8 @@ public enum Product {
         }
 
         @Override
-        ServerCluster cluster(Path home, IntFunction<Path> data, Path installation, int nodes,
-                String settings, NodeHosts hosts) throws Exception {
+        ServerCluster cluster(Path home, IntFunction<Path> data, Path launcher, int nodes,
+                String settings, NodeLauncher hosts) throws Exception {
             return KafkaCluster.format(home, data, KAFKA_JARS, nodes, settings, hosts);
         }
     };
@@ -60,8 +60,8 @@ public enum Product {
     /**
      * Creates a cluster below a directory, without starting it.
      *
-     * @param installation where {@code hosts} have the distribution
+     * @param launcher where {@code hosts} have {@code bin/tidemark}
      */
-    abstract ServerCluster cluster(Path home, IntFunction<Path> data, Path installation, int nodes,
-            String settings, NodeHosts hosts) throws Exception;
+    abstract ServerCluster cluster(Path home, IntFunction<Path> data, Path launcher, int nodes,
+            String settings, NodeLauncher hosts) throws Exception;
 }

@@ -3,7 +3,6 @@ package io.tidemark.testing.faults.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.testing.cluster.SystemCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,20 +19,22 @@ class NodeDisksTest {
     Path directory;
 
     private NodeDisks disks;
+    private Hosts hosts;
 
     @BeforeEach
     void mount() throws IOException {
         try {
-            disks = NodeDisks.create(directory, 2);
+            hosts = NamespaceHosts.create(directory, 2, 2);
+            disks = hosts.createDisks();
         } catch (IOException notHere) {
             Assumptions.abort(String.valueOf(notHere.getMessage()));
         }
     }
 
     @AfterEach
-    void unmount() {
-        if (disks != null)
-            SystemCommand.run(List.of("bash", "-c", String.join("; ", disks.removal())));
+    void unmount() throws IOException {
+        if (hosts != null)
+            hosts.close();
     }
 
     private Path write(int node) throws IOException {
@@ -52,7 +53,7 @@ class NodeDisksTest {
     @Test
     void aFailedDiskLosesNothingThatWasWritten() throws IOException {
         Path file = write(1);
-        disks.fail(1);
+        disks.fail(1, List.of());
         assertThatThrownBy(() -> Files.readString(file)).isInstanceOf(IOException.class);
         disks.restart(1);
         assertThat(file).hasContent("written");

@@ -1,0 +1,94 @@
+package io.tidemark.testing.faults.machine;
+
+import io.tidemark.testing.cluster.DirectoryTree;
+import io.tidemark.testing.cluster.Namespaces;
+import io.tidemark.testing.cluster.ServerProcess;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** A network namespace of this machine for each machine. They share its files. */
+final class NamespaceHosts implements Hosts {
+    private final Path directory;
+    private final int nodes;
+    private final Namespaces namespaces;
+    private final Removal removal;
+
+    private NamespaceHosts(Path directory, int nodes, Namespaces namespaces, Removal removal) {
+        this.directory = directory;
+        this.nodes = nodes;
+        this.namespaces = namespaces;
+        this.removal = removal;
+    }
+
+    /** @throws IOException if this machine does not support namespaces, with the reason */
+    static NamespaceHosts create(Path directory, int nodes, int machines) throws IOException {
+        Removal removal = Removal.start();
+        try {
+            removal.add(List.of("rm -rf '" + directory + "'/{data-*,store}"));
+            Namespaces namespaces = Namespaces.make(machines);
+            removal.add(namespaces.removal());
+            return new NamespaceHosts(directory, nodes, namespaces, removal);
+        } catch (IOException e) {
+            removal.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public String address(int machine) {
+        return namespaces.address(machine);
+    }
+
+    @Override
+    public ServerProcess start(int machine, List<String> command, Map<String, String> environment,
+            Path output) throws IOException {
+        return namespaces.start(machine, command, environment, output);
+    }
+
+    @Override
+    public CommandResult run(int machine, List<String> command) throws IOException {
+        return CommandResult.ofLocal(namespaces.inside(machine, command));
+    }
+
+    @Override
+    public Path shared() {
+        return directory;
+    }
+
+    @Override
+    public Path install(Path distribution) {
+        return distribution;
+    }
+
+    @Override
+    public void upload(int machine, Path file) {
+        // The machines see it already.
+    }
+
+    @Override
+    public void download(int machine, Path source, Path target) throws IOException {
+        DirectoryTree.copy(source, target);
+    }
+
+    @Override
+    public InetSocketAddress fromOutside(int node, InetSocketAddress inside) {
+        return inside;
+    }
+
+    @Override
+    public NodeDisks createDisks() throws IOException {
+        LoopDisks disks = LoopDisks.create(this, directory, nodes);
+        // A file system stays busy until the processes in the namespaces have ended.
+        removal.add(disks.removal());
+        removal.add(namespaces.removal());
+        return disks;
+    }
+
+    @Override
+    public void close() throws IOException {
+        removal.close();
+    }
+}

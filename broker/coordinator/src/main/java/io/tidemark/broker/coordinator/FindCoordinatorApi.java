@@ -1,16 +1,16 @@
 package io.tidemark.broker.coordinator;
 
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClusterView;
-import io.tidemark.broker.api.cluster.MetadataApi;
+import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.Listener;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -35,19 +35,24 @@ public final class FindCoordinatorApi
     private static final int NO_NODE = -1;
 
     private final MetadataCache images;
-    private final MetadataApi.TopicCreation creation;
+    private final TopicCreator creator;
 
     /**
-     * @param creation creates the coordinators' topics when they are missing, also where clients may not create topics
+     * @param creator creates the coordinators' topics when they are missing, also where clients may not create topics
      */
-    public FindCoordinatorApi(MetadataCache images, MetadataApi.TopicCreation creation) {
+    public FindCoordinatorApi(MetadataCache images, TopicCreator creator) {
         this.images = images;
-        this.creation = creation;
+        this.creator = creator;
     }
 
     @Override
     public ApiKeys key() {
         return ApiKeys.FIND_COORDINATOR;
+    }
+
+    @Override
+    public AccessRule<FindCoordinatorRequestData, FindCoordinatorResponseData> accessRule() {
+        return new FindCoordinatorRule();
     }
 
     @Override
@@ -85,7 +90,7 @@ public final class FindCoordinatorApi
             return notFound(key, Errors.INVALID_REQUEST, "");
         TopicImage topic = view.image().topics().topic(name);
         if (topic == null) {
-            creation.create(Set.of(name), request);
+            creator.createMissing(name, request);
             return notFound(key, Errors.COORDINATOR_NOT_AVAILABLE, "");
         }
         int partition = CoordinatorRuntime.partitionOf(key, topic.partitions().size());

@@ -2,18 +2,17 @@ package io.tidemark.broker.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.DirectRequests;
-import io.tidemark.broker.api.cluster.MetadataApi;
+import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
@@ -31,17 +30,8 @@ class FindCoordinatorApiTest {
     private final DirectRequests requests = new DirectRequests();
 
     FindCoordinatorApiTest() {
-        requests.add(new FindCoordinatorApi(images, new MetadataApi.TopicCreation() {
-            @Override
-            public boolean isOn() {
-                return false;
-            }
-
-            @Override
-            public void create(Set<String> names, ApiRequest<?> onBehalfOf) {
-                created.addAll(names);
-            }
-        }));
+        requests.add(new FindCoordinatorApi(images, new TopicCreator((_, _, body, _, _,
+                _) -> ((CreateTopicsRequestData) body).topics().forEach(each -> created.add(each.name())))));
     }
 
     private Errors find(int version, String key) {

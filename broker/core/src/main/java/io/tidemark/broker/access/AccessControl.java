@@ -1,116 +1,150 @@
 package io.tidemark.broker.access;
 
+import io.tidemark.broker.api.AccessDecision;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditRule;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.CompletingResponder;
+import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.api.NodeStatusHandler;
+import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.access.AccessSettings;
+import io.tidemark.common.access.AclValidation;
 import io.tidemark.common.access.Authorizer;
+import io.tidemark.common.access.StandardAcl;
+import io.tidemark.common.access.StandardAuthorizer;
+import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Applies the access rules to all requests, before their handlers get them. Immutable; safe on any thread. */
-public final class AccessControl {
-    private final Map<ApiKeys, AccessRule<?, ?>> rules = new EnumMap<>(ApiKeys.class);
-    private final Supplier<Authorizer> authorizer;
+/** Applies each API's access rule, by the newest ACLs, before its handler gets a request. Safe on any thread. */
+final class AccessControl implements Authorization {
+    private static final Logger LOG = LoggerFactory.getLogger(AccessControl.class);
+
     private final Supplier<ClusterImage> images;
     private final AuditLog audit;
+    private volatile StandardAuthorizer authorizer;
+    private final Supplier<Authorizer> newest;
 
-    /**
-     * Creates the access control of a node.
-     *
-     * @param authorizer returns the one of the newest metadata
-     * @throws IllegalArgumentException if two rules are for the same key
-     */
-    public AccessControl(Collection<AccessRule<?, ?>> rules, Supplier<Authorizer> authorizer,
-            Supplier<ClusterImage> images, AuditLog audit) {
-        this.authorizer = authorizer;
+    AccessControl(AccessSettings settings, Supplier<ClusterImage> images, AuditLog audit) {
         this.images = images;
         this.audit = audit;
-        for (AccessRule<?, ?> each : rules) {
-            if (this.rules.put(each.key(), each) != null)
-                throw new IllegalArgumentException("duplicate access rule for " + each.key());
-        }
+        authorizer = StandardAuthorizer.of(settings, images.get().access());
+        newest = () -> authorizer;
     }
 
-    /**
-     * Returns a handler that passes on only what the client may do.
-     *
-     * @throws IllegalArgumentException if there is no rule for the handler's key
-     */
-    @SuppressWarnings("unchecked") // A key has one type of request, and one of response.
-    public <Q extends ApiMessage, R extends ApiMessage> ApiHandler<Q, R> guard(ApiHandler<Q, R> handler) {
-        AccessRule<?, ?> rule = rules.get(handler.key());
-        if (rule == null)
-            throw new IllegalArgumentException("no access rule for " + handler.key());
-        return new GuardedHandler<>(handler, (AccessRule<Q, R>) rule,
-                ClusterChange.KEYS.contains(handler.key()), this);
+    @Override
+    public <Q extends ApiMessage, R extends ApiMessage> RequestHandler<Q, R> before(ApiHandler<Q, R> api,
+            RequestHandler<Q, R> next) {
+        return new GuardedHandler<>(api, next);
     }
 
-    /** Returns a handler that tells clients only what they may know. */
+    @Override
     public NodeStatusHandler guard(NodeStatusHandler handler) {
         return new GuardedNodeStatus(handler, connection -> access(connection, GuardedNodeStatus.NAME),
-                images,
-                audit);
+                images, audit);
+    }
+
+    @Override
+    public Forwarding audited(Forwarding forwarding) {
+        return new AuditedForwarding(forwarding, audit);
+    }
+
+    @Override
+    public boolean isBroker(ApiRequest<?> request) {
+        return access(request).quietly().mayOnCluster(AclOperation.CLUSTER_ACTION);
+    }
+
+    @Override
+    public Predicate<String> visibleTopics(ApiRequest<?> request) {
+        ClientAccess access = access(request).quietly();
+        return topic -> access.may(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
+    }
+
+    @Override
+    public Predicate<String> creatableTopics(ApiRequest<?> request) {
+        ClientAccess access = access(request);
+        return topic -> access.quietly().mayOnCluster(AclOperation.CREATE)
+                || access.may(AclOperation.CREATE, ResourceType.TOPIC, topic);
+    }
+
+    @Override
+    public Predicate<String> readableTopics(ApiRequest<?> request) {
+        ClientAccess access = access(request);
+        return topic -> access.may(AclOperation.READ, ResourceType.TOPIC, topic);
+    }
+
+    @Override
+    public void onDelta(ClusterDelta delta) {
+        authorizer = authorizer.after(delta);
+        delta.acls().stream().map(delta.after().access().aclsById()::get).filter(Objects::nonNull)
+                .map(StandardAcl::of).forEach(AccessControl::warnIfIneffective);
+    }
+
+    /** Such an ACL is an ALLOW, or was stored by an earlier release. */
+    private static void warnIfIneffective(StandardAcl acl) {
+        AclValidation.problem(acl).ifPresent(
+                problem -> LOG.warn("The ACL {} has no effect and should be replaced: {}", acl, problem));
     }
 
     /** Returns what the client of a request may do besides that request; the rights that it lacks are logged. */
-    public ClientAccess access(ApiRequest<?> request) {
+    private ClientAccess access(ApiRequest<?> request) {
         return access(request.connection(), ApiKeys.forId(request.header().requestApiKey()).name);
     }
 
     private ClientAccess access(ClientConnection connection, String request) {
         ClientAccess client = access(connection, _ -> {});
-        return new ClientAccess(client.principal(), client.host(), client.authorizer(),
+        return new ClientAccess(client.principal(), client.host(), client.authorizer(), newest,
                 missing -> audit.refused(client, request, missing));
     }
 
     private ClientAccess access(ClientConnection connection, Consumer<AccessRight> onDenied) {
-        return new ClientAccess(connection.principal(), connection.remoteAddress(), authorizer.get(),
+        return new ClientAccess(connection.principal(), connection.remoteAddress(), authorizer, newest,
                 onDenied);
     }
 
     /** A handler behind its rule. */
-    private record GuardedHandler<Q extends ApiMessage, R extends ApiMessage>(ApiHandler<Q, R> handler,
-            AccessRule<Q, R> rule, boolean isAudited, AccessControl control) implements ApiHandler<Q, R> {
-        @Override
-        public ApiKeys key() {
-            return handler.key();
-        }
+    private final class GuardedHandler<Q extends ApiMessage, R extends ApiMessage>
+            implements
+                RequestHandler<Q, R> {
+        private final String name;
+        private final AccessRule<Q, R> rule;
+        private final @Nullable AuditRule<Q> changes;
+        private final RequestHandler<Q, R> next;
 
-        @Override
-        public short oldestVersion() {
-            return handler.oldestVersion();
-        }
-
-        @Override
-        public short oldestAnnouncedVersion() {
-            return handler.oldestAnnouncedVersion();
-        }
-
-        @Override
-        public short latestVersion() {
-            return handler.latestVersion();
+        @SuppressWarnings("unchecked") // A key has one type of response.
+        GuardedHandler(ApiHandler<Q, R> api, RequestHandler<Q, R> next) {
+            name = api.key().name;
+            rule = (AccessRule<Q, R>) api.accessRule();
+            changes = api.auditRule().orElse(null);
+            this.next = next;
         }
 
         @Override
         public void handle(ApiRequest<Q> request, Responder<R> responder) {
             MissingRights missing = new MissingRights();
-            ClientAccess access = control.access(request.connection(), missing);
+            ClientAccess access = access(request.connection(), missing);
             AccessDecision<Q, R> decision = rule.admit(request, access);
             if (!(decision instanceof AccessDecision.Granted))
-                missing.rights.forEach(each -> control.audit.refused(access, key().name, each));
+                missing.rights.forEach(each -> audit.refused(access, name, each));
             switch (decision) {
                 case AccessDecision.Granted<Q, R> _ -> pass(request, access, responder);
                 case AccessDecision.Refused<Q, R>(R response) -> responder.respond(response);
@@ -121,19 +155,19 @@ public final class AccessControl {
             }
         }
 
-        private static <Q extends ApiMessage> ApiRequest<Q> with(ApiRequest<Q> request, Q permitted) {
+        private ApiRequest<Q> with(ApiRequest<Q> request, Q permitted) {
             return new ApiRequest<>(request.connection(), request.header(), permitted);
         }
 
         private void pass(ApiRequest<Q> request, ClientAccess access, Responder<R> responder) {
-            if (!isAudited || ClusterChange.isRoutine(request, access)) {
-                handler.handle(request, responder);
+            if (changes == null || changes.isRoutine(request, access)) {
+                next.handle(request, responder);
                 return;
             }
-            ClusterImage before = control.images.get();
-            control.audit.permitted(access, key(), request.body());
-            handler.handle(request, new CompletingResponder<>(responder, response -> {
-                control.audit.completed(access, key(), request.body(), response, before);
+            ClusterImage before = images.get();
+            audit.changed(access, name, changes.requested(request.body()));
+            next.handle(request, new CompletingResponder<>(responder, response -> {
+                audit.changed(access, name, changes.completed(request.body(), response, before));
                 return response;
             }));
         }

@@ -1,7 +1,7 @@
 package io.tidemark.broker.access;
 
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.common.access.AccessRight;
-import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Clock;
 import java.net.InetAddress;
 import java.util.Map;
@@ -11,8 +11,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Logs who was refused what, and who changed the cluster. The same refusal is logged once per {@value #REPEAT_S} s,
  * with the number of times that it occurred meanwhile. Safe on any thread.
  */
-public final class AuditLog {
+final class AuditLog {
     /** A logger of its own, so that an operator can send it elsewhere. */
     static final String LOGGER = "io.tidemark.audit";
 
@@ -62,7 +60,7 @@ public final class AuditLog {
     private final AtomicLong together = new AtomicLong();
     private final AtomicLong lastRoomNanos;
 
-    public AuditLog(Clock clock) {
+    AuditLog(Clock clock) {
         this(clock, LOG::warn, LOG::info);
     }
 
@@ -115,20 +113,9 @@ public final class AuditLog {
                 line.length() > MAX_REFUSAL_CHARS ? line.substring(0, MAX_REFUSAL_CHARS) + "..." : line));
     }
 
-    /** Logs what a permitted request changes in the cluster. */
-    void permitted(ClientAccess access, ApiKeys key, ApiMessage request) {
-        changed(actor(access.principal(), access.host()), key.name, ClusterChange.describe(request));
-    }
-
-    /**
-     * Logs the changes that only the response to a permitted request names.
-     *
-     * @param before the metadata when the request arrived
-     */
-    void completed(ClientAccess access, ApiKeys key, ApiMessage request, ApiMessage response,
-            ClusterImage before) {
-        changed(actor(access.principal(), access.host()), key.name,
-                ChangeResult.describe(request, response, before));
+    /** Logs one line for each change that a client makes. */
+    void changed(ClientAccess client, String request, Stream<String> all) {
+        changed(actor(client.principal(), client.host()), request, all);
     }
 
     /** Logs one line for each change. */

@@ -16,7 +16,7 @@ import org.apache.kafka.common.protocol.Errors;
  * Kafka Streams application, or for itself. Clients repeat such requests, so only those are logged that create a topic,
  * or may have. Safe on any thread.
  */
-public record AuditedForwarding(Forwarding controllers, AuditLog audit) implements Forwarding {
+record AuditedForwarding(Forwarding controllers, AuditLog audit) implements Forwarding {
     @Override
     public void forward(ApiKeys key, short version, ApiMessage body, String principal, long timeoutMs,
             Consumer<Outcome<ApiMessage>> done) {

@@ -1,5 +1,6 @@
 package io.tidemark.broker.access;
 
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.CompletingResponder;
 import io.tidemark.broker.api.NodeStatusHandler;
 import io.tidemark.broker.net.ClientConnection;
@@ -109,7 +110,7 @@ final class GuardedNodeStatus implements NodeStatusHandler {
 
     private void logScrub(ScrubRequest scrub, ClientAccess client) {
         if (loggedScrub.getAndSet(scrub.getId()) != scrub.getId())
-            audit.changed(AuditLog.actor(client.principal(), client.host()), NAME, Stream
+            audit.changed(client, NAME, Stream
                     .of("scrubs " + (scrub.getTopicsCount() == 0 ? "all topics" : scrub.getTopicsList())));
     }
 

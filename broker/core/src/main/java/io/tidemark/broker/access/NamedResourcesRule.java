@@ -1,6 +1,9 @@
 package io.tidemark.broker.access;
 
+import io.tidemark.broker.api.AccessDecision;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.common.access.AccessRight;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,7 +15,6 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
@@ -27,8 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param <T> what the request says about one resource
  * @param <U> what the response says about one resource
  */
-public record NamedResourcesRule<Q extends ApiMessage, R extends ApiMessage, T, U>(ApiKeys key,
-        AclOperation operation,
+public record NamedResourcesRule<Q extends ApiMessage, R extends ApiMessage, T, U>(AclOperation operation,
         ResourceType type, Requested<Q, T> requested, Answered<R, U> answered,
         Refusal<T, U> refusal) implements AccessRule<Q, R> {
     /**
@@ -75,9 +76,9 @@ public record NamedResourcesRule<Q extends ApiMessage, R extends ApiMessage, T, 
 
     /** Creates the rule of a key whose requests list topics. */
     public static <Q extends ApiMessage, R extends ApiMessage, T, U> NamedResourcesRule<Q, R, T, U> topics(
-            ApiKeys key, AclOperation operation, Requested<Q, T> requested, Answered<R, U> answered,
+            AclOperation operation, Requested<Q, T> requested, Answered<R, U> answered,
             Refusal<T, U> refusal) {
-        return new NamedResourcesRule<>(key, operation, ResourceType.TOPIC, requested, answered, refusal);
+        return new NamedResourcesRule<>(operation, ResourceType.TOPIC, requested, answered, refusal);
     }
 
     /**
@@ -87,25 +88,15 @@ public record NamedResourcesRule<Q extends ApiMessage, R extends ApiMessage, T, 
      * @param error returns the error code of a whole response
      */
     public AccessRule<Q, R> afterOthers(ToIntFunction<R> error) {
-        return new AccessRule<>() {
-            @Override
-            public ApiKeys key() {
-                return key;
-            }
-
-            @Override
-            public AccessDecision<Q, R> admit(ApiRequest<Q> request, ClientAccess access) {
-                return switch (NamedResourcesRule.this.admit(request, access)) {
-                    case AccessDecision.Refused<Q, R>(R refused) -> new AccessDecision.Restricted<>(
-                            withoutAny(request.body()),
-                            response -> error.applyAsInt(response) == 0 ? refused : response);
-                    case AccessDecision.Restricted<Q, R>(Q permitted, UnaryOperator<R> completion) ->
-                        new AccessDecision.Restricted<>(permitted,
-                                response -> error.applyAsInt(response) == 0 ? completion.apply(response)
-                                        : response);
-                    case AccessDecision<Q, R> other -> other;
-                };
-            }
+        return (request, access) -> switch (admit(request, access)) {
+            case AccessDecision.Refused<Q, R>(R refused) -> new AccessDecision.Restricted<>(
+                    withoutAny(request.body()),
+                    response -> error.applyAsInt(response) == 0 ? refused : response);
+            case AccessDecision.Restricted<Q, R>(Q permitted, UnaryOperator<R> completion) ->
+                new AccessDecision.Restricted<>(permitted,
+                        response -> error.applyAsInt(response) == 0 ? completion.apply(response)
+                                : response);
+            case AccessDecision<Q, R> other -> other;
         };
     }
 

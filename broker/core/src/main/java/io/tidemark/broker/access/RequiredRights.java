@@ -1,6 +1,9 @@
 package io.tidemark.broker.access;
 
+import io.tidemark.broker.api.AccessDecision;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.ErrorResponses;
 import io.tidemark.common.access.AccessRight;
 import java.util.List;
@@ -15,26 +18,19 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * @param needed returns the rights that a request needs
  * @param rest decides about a request for which the client has them
  */
-public record RequiredRights<Q extends ApiMessage, R extends ApiMessage>(ApiKeys key,
+public record RequiredRights<Q extends ApiMessage, R extends ApiMessage>(
         Function<Q, List<AccessRight>> needed, AccessRule<Q, R> rest) implements AccessRule<Q, R> {
+
     /** Creates the rule of a key that needs nothing else. */
-    public static <Q extends ApiMessage> RequiredRights<Q, ApiMessage> only(ApiKeys key,
+    public static <Q extends ApiMessage, R extends ApiMessage> AccessRule<Q, R> only(
             Function<Q, List<AccessRight>> needed) {
-        return new RequiredRights<>(key, needed, new Unrestricted<>(key));
+        return new RequiredRights<>(needed, AccessRule.unrestricted());
     }
 
     /** Creates the rule of a key that needs one right. */
-    public static <Q extends ApiMessage> RequiredRights<Q, ApiMessage> one(ApiKeys key,
+    public static <Q extends ApiMessage, R extends ApiMessage> AccessRule<Q, R> one(
             Function<Q, AccessRight> needed) {
-        return only(key, request -> List.of(needed.apply(request)));
-    }
-
-    private record Unrestricted<Q extends ApiMessage, R extends ApiMessage>(
-            ApiKeys key) implements AccessRule<Q, R> {
-        @Override
-        public AccessDecision<Q, R> admit(ApiRequest<Q> request, ClientAccess access) {
-            return new AccessDecision.Granted<>();
-        }
+        return only(request -> List.of(needed.apply(request)));
     }
 
     @Override

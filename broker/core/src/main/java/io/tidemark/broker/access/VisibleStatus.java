@@ -2,6 +2,7 @@ package io.tidemark.broker.access;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.ShareGroupStatus;

@@ -1,18 +1,32 @@
 package io.tidemark.broker.api;
 
-import io.tidemark.broker.net.Responder;
+import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * Serves the requests of one API key of Kafka's protocol.
+ * Serves one API key of Kafka's protocol, and declares all that the broker needs to know about it. A handler that keeps
+ * state for each connection also implements {@link ConnectionObserver}.
  *
  * @param <Q> the request
  * @param <R> the response
  */
-public interface ApiHandler<Q extends ApiMessage, R extends ApiMessage> {
+public interface ApiHandler<Q extends ApiMessage, R extends ApiMessage> extends RequestHandler<Q, R> {
     /** Returns the API key that this handler serves. */
     ApiKeys key();
+
+    /** Returns the rule that admits requests to this handler. Called once, and only on a node with an authorizer. */
+    AccessRule<Q, ? extends R> accessRule();
+
+    /** Returns how requests appear in the audit log. An API that changes the cluster needs such a rule. */
+    default Optional<AuditRule<Q>> auditRule() {
+        return Optional.empty();
+    }
+
+    /** Returns whether a request is of the kind that brokers send. From a broker, it is exempt from quotas. */
+    default boolean isInterBroker(ApiRequest<Q> request) {
+        return false;
+    }
 
     /** Returns the oldest version that is served; by default the oldest that kafka-clients supports. */
     default short oldestVersion() {
@@ -28,13 +42,4 @@ public interface ApiHandler<Q extends ApiMessage, R extends ApiMessage> {
     default short latestVersion() {
         return key().latestVersion(false);
     }
-
-    /**
-     * Handles a request. Called on the shard of its connection; must not block. If it throws, the error is logged and
-     * the connection is closed.
-     *
-     * @param request its body's records and buffers remain valid until the response is given
-     * @param responder must be called exactly once, now or later, on any thread
-     */
-    void handle(ApiRequest<Q> request, Responder<R> responder);
 }

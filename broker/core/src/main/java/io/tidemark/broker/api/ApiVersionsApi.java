@@ -47,6 +47,11 @@ final class ApiVersionsApi implements ApiHandler<ApiVersionsRequestData, ApiVers
     }
 
     @Override
+    public AccessRule<ApiVersionsRequestData, ApiVersionsResponseData> accessRule() {
+        return AccessRule.unrestricted();
+    }
+
+    @Override
     public short latestVersion() {
         return LATEST;
     }

@@ -1,10 +1,10 @@
 /**
- * The router of client requests, and the parts that their handlers share. The handlers are in the packages below, by
- * subject, one class for each key of Kafka's protocol. The Javadoc of a handler lists the versions that it serves and
+ * The router of client requests, and the parts that their handlers share. The handlers are in the packages below and in
+ * the feature modules, one class for each key of Kafka's protocol. The Javadoc of a handler lists its versions and
  * the deliberate gaps. ApiVersions is computed from the registered handlers, so nothing is announced that is not served.
  *
  * <pre>
- *   net -> {@link io.tidemark.broker.api.ApiRouter} -> {@link io.tidemark.broker.api.ApiHandler} of the key -> {@link io.tidemark.broker.net.Responder} -> net
+ *   net -> ApiRouter -> quotas -> access control -> ApiHandler of the key -> Responder -> net
  * </pre>
  *
  * <p><b>Threads.</b> A handler is called on the shard of the connection, in the order of its requests, and must not

@@ -2,6 +2,8 @@ package io.tidemark.broker.quota;
 
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.RequestFilter;
+import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.common.metadata.image.QuotasImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.quota.ClientLimits;
@@ -85,14 +87,20 @@ public final class RequestQuotas {
     }
 
     /**
-     * Returns a handler that applies the quotas before and after the given one.
+     * Returns the stage that applies the quotas before and after a handler.
      *
      * @param isBroker whether the sender has the rights of a broker; any client can send the requests of one
      */
-    public <Q extends ApiMessage, R extends ApiMessage> ApiHandler<Q, R> guard(ApiHandler<Q, R> handler,
-            Predicate<ApiRequest<?>> isBroker) {
-        return new ThrottledHandler<>(handler, this, clock, isBroker, kind(handler.key()),
-                rule(handler.key()));
+    public RequestFilter filter(Predicate<ApiRequest<?>> isBroker) {
+        return new RequestFilter() {
+            @Override
+            public <Q extends ApiMessage, R extends ApiMessage> RequestHandler<Q, R> before(
+                    ApiHandler<Q, R> api, RequestHandler<Q, R> next) {
+                return new ThrottledHandler<>(next, RequestQuotas.this, clock,
+                        request -> api.isInterBroker(request) && isBroker.test(request), kind(api.key()),
+                        rule(api.key()));
+            }
+        };
     }
 
     private static @Nullable QuotaKind kind(ApiKeys key) {

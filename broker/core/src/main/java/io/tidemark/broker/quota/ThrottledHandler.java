@@ -1,22 +1,21 @@
 package io.tidemark.broker.quota;
 
-import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.quota.QuotaKind;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /** A handler behind the quotas. Immutable. */
-final class ThrottledHandler<Q extends ApiMessage, R extends ApiMessage> implements ApiHandler<Q, R> {
-    private final ApiHandler<Q, R> handler;
+final class ThrottledHandler<Q extends ApiMessage, R extends ApiMessage> implements RequestHandler<Q, R> {
+    private final RequestHandler<Q, R> handler;
     private final RequestQuotas quotas;
     private final Clock clock;
-    private final Predicate<ApiRequest<?>> isBroker;
+    private final Predicate<ApiRequest<Q>> isExempt;
     private final @Nullable QuotaKind kind;
     private final QuotaRule<Q, R> rule;
 
@@ -24,40 +23,20 @@ final class ThrottledHandler<Q extends ApiMessage, R extends ApiMessage> impleme
      * @param kind the quota that the requests count towards besides that on request time; null for none
      * @param rule how they do
      */
-    ThrottledHandler(ApiHandler<Q, R> handler, RequestQuotas quotas, Clock clock,
-            Predicate<ApiRequest<?>> isBroker, @Nullable QuotaKind kind,
+    ThrottledHandler(RequestHandler<Q, R> handler, RequestQuotas quotas, Clock clock,
+            Predicate<ApiRequest<Q>> isExempt, @Nullable QuotaKind kind,
             QuotaRule<Q, R> rule) {
         this.handler = handler;
         this.quotas = quotas;
         this.clock = clock;
-        this.isBroker = isBroker;
+        this.isExempt = isExempt;
         this.kind = kind;
         this.rule = rule;
     }
 
     @Override
-    public ApiKeys key() {
-        return handler.key();
-    }
-
-    @Override
-    public short oldestVersion() {
-        return handler.oldestVersion();
-    }
-
-    @Override
-    public short oldestAnnouncedVersion() {
-        return handler.oldestAnnouncedVersion();
-    }
-
-    @Override
-    public short latestVersion() {
-        return handler.latestVersion();
-    }
-
-    @Override
     public void handle(ApiRequest<Q> request, Responder<R> responder) {
-        if (quotas.isUnlimited() || (InterBrokerRequests.includes(request) && isBroker.test(request))) {
+        if (quotas.isUnlimited() || isExempt.test(request)) {
             handler.handle(request, responder);
             return;
         }

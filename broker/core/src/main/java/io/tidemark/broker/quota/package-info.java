@@ -8,7 +8,7 @@
  *                    `-- mutes the connection for as long
  * </pre>
  *
- * <p>Handlers are not aware of quotas. Requests between brokers are exempt. While no quota is set, a request costs one
+ * <p>Requests between brokers, which their handlers identify, are exempt. While no quota is set, a request costs one
  * volatile read more.
  *
  * <p><b>Threads.</b> A request is charged on the shard of its connection. No shard waits for another: a meter consists

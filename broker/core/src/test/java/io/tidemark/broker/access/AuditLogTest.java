@@ -2,9 +2,8 @@ package io.tidemark.broker.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.access.cluster.GrantedRights;
 import io.tidemark.broker.api.ApiRequest;
-import io.tidemark.broker.net.BrokerLink;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.net.SimulatedClient;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.Authorizer;
@@ -37,7 +36,6 @@ import org.apache.kafka.common.message.DeleteAclsRequestData;
 import org.apache.kafka.common.message.DeleteAclsResponseData;
 import org.apache.kafka.common.message.DeleteAclsResponseData.DeleteAclsFilterResult;
 import org.apache.kafka.common.message.DeleteAclsResponseData.DeleteAclsMatchingAcl;
-import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
@@ -50,8 +48,8 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.Altera
 import org.apache.kafka.common.message.RenewDelegationTokenRequestData;
 import org.apache.kafka.common.message.RenewDelegationTokenResponseData;
 import org.apache.kafka.common.message.RequestHeaderData;
-import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
@@ -70,6 +68,15 @@ class AuditLogTest {
     private void refuse(String topic) {
         log.refused(ANN, ApiKeys.PRODUCE.name,
                 new AccessRight(AclOperation.WRITE, ResourceType.TOPIC, topic));
+    }
+
+    private void permitted(ApiMessage request) {
+        log.changed(ANN, ApiKeys.forId(request.apiKey()).name, new ForwardedChange<>().requested(request));
+    }
+
+    private void completed(ApiMessage request, ApiMessage response, ClusterImage before) {
+        log.changed(ANN, ApiKeys.forId(request.apiKey()).name,
+                new ForwardedChange<>().completed(request, response, before));
     }
 
     @Test
@@ -110,9 +117,9 @@ class AuditLogTest {
     void changesAreLoggedWithoutSecrets() {
         CreateTopicsRequestData topics = new CreateTopicsRequestData();
         topics.topics().add(new CreatableTopic().setName("orders"));
-        log.permitted(ANN, ApiKeys.CREATE_TOPICS, topics);
-        log.permitted(ANN, ApiKeys.CREATE_TOPICS, topics.duplicate().setValidateOnly(true));
-        log.permitted(ANN, ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, new AlterUserScramCredentialsRequestData()
+        permitted(topics);
+        permitted(topics.duplicate().setValidateOnly(true));
+        permitted(new AlterUserScramCredentialsRequestData()
                 .setUpsertions(List.of(
                         new ScramCredentialUpsertion().setName("bob").setSaltedPassword(new byte[] {7}))));
         IncrementalAlterConfigsRequestData configs = new IncrementalAlterConfigsRequestData();
@@ -121,7 +128,7 @@ class AuditLogTest {
                 .setResourceName("1");
         broker.configs().add(new AlterableConfig().setName("ssl.keystore.password").setValue("hunter2"));
         configs.resources().add(broker);
-        log.permitted(ANN, ApiKeys.INCREMENTAL_ALTER_CONFIGS, configs);
+        permitted(configs);
         assertThat(changes).containsExactly("User:ann from 10.1.2.3: CreateTopics orders",
                 "User:ann from 10.1.2.3: AlterUserScramCredentials sets bob",
                 "User:ann from 10.1.2.3: IncrementalAlterConfigs BROKER '1' [ssl.keystore.password]");
@@ -137,16 +144,14 @@ class AuditLogTest {
     void eachChangeOfARequestHasAWholeLine() {
         List<String> topics = Stream.concat(IntStream.range(0, 500).mapToObj(i -> "topic-" + i),
                 Stream.of("long".repeat(1_000))).toList();
-        log.permitted(ANN, ApiKeys.CREATE_ACLS,
-                new CreateAclsRequestData().setCreations(topics.stream().map(AuditLogTest::acl).toList()));
+        permitted(new CreateAclsRequestData().setCreations(topics.stream().map(AuditLogTest::acl).toList()));
         assertThat(changes).isEqualTo(topics.stream().map(each -> "User:ann from 10.1.2.3: CreateAcls"
                 + " User:bob ALLOW READ to TOPIC '" + each + "' (LITERAL) from *").toList());
     }
 
     @Test
     void aChangeCannotForgeALine() {
-        log.permitted(ANN, ApiKeys.DELETE_GROUPS,
-                new DeleteGroupsRequestData().setGroupsNames(List.of("a\r\nb")));
+        log.changed(ANN, ApiKeys.DELETE_GROUPS.name, Stream.of("a\r\nb"));
         assertThat(changes).containsExactly("User:ann from 10.1.2.3: DeleteGroups a??b");
     }
 
@@ -156,7 +161,7 @@ class AuditLogTest {
                 .setResourceName("orders").setResourceType(ResourceType.TOPIC.code())
                 .setPatternType(PatternType.LITERAL.code()).setOperation(AclOperation.READ.code())
                 .setPermissionType(AclPermissionType.DENY.code());
-        log.completed(ANN, ApiKeys.DELETE_ACLS, new DeleteAclsRequestData(),
+        completed(new DeleteAclsRequestData(),
                 new DeleteAclsResponseData()
                         .setFilterResults(
                                 List.of(new DeleteAclsFilterResult().setMatchingAcls(List.of(acl)))),
@@ -164,7 +169,7 @@ class AuditLogTest {
         Uuid id = new Uuid(1, 1);
         DeleteTopicsResponseData deleted = new DeleteTopicsResponseData();
         deleted.responses().add(new DeletableTopicResult().setName("orders").setTopicId(id));
-        log.completed(ANN, ApiKeys.DELETE_TOPICS, new DeleteTopicsRequestData()
+        completed(new DeleteTopicsRequestData()
                 .setTopics(List.of(new DeleteTopicState().setName(null).setTopicId(id))), deleted,
                 ClusterImage.EMPTY);
         assertThat(changes).containsExactly(
@@ -180,17 +185,15 @@ class AuditLogTest {
                         DelegationTokenChanged.newBuilder().setTokenId("ID").setOwner("User:bob")
                                 .setHmacDigest(TokenSecret.digest(hmac)))
                 .build());
-        log.completed(ANN, ApiKeys.CREATE_DELEGATION_TOKEN, new CreateDelegationTokenRequestData(),
+        completed(new CreateDelegationTokenRequestData(),
                 new CreateDelegationTokenResponseData().setTokenId("ID").setHmac(hmac)
                         .setPrincipalType("User")
                         .setPrincipalName("bob").setExpiryTimestampMs(1_000),
                 ClusterImage.EMPTY);
-        log.completed(ANN, ApiKeys.RENEW_DELEGATION_TOKEN,
-                new RenewDelegationTokenRequestData().setHmac(hmac),
+        completed(new RenewDelegationTokenRequestData().setHmac(hmac),
                 new RenewDelegationTokenResponseData().setExpiryTimestampMs(2_000), image);
         for (Errors each : List.of(Errors.DELEGATION_TOKEN_OWNER_MISMATCH, Errors.REQUEST_TIMED_OUT))
-            log.completed(ANN, ApiKeys.EXPIRE_DELEGATION_TOKEN,
-                    new ExpireDelegationTokenRequestData().setHmac(hmac),
+            completed(new ExpireDelegationTokenRequestData().setHmac(hmac),
                     new ExpireDelegationTokenResponseData().setErrorCode(each.code()), image);
         assertThat(changes).map(each -> each.replace("User:ann from 10.1.2.3: ", "")).containsExactly(
                 "CreateDelegationToken token ID of User:bob, renewers [], expires 1970-01-01T00:00:01Z",
@@ -211,28 +214,5 @@ class AuditLogTest {
         }
         assertThat(changes).singleElement().asString().startsWith("User:ANONYMOUS from ")
                 .endsWith(": CreateTopics orders (automatically)");
-    }
-
-    @Test
-    void onlyTheMarkersOfBrokersAreRoutine() {
-        ClientAccess operator = new ClientAccess(ANN.principal(), ANN.host(),
-                GrantedRights.of(AccessRight.onCluster(AclOperation.ALTER)));
-        assertThat(ClusterChange.isRoutine(markers(BrokerLink.CLIENT_ID), ANN)).isTrue();
-        assertThat(ClusterChange.isRoutine(markers("adminclient-1"), ANN)).isFalse();
-        assertThat(ClusterChange.isRoutine(markers(BrokerLink.CLIENT_ID), operator)).isFalse();
-    }
-
-    private static ApiRequest<?> markers(String clientId) {
-        return new ApiRequest<>(SimulatedClient.connection(), new RequestHeaderData().setClientId(clientId),
-                new WriteTxnMarkersRequestData());
-    }
-
-    /** The excepted keys are sent by brokers alone, or are not served. */
-    @Test
-    void everyKeyThatAltersCreatesOrDeletesIsAudited() {
-        assertThat(Stream.of(ApiKeys.values())
-                .filter(each -> each.name.matches(".*(Alter|Create|Delete|Renew|Expire|Elect|Unregister).*"))
-                .filter(each -> !ClusterChange.KEYS.contains(each)).map(each -> each.name))
-                .isSubsetOf("AlterPartition", "DeleteShareGroupState", "UnregisterController");
     }
 }

@@ -2,7 +2,7 @@ package io.tidemark.broker.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.access.cluster.GrantedRights;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.net.SimulatedClient;
 import io.tidemark.common.access.AccessRight;

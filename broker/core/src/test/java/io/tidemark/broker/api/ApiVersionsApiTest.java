@@ -47,7 +47,8 @@ class ApiVersionsApiTest {
      */
     @Test
     void unservedVersionGetsOnlyTheRangeOfApiVersions() {
-        ApiVersionsResponseData response = new ApiRouter(List.of(), () -> ClusterImage.EMPTY)
+        ApiVersionsResponseData response = new ApiRouter(List.of(), List.of(),
+                (_, _, responder) -> responder.closeConnection(), () -> ClusterImage.EMPTY)
                 .unservedApiVersions();
         assertThat(Errors.forCode(response.errorCode())).isEqualTo(Errors.UNSUPPORTED_VERSION);
         assertThat(response.apiKeys()).singleElement()

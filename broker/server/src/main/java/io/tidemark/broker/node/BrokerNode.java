@@ -167,7 +167,7 @@ final class BrokerNode {
         ControllerClient started = client(clusterId, opened);
         client = started;
         BrokerServices created = new BrokerServices(
-                new BrokerContext(config, environment, shards, opened, io, lookups,
+                new NodeContext(config, environment, shards, opened, io, lookups,
                         images,
                         new StoreCheck(config.nodeId(), new ForwardingToController(shard(), started),
                                 () -> images.settings().broker(), this::validate, io),

@@ -1,46 +1,44 @@
 package io.tidemark.broker.node;
 
-import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.access.Authorization;
 import io.tidemark.broker.api.ApiRouter;
-import io.tidemark.broker.api.NodeStatusHandler;
-import io.tidemark.broker.api.TopicCreationRights;
-import io.tidemark.broker.api.TopicVisibility;
-import io.tidemark.broker.api.cluster.ClusterApis;
-import io.tidemark.broker.api.records.RecordApis;
+import io.tidemark.broker.api.TopicCreator;
+import io.tidemark.broker.api.cluster.ClusterService;
+import io.tidemark.broker.api.records.RecordService;
+import io.tidemark.broker.api.telemetry.TelemetryService;
 import io.tidemark.broker.balance.LoadReporter;
-import io.tidemark.broker.coordinator.FindCoordinatorApi;
-import io.tidemark.broker.fetch.FetchConnections;
-import io.tidemark.broker.fetch.FetchSessionSlots;
+import io.tidemark.broker.coordinator.CoordinatorService;
+import io.tidemark.broker.group.api.GroupService;
 import io.tidemark.broker.net.AddressQuotas;
 import io.tidemark.broker.net.ConnectionLimits;
 import io.tidemark.broker.repair.DamagedReplicas;
 import io.tidemark.broker.replica.LogEndReporter;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.broker.share.api.ShareService;
 import io.tidemark.broker.status.ThrottleStatus;
-import io.tidemark.common.access.AccessSettings;
+import io.tidemark.broker.transaction.api.TransactionService;
+import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.config.DynamicBrokerConfig;
-import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.Errors;
 
 /** The list of the broker's services. Created and closed by the thread that runs the node. */
 final class BrokerServices {
-    /** A service that consists of its handlers. */
-    private record Handlers(List<ApiHandler<?, ?>> handlers) implements BrokerService {}
 
-    private final BrokerContext context;
+    private final NodeContext context;
     private final ReplicaService replicas;
-    private final FetchConnections fetchConnections;
     private final StatusService status;
-    private final Optional<AccessService> access;
-    private final ShareConsumerService shareConsumers;
+    private final Authorization authorization;
+    private final GroupService groups;
     private final QuotaService quotas;
-    private final CatalogService catalog;
-    private final List<BrokerService> services;
+    private final List<BrokerService> services = new ArrayList<>();
 
     /**
      * Creates the services of a broker that is starting.
@@ -49,51 +47,44 @@ final class BrokerServices {
      * @param addresses the quotas on new connections
      * @param isStopping whether the node is being stopped
      */
-    BrokerServices(BrokerContext context, Consumer<ConnectionLimits> network, AddressQuotas addresses,
+    BrokerServices(NodeContext context, Consumer<ConnectionLimits> network, AddressQuotas addresses,
             BooleanSupplier isStopping) {
         this.context = context;
         replicas = new ReplicaService(context);
-        fetchConnections = new FetchConnections(new FetchSessionSlots(
-                context.config().get(ReplicationKeys.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS),
-                context.environment().randomness()));
-        access = AccessSettings.of(context.config()).map(settings -> new AccessService(context, settings));
-        AutoTopicCreator topicCreator = new AutoTopicCreator(context.config(), audited().forwarding());
-        ShareStateService shareStates = new ShareStateService(context, replicas.host(), topicCreator);
-        GroupService groups = new GroupService(audited(), replicas.host(), replicas.readings(),
-                access.<TopicVisibility>map(each -> each::visibleTopics).orElse(TopicVisibility.ALL),
-                access.<TopicCreationRights>map(each -> each::creatableTopics)
-                        .orElse(TopicCreationRights.ALL),
-                shareStates.store());
-        TransactionService transactions = new TransactionService(context, replicas.host(),
-                groups.coordinators(), topicCreator);
-        DeadLetterService deadLetters = new DeadLetterService(audited(), replicas.host());
-        shareConsumers = new ShareConsumerService(context, replicas.host(), shareStates.store(),
-                deadLetters.letters(), access);
+        authorization = Authorization.of(context.config(), context.images(), context.environment().clock());
+        BrokerContext broker = brokerContext();
+        ShareService share = new ShareService(broker);
+        TransactionService transactions = new TransactionService(broker, this::endOffsetsTransaction);
+        groups = new GroupService(broker, share.states(), transactions.verifier());
+        List<BrokerService> features = List.of(new CoordinatorService(broker), share, groups, transactions);
         quotas = new QuotaService(context, addresses);
         status = new StatusService(context, replicas, new ThrottleStatus(quotas.requests(), addresses),
-                shareConsumers.partitions(), replicas.loadReporter()::status, isStopping);
-        catalog = new CatalogService(context, replicas.remoteStorage(), groups.coordinators());
+                features, isStopping);
         // Deltas are applied in this order, and services are closed in the reverse one. The replicas must be first:
         // they publish the new image, which the others read; and until the others are closed, these may still use logs.
-        services = List.of(replicas, shareStates, groups, transactions, deadLetters, shareConsumers, status,
-                quotas, new DiskService(context, replicas.host()), catalog,
-                new Handlers(RecordApis.all(context.config(), context.images(), replicas.host(),
-                        context.environment().clock(), transactions.verifier(), fetchConnections)),
-                clusterHandlers(topicCreator), new TlsService(context), new TelemetryService(context),
+        services.add(replicas);
+        services.addAll(features);
+        Collections.addAll(services, status, quotas, new DiskService(context, replicas.host()),
+                new CatalogService(context, replicas.remoteStorage(), groups.coordinators()),
+                new RecordService(broker, transactions.verifier()),
+                new ClusterService(context.config(), context.images(), context.forwarding(), broker.topics(),
+                        context.environment().logLevels()),
+                new TlsService(context), new TelemetryService(broker, context.environment().faults()),
                 new DynamicConfigPublisher(context.firstShard(), context.io(),
                         () -> context.images().settings().broker(), this::apply, network));
     }
 
-    private Handlers clusterHandlers(AutoTopicCreator topicCreator) {
-        List<ApiHandler<?, ?>> handlers = new ArrayList<>(ClusterApis.all(context.config(), context.images(),
-                context.forwarding(), topicCreator, context.environment().logLevels()));
-        handlers.add(new FindCoordinatorApi(context.images(), topicCreator));
-        return new Handlers(handlers);
+    private BrokerContext brokerContext() {
+        return new BrokerContext(context.config(), context.environment().clock(),
+                context.environment().randomness(), context.firstShard(), context.io(), context.images(),
+                replicas.host(), replicas.readings(), context.forwarding(),
+                new TopicCreator(authorization.audited(context.forwarding())), authorization,
+                () -> replicas.connect(context.firstShard()));
     }
 
-    /** Returns the context of the services that create topics on their own. */
-    private BrokerContext audited() {
-        return access.map(each -> each.audited(context)).orElse(context);
+    /** Groups and transactions need each other, so the one that is created first reaches the other through this. */
+    private void endOffsetsTransaction(int partition, TransactionEnd end, Consumer<Errors> callback) {
+        groups.coordinators().endTransaction(partition, end, callback);
     }
 
     /** Applies changed settings of logins, and returns the connection limits. Blocks. */
@@ -124,33 +115,22 @@ final class BrokerServices {
 
     /** Called with each new broker epoch, on the shard that applies the metadata. */
     void onRegistered(long epoch) {
-        replicas.onRegistered(epoch);
-        status.onRegistered(epoch);
-        catalog.onRegistered(epoch);
+        services.forEach(each -> each.onRegistered(epoch));
     }
 
     /** Applies a change of the metadata. Called on the shard that applies the metadata. */
     void onDelta(ClusterDelta delta) {
         // Before the image is published: new topics are visible only with the ACLs that came with them.
-        access.ifPresent(each -> each.onDelta(delta));
+        authorization.onDelta(delta);
         services.forEach(each -> each.onDelta(delta));
     }
 
-    /** Returns a router to the handlers of all services, which are guarded if the broker has an authorizer. */
+    /** Returns a router to the handlers of all services. Called once. */
     ApiRouter router() {
-        List<ApiHandler<?, ?>> handlers = new ArrayList<>();
-        services.forEach(each -> handlers.addAll(each.handlers()));
-        access.ifPresent(guard -> handlers.replaceAll(guard::guard));
-        handlers.replaceAll(each -> quotas.requests().guard(each,
-                request -> access.isEmpty() || access.get().isBroker(request)));
-        ApiRouter router = new ApiRouter(handlers, context.images());
-        router.onNonFetchRequest(fetchConnections::onRequest);
-        router.onConnectionClosed(fetchConnections::onClosed);
-        NodeStatusHandler statusHandler = (_, request, responder) -> status.handle(request, responder);
-        router.onNodeStatusRequest(access.map(guard -> guard.guard(statusHandler)).orElse(statusHandler));
-        access.ifPresent(guard -> guard.follow(router));
-        shareConsumers.follow(router);
-        return router;
+        return new ApiRouter(services.stream().flatMap(each -> each.handlers().stream()).toList(),
+                List.of(quotas.requests().filter(authorization::isBroker), authorization),
+                authorization.guard((_, request, responder) -> status.handle(request, responder)),
+                context.images());
     }
 
     /** Returns the sources of all services' metrics. */

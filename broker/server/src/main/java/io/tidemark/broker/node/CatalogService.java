@@ -4,6 +4,7 @@ import io.tidemark.broker.catalog.Catalog;
 import io.tidemark.broker.catalog.CatalogJob;
 import io.tidemark.broker.catalog.RemoteStorage;
 import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.replication.tier.Transfers;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import java.util.Optional;
 final class CatalogService implements BrokerService {
     private final Optional<CatalogJob> job;
 
-    CatalogService(BrokerContext context, Optional<RemoteStorage> remoteStorage, GroupCoordinators groups) {
+    CatalogService(NodeContext context, Optional<RemoteStorage> remoteStorage, GroupCoordinators groups) {
         NodeEnvironment environment = context.environment();
         job = remoteStorage.map(storage -> new CatalogJob(
                 new CatalogJob.Ports(new Catalog(storage.store()), storage.writer(),
@@ -27,7 +28,8 @@ final class CatalogService implements BrokerService {
         job.ifPresent(CatalogJob::begin);
     }
 
-    void onRegistered(long brokerEpoch) {
+    @Override
+    public void onRegistered(long brokerEpoch) {
         job.ifPresent(each -> each.onRegistered(brokerEpoch));
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.broker.node;
 
 import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.config.key.LogKeys;
 import io.tidemark.common.metrics.MetricFamily;
 import io.tidemark.common.metrics.MetricPage;
@@ -32,13 +33,13 @@ final class DiskService implements BrokerService {
     private static final Logger LOG = LoggerFactory.getLogger(DiskService.class);
 
     private final List<LogDirectory> directories;
-    private final BrokerContext context;
+    private final NodeContext context;
 
     /** A thread of its own: under load, others may wait for the disk longer than it takes to fill it. */
     private final BoundedPool pool;
     private final SpaceWatch watch;
 
-    DiskService(BrokerContext context, ReplicaHost host) {
+    DiskService(NodeContext context, ReplicaHost host) {
         this.context = context;
         directories = context.store().directories();
         pool = new BoundedPool("disk-space", 1, 2, context.environment().faults());

@@ -2,6 +2,7 @@ package io.tidemark.broker.node;
 
 import io.tidemark.broker.net.AddressQuotas;
 import io.tidemark.broker.quota.RequestQuotas;
+import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.config.key.MetricKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.QuotasImage;
@@ -19,7 +20,7 @@ final class QuotaService implements BrokerService {
     private @Nullable QuotasImage applied;
 
     /** @param addresses the quotas on new connections */
-    QuotaService(BrokerContext context, AddressQuotas addresses) {
+    QuotaService(NodeContext context, AddressQuotas addresses) {
         shard = context.firstShard();
         requests = new RequestQuotas(
                 RateWindows.ofSeconds(context.config().get(MetricKeys.QUOTA_WINDOW_NUM),

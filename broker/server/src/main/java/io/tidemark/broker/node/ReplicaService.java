@@ -10,23 +10,28 @@ import io.tidemark.broker.follow.ShardFetchers;
 import io.tidemark.broker.metrics.PartitionMetrics;
 import io.tidemark.broker.metrics.ReplicaReadings;
 import io.tidemark.broker.metrics.TopicMetrics;
-import io.tidemark.broker.peer.BrokerAddresses;
 import io.tidemark.broker.peer.BrokerCalls;
+import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.repair.DamageRecheck;
 import io.tidemark.broker.repair.DamagedReplicas;
 import io.tidemark.broker.repair.ReplicaCopies;
 import io.tidemark.broker.replica.LogEndReporter;
 import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Outcome;
+import io.tidemark.common.port.Shard;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.repair.RepairSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -49,12 +54,15 @@ final class ReplicaService implements BrokerService {
     private static final String PRINCIPAL = "User:tidemark-broker";
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaService.class);
 
-    private final BrokerContext context;
+    private final NodeContext context;
     private final LeaderContact leaderContact;
     private final List<ShardFetchers> fetchers;
 
+    /** All connections to other brokers but those of the fetchers, with the shards that own them. */
+    private final Map<BrokerCalls, Shard> calls = new HashMap<>();
+
     /** The connections for repairs of each shard: their responses are large, and delay no other requests. */
-    private final List<BrokerCalls> repairCalls;
+    private final List<Peers> repairCalls;
     private final DamagedReplicas damaged;
     private final ReplicaHost host;
     private final DamageRecheck recheck;
@@ -63,7 +71,7 @@ final class ReplicaService implements BrokerService {
     private final LoadReporter loadReporter;
     private final LogEndReporter logEnds;
 
-    ReplicaService(BrokerContext context) {
+    ReplicaService(NodeContext context) {
         this.context = context;
         NodeEnvironment environment = context.environment();
         remoteStorage = RemoteStorage.of(context.config(), context.images(), environment.disk(),
@@ -74,11 +82,7 @@ final class ReplicaService implements BrokerService {
                 .map(shard -> new ShardFetchers(shard, context.config(), context.images()::ownBrokerEpoch,
                         context::address, context.lookups(), context.linkSecurity(), leaderContact))
                 .toList();
-        BrokerAddresses live = broker -> context.images().isAlive(broker) ? context.address(broker)
-                : Optional.empty();
-        repairCalls = context.shards().all().stream()
-                .map(shard -> new BrokerCalls(shard, live, context.lookups(), context.linkSecurity()))
-                .toList();
+        repairCalls = context.shards().all().stream().map(this::connect).toList();
         damaged = new DamagedReplicas(context.environment().clock());
         host = new ReplicaHost(new ReplicaHost.Dependencies(context.config(), context.shards().all(),
                 context.store(), context.io(), context.environment().clock(), context.environment().faults(),
@@ -89,6 +93,16 @@ final class ReplicaService implements BrokerService {
         loadReporter = LoadReporter.of(context.firstShard(), context.environment().clock(),
                 context.config().nodeId(), context.images(), host, context.io(), context.store(),
                 context.environment().disk());
+    }
+
+    /** Returns new connections to the other brokers, which are closed with this service. Called while the node starts. */
+    Peers connect(EventLoopShard shard) {
+        // A fenced broker leads no partition, so no request is sent to it.
+        BrokerCalls opened = new BrokerCalls(shard,
+                broker -> context.images().isAlive(broker) ? context.address(broker) : Optional.empty(),
+                context.lookups(), context.linkSecurity());
+        calls.put(opened, shard);
+        return opened;
     }
 
     private ReplicaContext extend(ReplicaContext replicas, int shard) {
@@ -166,8 +180,8 @@ final class ReplicaService implements BrokerService {
                 .add(offline);
     }
 
-    /** Called with each new broker epoch, on the shard that applies the metadata. */
-    void onRegistered(long epoch) {
+    @Override
+    public void onRegistered(long epoch) {
         host.onRegistered(epoch);
         recheck.onRegistered(epoch, context.images().get());
     }
@@ -190,10 +204,9 @@ final class ReplicaService implements BrokerService {
     @Override
     public void close() throws InterruptedException {
         context.firstShard().execute(loadReporter::close);
-        for (int i = 0; i < fetchers.size(); i++) {
+        calls.forEach((each, shard) -> shard.execute(each::close));
+        for (int i = 0; i < fetchers.size(); i++)
             context.shards().shard(i).execute(fetchers.get(i)::close);
-            context.shards().shard(i).execute(repairCalls.get(i)::close);
-        }
         CountDownLatch released = new CountDownLatch(1);
         host.stop(released::countDown);
         if (!released.await(RELEASE_MS, TimeUnit.MILLISECONDS))

@@ -3,19 +3,19 @@ package io.tidemark.broker.node;
 import io.tidemark.broker.catalog.RemoteStorage;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.repair.RequestedScrubs;
-import io.tidemark.broker.share.partition.SharePartitions;
+import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.status.CertificateStatus;
 import io.tidemark.broker.status.ClusterStatus;
 import io.tidemark.broker.status.DamageStatus;
 import io.tidemark.broker.status.DiskStatuses;
 import io.tidemark.broker.status.OwnStatus;
-import io.tidemark.broker.status.ShareGroupStatuses;
 import io.tidemark.broker.status.ThrottleStatus;
 import io.tidemark.broker.status.TierStatuses;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.wire.NodeStatusBody;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -30,19 +30,19 @@ final class StatusService implements BrokerService {
     private final CertificateStatus certificates;
     private final RequestedScrubs scrubs;
     private final ThrottleStatus throttled;
-    private final ShareGroupStatuses shareGroups;
+    private final List<BrokerService> features;
     private final TierStatuses tiers;
     private final Supplier<String> balance;
 
     /**
-     * @param balance returns what the automatic balance is doing; empty while it is off
+     * @param features add their own parts
      * @param isStopping whether the node is being stopped
      */
-    StatusService(BrokerContext context, ReplicaService replicas, ThrottleStatus throttled,
-            SharePartitions sharePartitions, Supplier<String> balance, BooleanSupplier isStopping) {
+    StatusService(NodeContext context, ReplicaService replicas, ThrottleStatus throttled,
+            List<BrokerService> features, BooleanSupplier isStopping) {
         this.throttled = throttled;
-        this.balance = balance;
-        shareGroups = new ShareGroupStatuses(sharePartitions);
+        this.features = features;
+        balance = replicas.loadReporter()::status;
         own = new OwnStatus(context.config(), context.images(), context.environment().clock(),
                 context.environment().version(), isStopping);
         cluster = new ClusterStatus(context.firstShard(), context.images(), replicas.host(),
@@ -58,7 +58,8 @@ final class StatusService implements BrokerService {
         scrubs = new RequestedScrubs(context.firstShard(), context.environment().clock(), replicas.host());
     }
 
-    void onRegistered(long epoch) {
+    @Override
+    public void onRegistered(long epoch) {
         cluster.onRegistered(epoch);
     }
 
@@ -83,8 +84,16 @@ final class StatusService implements BrokerService {
             certificates.addTo(response);
         if (request.getIncludeThrottled())
             throttled.addTo(response);
-        shareGroups.addTo(response, request.getShareGroupsList(),
+        addFeatures(features.iterator(), request, response,
                 () -> addTiers(request, response, () -> addScrub(request, response, responder)));
+    }
+
+    private static void addFeatures(Iterator<BrokerService> left, NodeStatusRequest request,
+            NodeStatusResponse.Builder response, Runnable done) {
+        if (left.hasNext())
+            left.next().addStatus(request, response, () -> addFeatures(left, request, response, done));
+        else
+            done.run();
     }
 
     private void addTiers(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {

@@ -1,5 +1,6 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
@@ -13,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  * when their certificates expire. Owned by the shard that applies the metadata.
  */
 final class TlsService implements BrokerService {
-    private final BrokerContext context;
+    private final NodeContext context;
     private final CertificateMonitor certificates;
     private @Nullable StoreExchange stores;
     private @Nullable DynamicBrokerConfig used;
 
-    TlsService(BrokerContext context) {
+    TlsService(NodeContext context) {
         this.context = context;
         certificates = new CertificateMonitor(context.tls()::expiries, context.environment().clock());
     }

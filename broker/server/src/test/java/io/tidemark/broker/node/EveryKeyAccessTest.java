@@ -2,6 +2,9 @@ package io.tidemark.broker.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.access.ClusterRight;
+import io.tidemark.broker.access.GrantedRights;
+import io.tidemark.broker.api.AccessDecision;
 import io.tidemark.broker.api.ApiRouter;
 import io.tidemark.broker.api.cluster.LogLevels;
 import io.tidemark.broker.authentication.NodeAuthentication;
@@ -9,6 +12,7 @@ import io.tidemark.broker.net.LinkSecurity;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.net.SimulatedClient;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -38,6 +42,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,36 +70,72 @@ class EveryKeyAccessTest {
     @TempDir
     Path root;
 
-    @Test
-    void whoMayNothingIsRefusedEverything() throws Exception {
+    private final ShardGroup shards = ShardGroup.start(1, new FailingFaultHandler());
+    private LogStore store;
+    private ApiRouter router;
+
+    @BeforeEach
+    void createServices() throws Exception {
         NodeConfig config = config();
         NodeEnvironment environment = new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
                 new SeededRandomness(1), new FailingFaultHandler(), LogLevels.NONE, "1.0", new StopRequest());
-        ShardGroup shards = ShardGroup.start(1, environment.faults());
-        try (LogStore store = BrokerLogs.open(config, environment, 1, "cluster")) {
-            MetadataCache images = new MetadataCache(config);
-            images.set(ClusterImage.EMPTY.replay(Events.topic(TOPIC, "secret")));
-            ApiRouter router = new BrokerServices(
-                    new BrokerContext(config, environment, shards, store, Runnable::run, Runnable::run,
-                            images, (key, _, _, _, _, _) -> {
-                                throw new AssertionError(key + " was forwarded");
-                            }, BrokerTls.load(config),
-                            NodeAuthentication.load(config, () -> images.get().access(), environment.clock()),
-                            LinkSecurity.NONE),
-                    _ -> {}, SimulatedClient.addressQuotas(), () -> false).router();
-            SoftAssertions all = new SoftAssertions();
-            for (ApiKeys key : ApiKeys.values()) {
-                for (short version = 0; version <= key.latestVersion(false); version++) {
-                    if (router.serves(key, version) && !FOR_EVERYBODY.containsKey(key))
-                        all.assertThat(errors(router, key, version)).as("%s version %s", key, version)
-                                .containsAnyElementsOf(REFUSALS);
-                }
+        store = BrokerLogs.open(config, environment, 1, "cluster");
+        MetadataCache images = new MetadataCache(config);
+        images.set(ClusterImage.EMPTY.replay(Events.topic(TOPIC, "secret")));
+        router = new BrokerServices(
+                new NodeContext(config, environment, shards, store, Runnable::run, Runnable::run,
+                        images, (key, _, _, _, _, _) -> {
+                            throw new AssertionError(key + " was forwarded");
+                        }, BrokerTls.load(config),
+                        NodeAuthentication.load(config, () -> images.get().access(), environment.clock()),
+                        LinkSecurity.NONE),
+                _ -> {}, SimulatedClient.addressQuotas(), () -> false).router();
+    }
+
+    @AfterEach
+    void close() throws InterruptedException {
+        shards.close(1_000);
+        store.close();
+    }
+
+    @Test
+    void whoMayNothingIsRefusedEverything() throws Exception {
+        SoftAssertions all = new SoftAssertions();
+        for (ApiKeys key : ApiKeys.values()) {
+            for (short version = 0; version <= key.latestVersion(false); version++) {
+                if (router.serves(key, version) && !FOR_EVERYBODY.containsKey(key))
+                    all.assertThat(errors(router, key, version)).as("%s version %s", key, version)
+                            .containsAnyElementsOf(REFUSALS);
             }
-            all.assertAll();
-            assertThat(FOR_EVERYBODY.keySet()).allMatch(key -> router.serves(key, key.oldestVersion()));
-        } finally {
-            shards.close(1_000);
         }
+        all.assertAll();
+        assertThat(FOR_EVERYBODY.keySet()).allMatch(key -> router.serves(key, key.oldestVersion()));
+    }
+
+    @Test
+    @SuppressWarnings("unchecked") // Such a rule reads nothing of a request.
+    void aRightToTheClusterCountsForTheWholeRequestInEachVersion() {
+        assertThat(router.handlers().filter(each -> each.accessRule() instanceof ClusterRight)).isNotEmpty()
+                .allSatisfy(each -> {
+                    var rule = (ClusterRight<ApiMessage, ApiMessage>) each.accessRule();
+                    ApiMessage request = each.key().messageType.newRequest();
+                    for (short version : each.key().allVersions()) {
+                        assertThat(GrantedRights.decide(rule, version, request,
+                                GrantedRights.of(AccessRight.onCluster(rule.operation()))))
+                                .isInstanceOf(AccessDecision.Granted.class);
+                        assertThat(GrantedRights.decide(rule, version, request, GrantedRights.of()))
+                                .as("%s %d", each.key(), version).isInstanceOf(AccessDecision.Refused.class);
+                    }
+                });
+    }
+
+    /** The excepted key is sent by brokers alone. */
+    @Test
+    void everyKeyThatAltersCreatesOrDeletesIsAudited() {
+        assertThat(router.handlers().filter(each -> each.auditRule().isEmpty()).map(each -> each.key().name)
+                .filter(each -> each
+                        .matches(".*(Alter|Create|Delete|Renew|Expire|Elect|Unregister|Marker).*")))
+                .containsExactly("DeleteShareGroupState");
     }
 
     private NodeConfig config() throws Exception {

@@ -1,5 +1,6 @@
 package io.tidemark.broker.sim;
 
+import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.share.DeadLetters;
 import io.tidemark.broker.share.SharePartitionId;
@@ -61,7 +62,8 @@ final class RejectedRecords implements Workload {
         ClusterWorld world = incarnation.broker().world;
         DeadLetterWriter writer = new DeadLetterWriter(incarnation.first(), incarnation.images,
                 incarnation.replicas,
-                (_, _, _, _, _, callback) -> callback.accept(new Outcome.NotDone<>("nothing is missing")),
+                new TopicCreator((_, _, _, _, _, callback) -> callback
+                        .accept(new Outcome.NotDone<>("nothing is missing"))),
                 server.peers(), world.scheduler.clock(), io);
         Map<TopicIdPartition, Integer> epochs = new HashMap<>();
         for (ShardReplicas each : incarnation.replicas.shards())

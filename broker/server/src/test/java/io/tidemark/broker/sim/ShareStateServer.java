@@ -4,7 +4,7 @@ import io.tidemark.broker.api.DirectRequests;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.peer.SimulatedPeers;
 import io.tidemark.broker.share.ShareStateStore;
-import io.tidemark.broker.share.api.ShareStateApis;
+import io.tidemark.broker.share.api.ShareService;
 import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.broker.share.store.CoordinatedStateStore;
 import io.tidemark.broker.sim.link.SimulatedLink;
@@ -39,7 +39,7 @@ final class ShareStateServer {
                 incarnation.images,
                 world.scheduler.clock(), io);
         DirectRequests requests = new DirectRequests();
-        ShareStateApis.all(coordinators).forEach(requests::add);
+        ShareService.stateHandlers(coordinators).forEach(requests::add);
         incarnation.broker().host.listen(SimulatedPeerHandler.PORT, incarnation.first(),
                 connection -> new SimulatedPeerHandler(connection, incarnation.first(), requests, random));
         store = new CoordinatedStateStore(config, incarnation.first(), world.scheduler.clock(),

@@ -1,8 +1,7 @@
 package io.tidemark.broker.sim;
 
-import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.DirectRequests;
-import io.tidemark.broker.api.cluster.MetadataApi;
+import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.api.records.ProduceApi;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.group.api.OffsetFetchApi;
@@ -27,6 +26,7 @@ import io.tidemark.broker.transaction.partition.TransactionVerifier;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Outcome;
 import io.tidemark.sim.SeededRandomness;
 import java.util.Comparator;
 import java.util.Optional;
@@ -36,6 +36,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
@@ -49,15 +50,8 @@ final class TransactionServer {
     private static final int MAX_LATE_TRIES = 5;
 
     /** The topics exist, but a broker may not have received their metadata yet. */
-    private static final MetadataApi.TopicCreation NO_CREATION = new MetadataApi.TopicCreation() {
-        @Override
-        public boolean isOn() {
-            return false;
-        }
-
-        @Override
-        public void create(Set<String> names, ApiRequest<?> onBehalfOf) {}
-    };
+    private static final TopicCreator NO_CREATION = new TopicCreator(
+            (_, _, _, _, _, done) -> done.accept(new Outcome.Answered<>(new CreateTopicsResponseData())));
 
     private final ClusterBroker.Incarnation incarnation;
     private final SeededRandomness random;

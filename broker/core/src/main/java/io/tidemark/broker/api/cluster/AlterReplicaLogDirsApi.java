@@ -1,7 +1,10 @@
 package io.tidemark.broker.api.cluster;
 
+import io.tidemark.broker.access.ClusterRight;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditRule;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.net.Responder;
@@ -16,8 +19,10 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
 import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData.AlterReplicaLogDir;
 import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData;
@@ -63,6 +68,17 @@ public final class AlterReplicaLogDirsApi
     @Override
     public ApiKeys key() {
         return ApiKeys.ALTER_REPLICA_LOG_DIRS;
+    }
+
+    @Override
+    public AccessRule<AlterReplicaLogDirsRequestData, AlterReplicaLogDirsResponseData> accessRule() {
+        return new ClusterRight<>(AclOperation.ALTER);
+    }
+
+    @Override
+    public Optional<AuditRule<AlterReplicaLogDirsRequestData>> auditRule() {
+        return Optional.of(request -> request.dirs().stream().map(each -> each.path() + " for "
+                + AuditRule.list(each.topics(), topic -> topic.name() + " " + topic.partitions())));
     }
 
     @Override

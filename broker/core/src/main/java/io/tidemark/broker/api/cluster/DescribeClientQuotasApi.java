@@ -1,5 +1,7 @@
 package io.tidemark.broker.api.cluster;
 
+import io.tidemark.broker.access.ClusterRight;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
@@ -7,6 +9,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
 import org.apache.kafka.common.message.DescribeClientQuotasResponseData;
 import org.apache.kafka.common.message.DescribeClientQuotasResponseData.EntityData;
@@ -27,6 +30,11 @@ public final class DescribeClientQuotasApi
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_CLIENT_QUOTAS;
+    }
+
+    @Override
+    public AccessRule<DescribeClientQuotasRequestData, DescribeClientQuotasResponseData> accessRule() {
+        return new ClusterRight<>(AclOperation.DESCRIBE_CONFIGS);
     }
 
     @Override

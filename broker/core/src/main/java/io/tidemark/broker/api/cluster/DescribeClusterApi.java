@@ -1,8 +1,11 @@
 package io.tidemark.broker.api.cluster;
 
+import io.tidemark.broker.api.AccessDecision;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.AuthorizedOperations;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.metadata.image.BrokerImage;
@@ -11,11 +14,14 @@ import io.tidemark.common.metadata.record.Listener;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * DescribeCluster (key 60), all versions. As in Metadata, the controller id is that of a broker; the controllers
@@ -37,6 +43,30 @@ public final class DescribeClusterApi
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_CLUSTER;
+    }
+
+    /**
+    * Needs no right, since every client has to find the brokers. With Describe on the cluster, the
+    * response also tells what else the client may do with the cluster, if it asks (KIP-430).
+    */
+    @Override
+    public AccessRule<DescribeClusterRequestData, DescribeClusterResponseData> accessRule() {
+        return this::admit;
+    }
+
+    private AccessDecision<DescribeClusterRequestData, DescribeClusterResponseData> admit(
+            ApiRequest<DescribeClusterRequestData> request, ClientAccess access) {
+        if (!request.body().includeClusterAuthorizedOperations())
+            return new AccessDecision.Granted<>();
+        int permitted = access.quietly().mayOnCluster(AclOperation.DESCRIBE)
+                ? access.permitted(AuthorizedOperations.ON_CLUSTER, ResourceType.CLUSTER,
+                        Resource.CLUSTER_NAME)
+                : 0;
+        return permitted == AuthorizedOperations.ON_CLUSTER ? new AccessDecision.Granted<>()
+                : new AccessDecision.Restricted<>(request.body(),
+                        response -> response.errorCode() == Errors.NONE.code()
+                                ? response.setClusterAuthorizedOperations(permitted)
+                                : response);
     }
 
     @Override

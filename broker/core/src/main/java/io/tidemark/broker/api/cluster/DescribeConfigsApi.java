@@ -1,5 +1,6 @@
 package io.tidemark.broker.api.cluster;
 
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.TopicNameChecks;
@@ -48,6 +49,11 @@ public final class DescribeConfigsApi
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_CONFIGS;
+    }
+
+    @Override
+    public AccessRule<DescribeConfigsRequestData, DescribeConfigsResponseData> accessRule() {
+        return ConfigRules.describe();
     }
 
     @Override

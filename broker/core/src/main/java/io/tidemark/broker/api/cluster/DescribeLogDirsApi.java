@@ -1,5 +1,7 @@
 package io.tidemark.broker.api.cluster;
 
+import io.tidemark.broker.access.ClusterRight;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.FanOut;
@@ -26,6 +28,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData.DescribableLogDirTopic;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
@@ -70,6 +73,11 @@ public final class DescribeLogDirsApi
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_LOG_DIRS;
+    }
+
+    @Override
+    public AccessRule<DescribeLogDirsRequestData, DescribeLogDirsResponseData> accessRule() {
+        return new ClusterRight<>(AclOperation.DESCRIBE);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.broker.api.cluster;
 
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.AuthorizedOperations;
@@ -40,6 +41,11 @@ public final class DescribeTopicPartitionsApi
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_TOPIC_PARTITIONS;
+    }
+
+    @Override
+    public AccessRule<DescribeTopicPartitionsRequestData, DescribeTopicPartitionsResponseData> accessRule() {
+        return new DescribeTopicPartitionsRule(images);
     }
 
     @Override

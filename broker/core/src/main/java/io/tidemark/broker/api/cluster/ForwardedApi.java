@@ -1,26 +1,39 @@
 package io.tidemark.broker.api.cluster;
 
+import io.tidemark.broker.access.ClusterRight;
+import io.tidemark.broker.access.ForwardedChange;
+import io.tidemark.broker.access.NamedResourcesRule.Answered;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditRule;
 import io.tidemark.broker.api.ErrorResponses;
 import io.tidemark.broker.api.Forwarding;
+import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Outcome;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
+import org.apache.kafka.common.message.CreatePartitionsResponseData;
+import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * A key that the active controller serves: the broker forwards the request, and returns the response. Serves all
@@ -36,50 +49,65 @@ public final class ForwardedApi<Q extends ApiMessage> implements ApiHandler<Q, A
     /** Upper bound of all timeouts. */
     static final long MAX_TIMEOUT_MS = 600_000;
 
-    /** Forwarded requests without a timeout field. */
-    private static final List<ApiKeys> WITHOUT_TIMEOUT = List.of(ApiKeys.ALTER_CONFIGS,
-            ApiKeys.ALTER_CLIENT_QUOTAS, ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,
-            ApiKeys.UNREGISTER_BROKER, ApiKeys.DESCRIBE_QUORUM, ApiKeys.REMOVE_RAFT_VOTER);
-
     private final ApiKeys key;
+    private final AccessRule<Q, ?> rule;
     private final ToLongFunction<Q> timeoutMs;
     private final Forwarding forwarding;
 
-    private ForwardedApi(ApiKeys key, ToLongFunction<Q> timeoutMs, Forwarding forwarding) {
+    private ForwardedApi(ApiKeys key, AccessRule<Q, ?> rule, ToLongFunction<Q> timeoutMs,
+            Forwarding forwarding) {
         this.key = key;
+        this.rule = rule;
         this.timeoutMs = timeoutMs;
         this.forwarding = forwarding;
     }
 
-    /** Returns the handlers of all forwarded keys. */
-    public static List<ApiHandler<?, ?>> all(Forwarding forwarding) {
-        List<ApiHandler<?, ?>> all = new ArrayList<>();
-        all.add(new ForwardedApi<>(ApiKeys.CREATE_TOPICS, CreateTopicsRequestData::timeoutMs, forwarding));
-        all.add(new ForwardedApi<>(ApiKeys.DELETE_TOPICS, DeleteTopicsRequestData::timeoutMs, forwarding));
-        all.add(new ForwardedApi<>(ApiKeys.CREATE_PARTITIONS, CreatePartitionsRequestData::timeoutMs,
-                forwarding));
-        all.add(new ForwardedApi<>(ApiKeys.ELECT_LEADERS, ElectLeadersRequestData::timeoutMs, forwarding));
-        all.add(new ForwardedApi<>(ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
-                AlterPartitionReassignmentsRequestData::timeoutMs, forwarding));
-        all.add(new ForwardedApi<>(ApiKeys.LIST_PARTITION_REASSIGNMENTS,
-                ListPartitionReassignmentsRequestData::timeoutMs, forwarding));
-        all.add(new ForwardedApi<>(ApiKeys.UPDATE_FEATURES, UpdateFeaturesRequestData::timeoutMs,
-                forwarding));
-        all.add(new ForwardedApi<>(ApiKeys.ADD_RAFT_VOTER, AddRaftVoterRequestData::timeoutMs, forwarding));
-        all.add(incrementalAlterConfigs(forwarding));
-        for (ApiKeys each : WITHOUT_TIMEOUT)
-            all.add(withoutTimeout(each, forwarding));
-        return all;
+    /** Returns the handlers of the keys that are only forwarded. */
+    static List<ApiHandler<?, ?>> all(Supplier<ClusterImage> images, Forwarding to) {
+        return List.of(
+                new ForwardedApi<>(ApiKeys.CREATE_TOPICS, new CreateTopicsRule(),
+                        CreateTopicsRequestData::timeoutMs, to),
+                new ForwardedApi<>(ApiKeys.DELETE_TOPICS, new DeleteTopicsRule(images),
+                        DeleteTopicsRequestData::timeoutMs, to),
+                new ForwardedApi<>(ApiKeys.CREATE_PARTITIONS, createPartitions(),
+                        CreatePartitionsRequestData::timeoutMs, to),
+                new ForwardedApi<>(ApiKeys.ALTER_CONFIGS, ConfigRules.alter(), _ -> DEFAULT_TIMEOUT_MS, to),
+                onCluster(ApiKeys.ELECT_LEADERS, AclOperation.ALTER, ElectLeadersRequestData::timeoutMs, to),
+                onCluster(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, AclOperation.ALTER,
+                        AlterPartitionReassignmentsRequestData::timeoutMs, to),
+                onCluster(ApiKeys.LIST_PARTITION_REASSIGNMENTS, AclOperation.DESCRIBE,
+                        ListPartitionReassignmentsRequestData::timeoutMs, to),
+                onCluster(ApiKeys.UPDATE_FEATURES, AclOperation.ALTER, UpdateFeaturesRequestData::timeoutMs,
+                        to),
+                onCluster(ApiKeys.ADD_RAFT_VOTER, AclOperation.ALTER, AddRaftVoterRequestData::timeoutMs, to),
+                onCluster(ApiKeys.REMOVE_RAFT_VOTER, AclOperation.ALTER, _ -> DEFAULT_TIMEOUT_MS, to),
+                onCluster(ApiKeys.DESCRIBE_QUORUM, AclOperation.DESCRIBE, _ -> DEFAULT_TIMEOUT_MS, to),
+                onCluster(ApiKeys.UNREGISTER_BROKER, AclOperation.ALTER, _ -> DEFAULT_TIMEOUT_MS, to),
+                onCluster(ApiKeys.ALTER_CLIENT_QUOTAS, AclOperation.ALTER_CONFIGS, _ -> DEFAULT_TIMEOUT_MS,
+                        to),
+                onCluster(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, AclOperation.ALTER, _ -> DEFAULT_TIMEOUT_MS,
+                        to));
     }
 
-    /** Returns the handler that {@link IncrementalAlterConfigsApi} forwards with. */
-    static ForwardedApi<IncrementalAlterConfigsRequestData> incrementalAlterConfigs(Forwarding forwarding) {
-        return withoutTimeout(ApiKeys.INCREMENTAL_ALTER_CONFIGS, forwarding);
+    private static <Q extends ApiMessage> ForwardedApi<Q> onCluster(ApiKeys key, AclOperation needed,
+            ToLongFunction<Q> timeoutMs, Forwarding forwarding) {
+        return new ForwardedApi<>(key, new ClusterRight<>(needed), timeoutMs, forwarding);
     }
 
-    /** Returns the handler of a key whose requests have no timeout field. */
-    static <Q extends ApiMessage> ForwardedApi<Q> withoutTimeout(ApiKeys key, Forwarding forwarding) {
-        return new ForwardedApi<>(key, _ -> DEFAULT_TIMEOUT_MS, forwarding);
+    private static AccessRule<CreatePartitionsRequestData, CreatePartitionsResponseData> createPartitions() {
+        return new ResourceListRule<>(
+                new ResourceListRule.RequestList<CreatePartitionsRequestData, CreatePartitionsTopic>(
+                        CreatePartitionsRequestData::topics,
+                        each -> new AccessRight(AclOperation.ALTER, ResourceType.TOPIC, each.name())),
+                Answered.list(CreatePartitionsResponseData::new,
+                        CreatePartitionsResponseData::results, CreatePartitionsResponseData::setResults),
+                (each, error, message) -> new CreatePartitionsTopicResult().setName(each.name())
+                        .setErrorCode(error).setErrorMessage(message));
+    }
+
+    /** Returns what forwards the requests of another handler, which have no timeout field. */
+    static <Q extends ApiMessage> RequestHandler<Q, ApiMessage> controllers(Forwarding forwarding) {
+        return (request, responder) -> forward(request, DEFAULT_TIMEOUT_MS, forwarding, responder);
     }
 
     @Override
@@ -88,21 +116,33 @@ public final class ForwardedApi<Q extends ApiMessage> implements ApiHandler<Q, A
     }
 
     @Override
+    public AccessRule<Q, ?> accessRule() {
+        return rule;
+    }
+
+    @Override
+    public Optional<AuditRule<Q>> auditRule() {
+        return Optional.of(new ForwardedChange<>());
+    }
+
+    @Override
     public void handle(ApiRequest<Q> request, Responder<ApiMessage> responder) {
-        long boundedMs = Math.clamp(timeoutMs.applyAsLong(request.body()), 1, MAX_TIMEOUT_MS);
-        forwarding.forwardFor(request, key, request.version(), request.body(), boundedMs,
+        forward(request, Math.clamp(timeoutMs.applyAsLong(request.body()), 1, MAX_TIMEOUT_MS), forwarding,
+                responder);
+    }
+
+    private static void forward(ApiRequest<?> request, long timeoutMs, Forwarding forwarding,
+            Responder<ApiMessage> responder) {
+        ApiKeys key = ApiKeys.forId(request.body().apiKey());
+        forwarding.forwardFor(request, key, request.version(), request.body(), timeoutMs,
                 outcome -> responder.respond(switch (outcome) {
                     case Outcome.Answered<ApiMessage>(ApiMessage response) -> response;
                     case Outcome.NotDone<ApiMessage>(Errors error, String reason) ->
-                        errorResponse(request.version(), request.body(), error,
+                        ErrorResponses.of(key, request.version(), request.body(), error,
                                 "The request was not applied: " + reason);
                     case Outcome.Unknown<ApiMessage>(Errors error, String reason) ->
-                        errorResponse(request.version(), request.body(), error,
+                        ErrorResponses.of(key, request.version(), request.body(), error,
                                 "The outcome of the request is unknown: " + reason);
                 }));
-    }
-
-    private ApiMessage errorResponse(short version, ApiMessage body, Errors error, String message) {
-        return ErrorResponses.of(key, version, body, error, message);
     }
 }

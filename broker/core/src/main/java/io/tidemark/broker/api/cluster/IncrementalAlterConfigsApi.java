@@ -1,12 +1,17 @@
 package io.tidemark.broker.api.cluster;
 
+import io.tidemark.broker.access.ForwardedChange;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditRule;
 import io.tidemark.broker.api.CompletingResponder;
+import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.broker.net.Responder;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
@@ -21,11 +26,11 @@ import org.apache.kafka.common.protocol.Errors;
  * forwards everything else to the active controller.
  */
 final class IncrementalAlterConfigsApi implements ApiHandler<IncrementalAlterConfigsRequestData, ApiMessage> {
-    private final ApiHandler<IncrementalAlterConfigsRequestData, ApiMessage> controllers;
+    private final RequestHandler<IncrementalAlterConfigsRequestData, ApiMessage> controllers;
     private final LoggerConfigs loggers;
 
     /** @param controllers forwards a request to the active controller */
-    IncrementalAlterConfigsApi(ApiHandler<IncrementalAlterConfigsRequestData, ApiMessage> controllers,
+    IncrementalAlterConfigsApi(RequestHandler<IncrementalAlterConfigsRequestData, ApiMessage> controllers,
             LoggerConfigs loggers) {
         this.controllers = controllers;
         this.loggers = loggers;
@@ -34,6 +39,16 @@ final class IncrementalAlterConfigsApi implements ApiHandler<IncrementalAlterCon
     @Override
     public ApiKeys key() {
         return ApiKeys.INCREMENTAL_ALTER_CONFIGS;
+    }
+
+    @Override
+    public AccessRule<IncrementalAlterConfigsRequestData, IncrementalAlterConfigsResponseData> accessRule() {
+        return ConfigRules.alterIncrementally();
+    }
+
+    @Override
+    public Optional<AuditRule<IncrementalAlterConfigsRequestData>> auditRule() {
+        return Optional.of(new ForwardedChange<>());
     }
 
     private static boolean isLogger(AlterConfigsResource resource) {

@@ -1,5 +1,7 @@
 package io.tidemark.broker.api.cluster;
 
+import io.tidemark.broker.access.ClusterRight;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClusterView;
@@ -12,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.message.ListConfigResourcesResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -41,6 +44,11 @@ public final class ListConfigResourcesApi
     @Override
     public ApiKeys key() {
         return ApiKeys.LIST_CONFIG_RESOURCES;
+    }
+
+    @Override
+    public AccessRule<ListConfigResourcesRequestData, ListConfigResourcesResponseData> accessRule() {
+        return new ClusterRight<>(AclOperation.DESCRIBE_CONFIGS);
     }
 
     @Override

@@ -1,9 +1,12 @@
 package io.tidemark.broker.api.cluster;
 
+import io.tidemark.broker.access.TopicNames;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.AuthorizedOperations;
 import io.tidemark.broker.api.ClusterView;
+import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.api.TopicNameChecks;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
@@ -39,25 +42,24 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
     private static final short FIRST_BY_ID = 12;
 
     private final MetadataCache images;
-    private final TopicCreation creation;
+    private final TopicCreator creator;
+    private final boolean createsTopics;
 
-    /** Creates missing topics. */
-    public interface TopicCreation {
-        /** Returns whether a Metadata request for a missing topic creates it ({@code auto.create.topics.enable}). */
-        boolean isOn();
-
-        /** Starts to create topics, and does not wait for them: the client has to retry. */
-        void create(Set<String> names, ApiRequest<?> onBehalfOf);
-    }
-
-    public MetadataApi(MetadataCache images, TopicCreation creation) {
+    /** @param createsTopics whether a request for a missing topic creates it ({@code auto.create.topics.enable}) */
+    public MetadataApi(MetadataCache images, TopicCreator creator, boolean createsTopics) {
         this.images = images;
-        this.creation = creation;
+        this.creator = creator;
+        this.createsTopics = createsTopics;
     }
 
     @Override
     public ApiKeys key() {
         return ApiKeys.METADATA;
+    }
+
+    @Override
+    public AccessRule<MetadataRequestData, MetadataResponseData> accessRule() {
+        return new MetadataRule(new TopicNames(images), createsTopics);
     }
 
     /** Returns the id of the broker that the response names as the controller; it differs from request to request. */
@@ -199,8 +201,7 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
                         && seen.add(byId ? topic.topicId() : String.valueOf(topic.name())))
                     addRequested(topic, byId);
             }
-            if (!toCreate.isEmpty())
-                creation.create(toCreate, request);
+            toCreate.forEach(each -> creator.createMissing(each, request));
         }
 
         private static boolean hasId(MetadataRequestTopic topic) {
@@ -223,7 +224,7 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
                 add(name, Uuid.ZERO_UUID, Errors.INVALID_TOPIC_EXCEPTION);
                 return;
             }
-            if (request.body().allowAutoTopicCreation() && creation.isOn())
+            if (request.body().allowAutoTopicCreation() && createsTopics)
                 toCreate.add(name);
             add(name, Uuid.ZERO_UUID, Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }

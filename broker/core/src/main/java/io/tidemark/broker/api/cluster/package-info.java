@@ -1,6 +1,6 @@
 /**
- * The handlers of requests about the cluster: metadata, topics, configs, quotas, log directories and coordinators'
- * addresses. Most read the broker's own metadata image. Changes are forwarded to the active controller
+ * The handlers of requests about the cluster: metadata, topics, configs, quotas and log directories.
+ * Most read the broker's own metadata image. Changes are forwarded to the active controller
  * ({@link io.tidemark.broker.api.cluster.ForwardedApi}), except the levels of this broker's loggers.
  *
  * <p><b>Threads.</b> Handlers that read the image respond immediately on the shard of the connection. The

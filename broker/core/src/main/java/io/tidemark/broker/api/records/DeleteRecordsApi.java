@@ -1,14 +1,21 @@
 package io.tidemark.broker.api.records;
 
+import io.tidemark.broker.access.NamedResourcesRule;
+import io.tidemark.broker.access.NamedResourcesRule.Answered;
+import io.tidemark.broker.access.NamedResourcesRule.Requested;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditRule;
 import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.api.TopicNameChecks;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.config.key.TopicKeys;
+import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
@@ -17,6 +24,7 @@ import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPa
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResult;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DeleteRecordsResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +52,21 @@ public final class DeleteRecordsApi
     @Override
     public ApiKeys key() {
         return ApiKeys.DELETE_RECORDS;
+    }
+
+    @Override
+    public AccessRule<DeleteRecordsRequestData, DeleteRecordsResponseData> accessRule() {
+        return NamedResourcesRule.topics(AclOperation.DELETE,
+                new Requested<>(DeleteRecordsRequestData::topics, DeleteRecordsTopic::name),
+                Answered.collection(DeleteRecordsResponseData::new, DeleteRecordsResponseData::topics),
+                DeleteRecordsApi::refused);
+    }
+
+    @Override
+    public Optional<AuditRule<DeleteRecordsRequestData>> auditRule() {
+        return Optional.of(request -> request.topics().stream()
+                .map(topic -> topic.name() + " " + AuditRule.list(topic.partitions(),
+                        each -> each.partitionIndex() + " before offset " + each.offset())));
     }
 
     @Override
@@ -85,5 +108,14 @@ public final class DeleteRecordsApi
             return Errors.INVALID_TOPIC_EXCEPTION;
         boolean deletes = images.settings().of(topic).get(TopicKeys.CLEANUP_POLICY).contains(DELETES);
         return deletes ? Errors.NONE : Errors.POLICY_VIOLATION;
+    }
+
+    private static DeleteRecordsTopicResult refused(DeleteRecordsTopic topic, Errors error) {
+        DeleteRecordsTopicResult result = new DeleteRecordsTopicResult().setName(topic.name());
+        topic.partitions().forEach(each -> result.partitions().add(new DeleteRecordsPartitionResult()
+                .setPartitionIndex(each.partitionIndex())
+                .setLowWatermark(DeleteRecordsResponse.INVALID_LOW_WATERMARK)
+                .setErrorCode(error.code())));
+        return result;
     }
 }

@@ -1,5 +1,9 @@
 package io.tidemark.broker.api.records;
 
+import io.tidemark.broker.access.NamedResourcesRule;
+import io.tidemark.broker.access.NamedResourcesRule.Answered;
+import io.tidemark.broker.access.NamedResourcesRule.Requested;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.RequestedPartitions;
@@ -11,6 +15,7 @@ import io.tidemark.replication.partition.ProducerQueries;
 import io.tidemark.replication.producer.ProducerState;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
@@ -39,6 +44,15 @@ public final class DescribeProducersApi
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_PRODUCERS;
+    }
+
+    @Override
+    public AccessRule<DescribeProducersRequestData, DescribeProducersResponseData> accessRule() {
+        return NamedResourcesRule.topics(AclOperation.READ,
+                new Requested<>(DescribeProducersRequestData::topics, TopicRequest::name),
+                Answered.list(DescribeProducersResponseData::new, DescribeProducersResponseData::topics,
+                        DescribeProducersResponseData::setTopics),
+                DescribeProducersApi::refused);
     }
 
     @Override
@@ -93,5 +107,12 @@ public final class DescribeProducersApi
                 .setLastTimestamp(state.lastTimestampMs())
                 .setCoordinatorEpoch(state.coordinatorEpoch())
                 .setCurrentTxnStartOffset(state.transactionFirstOffset());
+    }
+
+    private static TopicResponse refused(TopicRequest topic, Errors error) {
+        return new TopicResponse().setName(topic.name()).setPartitions(topic.partitionIndexes().stream()
+                .map(each -> new PartitionResponse().setPartitionIndex(each).setErrorCode(error.code())
+                        .setErrorMessage(error.message()))
+                .toList());
     }
 }

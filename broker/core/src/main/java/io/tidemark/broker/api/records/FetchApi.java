@@ -1,14 +1,18 @@
 package io.tidemark.broker.api.records;
 
+import io.tidemark.broker.access.TopicNames;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClusterView;
+import io.tidemark.broker.api.ConnectionObserver;
 import io.tidemark.broker.fetch.ConnectionFetches;
 import io.tidemark.broker.fetch.ConnectionFetches.RegisteredSession;
 import io.tidemark.broker.fetch.FetchConnections;
 import io.tidemark.broker.fetch.FetchKey;
 import io.tidemark.broker.fetch.FetchSession;
 import io.tidemark.broker.fetch.FetchSessionFactory;
+import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.replication.fetch.ShardFetchSession.FetchParams;
@@ -38,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * older releases serve as any consumer ({@link io.tidemark.broker.repair}). A session belongs to its connection; see
  * {@link io.tidemark.broker.fetch}.
  */
-public final class FetchApi implements ApiHandler<FetchRequestData, FetchResponseData> {
+public final class FetchApi implements ApiHandler<FetchRequestData, FetchResponseData>, ConnectionObserver {
     private static final short FIRST_WITH_SESSIONS = 7;
     private static final short FIRST_WITH_FOLLOWERS_FOR_CONSUMERS = 11;
     private static final short FIRST_WITH_IDS = 13;
@@ -58,6 +62,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
     private final Supplier<ClusterImage> images;
     private final FetchSessionFactory factory;
     private final FetchConnections connections;
+    private final FetchRule rule;
     private final int maxBytes;
     private final boolean looksAtRacks;
 
@@ -72,11 +77,34 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
         this.connections = connections;
         this.maxBytes = maxBytes;
         this.looksAtRacks = looksAtRacks;
+        rule = new FetchRule(new TopicNames(images));
     }
 
     @Override
     public ApiKeys key() {
         return ApiKeys.FETCH;
+    }
+
+    @Override
+    public AccessRule<FetchRequestData, FetchResponseData> accessRule() {
+        return rule;
+    }
+
+    @Override
+    public void onRequest(ClientConnection connection) {
+        connections.onRequest(connection);
+    }
+
+    @Override
+    public void onClosed(ClientConnection connection) {
+        connections.onClosed(connection);
+        rule.onClosed(connection);
+    }
+
+    /** The replica's id is in one of two fields, depending on the version; the other one is -1. */
+    @Override
+    public boolean isInterBroker(ApiRequest<FetchRequestData> request) {
+        return request.body().replicaId() >= 0 || request.body().replicaState().replicaId() >= 0;
     }
 
     @Override

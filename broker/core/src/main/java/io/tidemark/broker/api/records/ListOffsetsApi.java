@@ -1,5 +1,9 @@
 package io.tidemark.broker.api.records;
 
+import io.tidemark.broker.access.NamedResourcesRule;
+import io.tidemark.broker.access.NamedResourcesRule.Answered;
+import io.tidemark.broker.access.NamedResourcesRule.Requested;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.RequestedPartitions;
@@ -17,6 +21,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
@@ -57,6 +62,20 @@ public final class ListOffsetsApi implements ApiHandler<ListOffsetsRequestData, 
     @Override
     public ApiKeys key() {
         return ApiKeys.LIST_OFFSETS;
+    }
+
+    @Override
+    public AccessRule<ListOffsetsRequestData, ListOffsetsResponseData> accessRule() {
+        return NamedResourcesRule.topics(AclOperation.DESCRIBE,
+                new Requested<>(ListOffsetsRequestData::topics, ListOffsetsTopic::name),
+                Answered.list(ListOffsetsResponseData::new, ListOffsetsResponseData::topics,
+                        ListOffsetsResponseData::setTopics),
+                ListOffsetsApi::refused);
+    }
+
+    @Override
+    public boolean isInterBroker(ApiRequest<ListOffsetsRequestData> request) {
+        return request.body().replicaId() >= 0;
     }
 
     @Override
@@ -169,5 +188,12 @@ public final class ListOffsetsApi implements ApiHandler<ListOffsetsRequestData, 
             if (request.version() >= FIRST_WITH_LEADER_EPOCH)
                 result.setLeaderEpoch(found.leaderEpoch());
         }
+    }
+
+    private static ListOffsetsTopicResponse refused(ListOffsetsTopic topic, Errors error) {
+        return new ListOffsetsTopicResponse().setName(topic.name()).setPartitions(topic.partitions().stream()
+                .map(each -> new ListOffsetsPartitionResponse().setPartitionIndex(each.partitionIndex())
+                        .setErrorCode(error.code()))
+                .toList());
     }
 }

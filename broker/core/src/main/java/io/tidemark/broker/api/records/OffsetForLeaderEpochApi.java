@@ -1,7 +1,13 @@
 package io.tidemark.broker.api.records;
 
+import io.tidemark.broker.access.NamedResourcesRule;
+import io.tidemark.broker.access.NamedResourcesRule.Answered;
+import io.tidemark.broker.access.NamedResourcesRule.Requested;
+import io.tidemark.broker.api.AccessDecision;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.ReplicaHost;
@@ -10,6 +16,7 @@ import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.request.FoundEpochEnd;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
@@ -25,6 +32,13 @@ import org.apache.kafka.common.protocol.Errors;
 public final class OffsetForLeaderEpochApi
         implements
             ApiHandler<OffsetForLeaderEpochRequestData, OffsetForLeaderEpochResponseData> {
+    private final AccessRule<OffsetForLeaderEpochRequestData, OffsetForLeaderEpochResponseData> ofConsumers = NamedResourcesRule
+            .topics(AclOperation.DESCRIBE,
+                    new Requested<>(OffsetForLeaderEpochRequestData::topics, OffsetForLeaderTopic::topic),
+                    Answered.collection(OffsetForLeaderEpochResponseData::new,
+                            OffsetForLeaderEpochResponseData::topics),
+                    OffsetForLeaderEpochApi::refused);
+
     private final Supplier<ClusterImage> images;
     private final ReplicaHost replicas;
 
@@ -36,6 +50,31 @@ public final class OffsetForLeaderEpochApi
     @Override
     public ApiKeys key() {
         return ApiKeys.OFFSET_FOR_LEADER_EPOCH;
+    }
+
+    /** Needs Describe on the topics, or ClusterAction, which brokers have. */
+    @Override
+    public AccessRule<OffsetForLeaderEpochRequestData, OffsetForLeaderEpochResponseData> accessRule() {
+        return this::admit;
+    }
+
+    @Override
+    public boolean isInterBroker(ApiRequest<OffsetForLeaderEpochRequestData> request) {
+        return request.body().replicaId() >= 0;
+    }
+
+    private AccessDecision<OffsetForLeaderEpochRequestData, OffsetForLeaderEpochResponseData> admit(
+            ApiRequest<OffsetForLeaderEpochRequestData> request, ClientAccess access) {
+        return access.quietly().mayOnCluster(AclOperation.CLUSTER_ACTION) ? new AccessDecision.Granted<>()
+                : ofConsumers.admit(request, access);
+    }
+
+    private static OffsetForLeaderTopicResult refused(OffsetForLeaderTopic topic, Errors error) {
+        return new OffsetForLeaderTopicResult().setTopic(topic.topic()).setPartitions(topic.partitions()
+                .stream()
+                .map(each -> new OffsetForLeaderEpochResponseData.EpochEndOffset()
+                        .setPartition(each.partition()).setErrorCode(error.code()))
+                .toList());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.tidemark.broker.api.records;
 
+import io.tidemark.broker.access.TopicNames;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
@@ -49,6 +51,11 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
     @Override
     public ApiKeys key() {
         return ApiKeys.PRODUCE;
+    }
+
+    @Override
+    public AccessRule<ProduceRequestData, ProduceResponseData> accessRule() {
+        return new ProduceRule(new TopicNames(images));
     }
 
     @Override

@@ -1,9 +1,16 @@
 package io.tidemark.broker.api.security;
 
+import io.tidemark.broker.access.ClusterRight;
+import io.tidemark.broker.access.ForwardedChange;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditRule;
 import io.tidemark.broker.api.ErrorResponses;
+import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.broker.net.Responder;
+import java.util.Optional;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.CreateAclsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -16,10 +23,11 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public final class CreateAclsApi implements ApiHandler<CreateAclsRequestData, ApiMessage> {
     private final boolean hasAuthorizer;
-    private final ApiHandler<CreateAclsRequestData, ApiMessage> controllers;
+    private final RequestHandler<CreateAclsRequestData, ApiMessage> controllers;
 
     /** @param controllers forwards a request to the active controller */
-    public CreateAclsApi(boolean hasAuthorizer, ApiHandler<CreateAclsRequestData, ApiMessage> controllers) {
+    public CreateAclsApi(boolean hasAuthorizer,
+            RequestHandler<CreateAclsRequestData, ApiMessage> controllers) {
         this.hasAuthorizer = hasAuthorizer;
         this.controllers = controllers;
     }
@@ -27,6 +35,16 @@ public final class CreateAclsApi implements ApiHandler<CreateAclsRequestData, Ap
     @Override
     public ApiKeys key() {
         return ApiKeys.CREATE_ACLS;
+    }
+
+    @Override
+    public AccessRule<CreateAclsRequestData, ApiMessage> accessRule() {
+        return new ClusterRight<>(AclOperation.ALTER);
+    }
+
+    @Override
+    public Optional<AuditRule<CreateAclsRequestData>> auditRule() {
+        return Optional.of(new ForwardedChange<>());
     }
 
     @Override

@@ -1,15 +1,25 @@
 package io.tidemark.broker.api.security;
 
+import io.tidemark.broker.access.ForwardedChange;
+import io.tidemark.broker.api.AccessDecision;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditRule;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.CompletingResponder;
+import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.broker.net.Responder;
+import java.util.Optional;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
 import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /**
  * CreateDelegationToken (key 38), all versions: the active controller creates the token. Clients that are not
@@ -21,16 +31,48 @@ public final class CreateDelegationTokenApi
     /** Earlier responses have no fields for the principal that requested the token. */
     private static final short FIRST_WITH_REQUESTER = 3;
 
-    private final ApiHandler<CreateDelegationTokenRequestData, ApiMessage> controllers;
+    private final RequestHandler<CreateDelegationTokenRequestData, ApiMessage> controllers;
 
     /** @param controllers forwards a request to the active controller */
-    public CreateDelegationTokenApi(ApiHandler<CreateDelegationTokenRequestData, ApiMessage> controllers) {
+    public CreateDelegationTokenApi(
+            RequestHandler<CreateDelegationTokenRequestData, ApiMessage> controllers) {
         this.controllers = controllers;
     }
 
     @Override
     public ApiKeys key() {
         return ApiKeys.CREATE_DELEGATION_TOKEN;
+    }
+
+    /** A token of another owner needs CreateTokens on that user. */
+    @Override
+    public AccessRule<CreateDelegationTokenRequestData, CreateDelegationTokenResponseData> accessRule() {
+        return this::admit;
+    }
+
+    @Override
+    public Optional<AuditRule<CreateDelegationTokenRequestData>> auditRule() {
+        return Optional.of(new ForwardedChange<>());
+    }
+
+    private AccessDecision<CreateDelegationTokenRequestData, CreateDelegationTokenResponseData> admit(
+            ApiRequest<CreateDelegationTokenRequestData> request, ClientAccess access) {
+        CreateDelegationTokenRequestData body = request.body();
+        if (body.ownerPrincipalName() == null || body.ownerPrincipalName().isEmpty())
+            return new AccessDecision.Granted<>();
+        KafkaPrincipal owner = new KafkaPrincipal(String.valueOf(body.ownerPrincipalType()),
+                body.ownerPrincipalName());
+        if (owner.equals(access.principal())
+                || access.may(AclOperation.CREATE_TOKENS, ResourceType.USER, owner.toString()))
+            return new AccessDecision.Granted<>();
+        return new AccessDecision.Refused<>(new CreateDelegationTokenResponseData()
+                .setErrorCode(Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED.code())
+                .setIssueTimestampMs(-1).setExpiryTimestampMs(-1)
+                .setMaxTimestampMs(-1)
+                .setPrincipalType(owner.getPrincipalType()).setPrincipalName(owner.getName())
+                // Only versions with these fields can name another owner.
+                .setTokenRequesterPrincipalType(access.principal().getPrincipalType())
+                .setTokenRequesterPrincipalName(access.principal().getName()));
     }
 
     @Override

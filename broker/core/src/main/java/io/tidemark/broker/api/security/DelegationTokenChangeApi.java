@@ -1,8 +1,13 @@
 package io.tidemark.broker.api.security;
 
+import io.tidemark.broker.access.ForwardedChange;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditRule;
+import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.broker.net.Responder;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.ExpireDelegationTokenRequestData;
 import org.apache.kafka.common.message.ExpireDelegationTokenResponseData;
@@ -19,40 +24,49 @@ import org.apache.kafka.common.protocol.Errors;
  * @param <Q> the request
  */
 public final class DelegationTokenChangeApi<Q extends ApiMessage> implements ApiHandler<Q, ApiMessage> {
-    private final ApiHandler<Q, ApiMessage> controllers;
+    private final ApiKeys key;
+    private final RequestHandler<Q, ApiMessage> controllers;
     private final Supplier<ApiMessage> refusal;
 
-    private DelegationTokenChangeApi(ApiHandler<Q, ApiMessage> controllers,
+    private DelegationTokenChangeApi(ApiKeys key, RequestHandler<Q, ApiMessage> controllers,
             Supplier<ApiMessage> refusal) {
+        this.key = key;
         this.controllers = controllers;
         this.refusal = refusal;
     }
 
-    /**
-     * Creates the handler of RenewDelegationToken.
-     *
-     * @param controllers forwards a request to the active controller
-     */
+    /** Creates the handler of RenewDelegationToken. */
     public static ApiHandler<?, ?> renew(
-            ApiHandler<RenewDelegationTokenRequestData, ApiMessage> controllers) {
-        return new DelegationTokenChangeApi<>(controllers, () -> new RenewDelegationTokenResponseData()
-                .setErrorCode(Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.code()).setExpiryTimestampMs(-1));
+            RequestHandler<RenewDelegationTokenRequestData, ApiMessage> controllers) {
+        return new DelegationTokenChangeApi<>(ApiKeys.RENEW_DELEGATION_TOKEN, controllers,
+                () -> new RenewDelegationTokenResponseData()
+                        .setErrorCode(Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.code())
+                        .setExpiryTimestampMs(-1));
     }
 
-    /**
-     * Creates the handler of ExpireDelegationToken.
-     *
-     * @param controllers forwards a request to the active controller
-     */
+    /** Creates the handler of ExpireDelegationToken. */
     public static ApiHandler<?, ?> expire(
-            ApiHandler<ExpireDelegationTokenRequestData, ApiMessage> controllers) {
-        return new DelegationTokenChangeApi<>(controllers, () -> new ExpireDelegationTokenResponseData()
-                .setErrorCode(Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.code()).setExpiryTimestampMs(-1));
+            RequestHandler<ExpireDelegationTokenRequestData, ApiMessage> controllers) {
+        return new DelegationTokenChangeApi<>(ApiKeys.EXPIRE_DELEGATION_TOKEN, controllers,
+                () -> new ExpireDelegationTokenResponseData()
+                        .setErrorCode(Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.code())
+                        .setExpiryTimestampMs(-1));
     }
 
     @Override
     public ApiKeys key() {
-        return controllers.key();
+        return key;
+    }
+
+    /** The active controller checks who renews or expires a token, since the request has only its HMAC. */
+    @Override
+    public AccessRule<Q, ApiMessage> accessRule() {
+        return AccessRule.unrestricted();
+    }
+
+    @Override
+    public Optional<AuditRule<Q>> auditRule() {
+        return Optional.of(new ForwardedChange<>());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.tidemark.broker.api.security;
 
+import io.tidemark.broker.access.ClusterRight;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
@@ -51,6 +53,11 @@ public final class DescribeAclsApi implements ApiHandler<DescribeAclsRequestData
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_ACLS;
+    }
+
+    @Override
+    public AccessRule<DescribeAclsRequestData, DescribeAclsResponseData> accessRule() {
+        return new ClusterRight<>(AclOperation.DESCRIBE);
     }
 
     @Override

@@ -1,7 +1,10 @@
 package io.tidemark.broker.api.security;
 
+import io.tidemark.broker.api.AccessDecision;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.DelegationTokenChanged;
@@ -11,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeDelegationTokenRequestData;
 import org.apache.kafka.common.message.DescribeDelegationTokenRequestData.DescribeDelegationTokenOwner;
 import org.apache.kafka.common.message.DescribeDelegationTokenResponseData;
@@ -18,6 +22,7 @@ import org.apache.kafka.common.message.DescribeDelegationTokenResponseData.Descr
 import org.apache.kafka.common.message.DescribeDelegationTokenResponseData.DescribedDelegationTokenRenewer;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.token.delegation.TokenInformation;
 
@@ -40,6 +45,29 @@ public final class DescribeDelegationTokenApi
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_DELEGATION_TOKEN;
+    }
+
+    /** Leaves out the tokens that the client neither owns nor may renew, unless it may describe them. */
+    @Override
+    public AccessRule<DescribeDelegationTokenRequestData, DescribeDelegationTokenResponseData> accessRule() {
+        return this::admit;
+    }
+
+    private AccessDecision<DescribeDelegationTokenRequestData, DescribeDelegationTokenResponseData> admit(
+            ApiRequest<DescribeDelegationTokenRequestData> request, ClientAccess access) {
+        return new AccessDecision.Restricted<>(request.body(), response -> response.setTokens(
+                response.tokens().stream().filter(token -> maySee(token, access)).toList()));
+    }
+
+    private static boolean maySee(DescribedDelegationToken token, ClientAccess access) {
+        KafkaPrincipal owner = new KafkaPrincipal(token.principalType(), token.principalName());
+        KafkaPrincipal requester = new KafkaPrincipal(token.tokenRequesterPrincipalType(),
+                token.tokenRequesterPrincipalName());
+        return owner.equals(access.principal()) || requester.equals(access.principal())
+                || token.renewers().stream().anyMatch(each -> new KafkaPrincipal(each.principalType(),
+                        each.principalName()).equals(access.principal()))
+                || access.may(AclOperation.DESCRIBE, ResourceType.DELEGATION_TOKEN, token.tokenId())
+                || access.may(AclOperation.DESCRIBE_TOKENS, ResourceType.USER, owner.toString());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.tidemark.broker.api.security;
 
+import io.tidemark.broker.access.ClusterRight;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData.UserName;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
@@ -36,6 +39,11 @@ public final class DescribeUserScramCredentialsApi
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS;
+    }
+
+    @Override
+    public AccessRule<DescribeUserScramCredentialsRequestData, DescribeUserScramCredentialsResponseData> accessRule() {
+        return new ClusterRight<>(AclOperation.DESCRIBE);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.broker.api.security;
 
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
@@ -18,6 +19,11 @@ public final class SaslAuthenticateApi
     @Override
     public ApiKeys key() {
         return ApiKeys.SASL_AUTHENTICATE;
+    }
+
+    @Override
+    public AccessRule<SaslAuthenticateRequestData, SaslAuthenticateResponseData> accessRule() {
+        return AccessRule.unrestricted();
     }
 
     @Override

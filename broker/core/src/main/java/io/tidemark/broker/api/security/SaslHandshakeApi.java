@@ -1,5 +1,6 @@
 package io.tidemark.broker.api.security;
 
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
@@ -19,6 +20,11 @@ public final class SaslHandshakeApi
     @Override
     public ApiKeys key() {
         return ApiKeys.SASL_HANDSHAKE;
+    }
+
+    @Override
+    public AccessRule<SaslHandshakeRequestData, SaslHandshakeResponseData> accessRule() {
+        return AccessRule.unrestricted();
     }
 
     @Override

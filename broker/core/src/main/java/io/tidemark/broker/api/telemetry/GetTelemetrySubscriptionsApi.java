@@ -1,5 +1,6 @@
 package io.tidemark.broker.api.telemetry;
 
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
@@ -24,9 +25,14 @@ final class GetTelemetrySubscriptionsApi
     }
 
     @Override
+    public AccessRule<GetTelemetrySubscriptionsRequestData, GetTelemetrySubscriptionsResponseData> accessRule() {
+        return AccessRule.unrestricted();
+    }
+
+    @Override
     public void handle(ApiRequest<GetTelemetrySubscriptionsRequestData> request,
             Responder<GetTelemetrySubscriptionsResponseData> responder) {
-        telemetry.subscriptionsOf(TelemetryApis.describe(request, request.body().clientInstanceId()),
+        telemetry.subscriptionsOf(TelemetryService.describe(request, request.body().clientInstanceId()),
                 responder::respond);
     }
 }

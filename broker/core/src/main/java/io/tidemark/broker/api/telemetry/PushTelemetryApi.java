@@ -1,5 +1,6 @@
 package io.tidemark.broker.api.telemetry;
 
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
@@ -22,9 +23,14 @@ final class PushTelemetryApi implements ApiHandler<PushTelemetryRequestData, Pus
     }
 
     @Override
+    public AccessRule<PushTelemetryRequestData, PushTelemetryResponseData> accessRule() {
+        return AccessRule.unrestricted();
+    }
+
+    @Override
     public void handle(ApiRequest<PushTelemetryRequestData> request,
             Responder<PushTelemetryResponseData> responder) {
-        telemetry.push(TelemetryApis.describe(request, request.body().clientInstanceId()), request.body(),
+        telemetry.push(TelemetryService.describe(request, request.body().clientInstanceId()), request.body(),
                 error -> responder.respond(new PushTelemetryResponseData().setErrorCode(error.code())));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ErrorResponses;
 import io.tidemark.broker.api.Forwarding;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.wire.BodyCodec;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -20,7 +21,7 @@ class ForwardedApiTest {
     /** Each forwarded key is served in all its versions, so an error response must exist in each. */
     @Test
     void errorResponseExistsInEachVersion() {
-        for (ApiHandler<?, ?> handler : ForwardedApi.all(NO_CONTROLLER)) {
+        for (ApiHandler<?, ?> handler : ForwardedApi.all(() -> ClusterImage.EMPTY, NO_CONTROLLER)) {
             ApiKeys key = handler.key();
             for (short version = handler.oldestVersion(); version <= handler.latestVersion(); version++) {
                 ApiMessage request = key.messageType.newRequest();
@@ -34,7 +35,8 @@ class ForwardedApiTest {
 
     @Test
     void eachKeyHasOneHandler() {
-        assertThat(ForwardedApi.all(NO_CONTROLLER)).extracting(ApiHandler::key).doesNotHaveDuplicates()
+        assertThat(ForwardedApi.all(() -> ClusterImage.EMPTY, NO_CONTROLLER)).extracting(ApiHandler::key)
+                .doesNotHaveDuplicates()
                 .contains(ApiKeys.UPDATE_FEATURES, ApiKeys.DESCRIBE_QUORUM, ApiKeys.REMOVE_RAFT_VOTER);
     }
 }

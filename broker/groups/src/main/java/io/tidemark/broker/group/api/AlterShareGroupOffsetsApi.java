@@ -1,11 +1,23 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.access.NamedResourcesRule;
+import io.tidemark.broker.access.NamedResourcesRule.Answered;
+import io.tidemark.broker.access.NamedResourcesRule.Requested;
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditRule;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.net.Responder;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData.AlterShareGroupOffsetsResponsePartition;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData.AlterShareGroupOffsetsResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -25,6 +37,26 @@ final class AlterShareGroupOffsetsApi
     }
 
     @Override
+    public AccessRule<AlterShareGroupOffsetsRequestData, AlterShareGroupOffsetsResponseData> accessRule() {
+        return new RequiredRights<>(request -> List.of(GroupRights.read(request.groupId())),
+                NamedResourcesRule.topics(AclOperation.READ,
+                        new Requested<>(AlterShareGroupOffsetsRequestData::topics,
+                                AlterShareGroupOffsetsRequestTopic::topicName),
+                        Answered.collection(AlterShareGroupOffsetsResponseData::new,
+                                AlterShareGroupOffsetsResponseData::responses),
+                        AlterShareGroupOffsetsApi::refused)
+                        .afterOthers(AlterShareGroupOffsetsResponseData::errorCode));
+    }
+
+    @Override
+    public Optional<AuditRule<AlterShareGroupOffsetsRequestData>> auditRule() {
+        return Optional.of(request -> GroupRights.changeIn(request.groupId(),
+                request.topics().stream()
+                        .map(topic -> topic.topicName() + " " + AuditRule.list(topic.partitions(),
+                                each -> each.partitionIndex() + " to offset " + each.startOffset()))));
+    }
+
+    @Override
     public void handle(ApiRequest<AlterShareGroupOffsetsRequestData> request,
             Responder<AlterShareGroupOffsetsResponseData> responder) {
         if (request.body().groupId().isEmpty())
@@ -39,5 +71,15 @@ final class AlterShareGroupOffsetsApi
     private static AlterShareGroupOffsetsResponseData refusal(Errors error) {
         return new AlterShareGroupOffsetsResponseData().setErrorCode(error.code())
                 .setErrorMessage(error.message());
+    }
+
+    private static AlterShareGroupOffsetsResponseTopic refused(AlterShareGroupOffsetsRequestTopic topic,
+            Errors error) {
+        return new AlterShareGroupOffsetsResponseTopic().setTopicName(topic.topicName())
+                .setPartitions(topic.partitions().stream()
+                        .map(each -> new AlterShareGroupOffsetsResponsePartition()
+                                .setPartitionIndex(each.partitionIndex()).setErrorCode(error.code())
+                                .setErrorMessage(error.message()))
+                        .toList());
     }
 }

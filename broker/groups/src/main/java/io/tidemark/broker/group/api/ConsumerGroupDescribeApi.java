@@ -1,12 +1,17 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.AuthorizedOperations;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.group.api.DescribedGroupsRule.Group;
+import io.tidemark.broker.group.api.DescribedGroupsRule.Request;
+import io.tidemark.broker.group.api.DescribedGroupsRule.Response;
 import io.tidemark.broker.net.Responder;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.DescribedGroup;
@@ -29,6 +34,31 @@ public final class ConsumerGroupDescribeApi
     @Override
     public ApiKeys key() {
         return ApiKeys.CONSUMER_GROUP_DESCRIBE;
+    }
+
+    @Override
+    public AccessRule<ConsumerGroupDescribeRequestData, ConsumerGroupDescribeResponseData> accessRule() {
+        return new DescribedGroupsRule<>(
+                new Request<>(ConsumerGroupDescribeRequestData::groupIds,
+                        ConsumerGroupDescribeRequestData::includeAuthorizedOperations),
+                new Response<>(ConsumerGroupDescribeResponseData::new,
+                        ConsumerGroupDescribeResponseData::groups,
+                        ConsumerGroupDescribeResponseData::setGroups),
+                groupFields());
+    }
+
+    private static Group<DescribedGroup> groupFields() {
+        return new Group<>(DescribedGroup::groupId,
+                DescribedGroup::errorCode,
+                group -> group.members().stream().flatMap(each -> Stream.concat(
+                        each.subscribedTopicNames().stream(),
+                        Stream.of(each.assignment(), each.targetAssignment())
+                                .flatMap(assigned -> assigned.topicPartitions().stream())
+                                .map(ConsumerGroupDescribeResponseData.TopicPartitions::topicName))),
+                (group, error) -> new DescribedGroup().setGroupId(group)
+                        .setErrorCode(error.code()),
+                DescribedGroup::setErrorMessage,
+                DescribedGroup::setAuthorizedOperations);
     }
 
     @Override

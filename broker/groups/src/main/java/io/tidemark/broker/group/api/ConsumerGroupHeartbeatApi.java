@@ -1,8 +1,10 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
-import io.tidemark.broker.api.TopicVisibility;
+import io.tidemark.broker.api.TopicRights;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.group.classic.GroupClient;
 import io.tidemark.broker.group.consumer.ConsumerHeartbeat;
@@ -25,10 +27,10 @@ public final class ConsumerGroupHeartbeatApi
             ApiHandler<ConsumerGroupHeartbeatRequestData, ConsumerGroupHeartbeatResponseData> {
     private final GroupCoordinators groups;
     private final MetadataCache images;
-    private final TopicVisibility visibility;
+    private final TopicRights visibility;
 
     public ConsumerGroupHeartbeatApi(GroupCoordinators groups, MetadataCache images,
-            TopicVisibility visibility) {
+            TopicRights visibility) {
         this.groups = groups;
         this.images = images;
         this.visibility = visibility;
@@ -37,6 +39,12 @@ public final class ConsumerGroupHeartbeatApi
     @Override
     public ApiKeys key() {
         return ApiKeys.CONSUMER_GROUP_HEARTBEAT;
+    }
+
+    @Override
+    public AccessRule<ConsumerGroupHeartbeatRequestData, ConsumerGroupHeartbeatResponseData> accessRule() {
+        return RequiredRights
+                .only(request -> GroupRights.ofMember(request.groupId(), request.subscribedTopicNames()));
     }
 
     @Override

@@ -1,16 +1,24 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.access.NamedResourcesRule;
+import io.tidemark.broker.access.NamedResourcesRule.Answered;
+import io.tidemark.broker.access.NamedResourcesRule.Requested;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditRule;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.net.Responder;
 import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * DeleteGroups (key 42), versions 0 to 3: removes groups without members, and their offsets. A group that is named
@@ -26,6 +34,19 @@ public final class DeleteGroupsApi implements ApiHandler<DeleteGroupsRequestData
     @Override
     public ApiKeys key() {
         return ApiKeys.DELETE_GROUPS;
+    }
+
+    @Override
+    public AccessRule<DeleteGroupsRequestData, DeleteGroupsResponseData> accessRule() {
+        return new NamedResourcesRule<>(AclOperation.DELETE, ResourceType.GROUP,
+                new Requested<>(DeleteGroupsRequestData::groupsNames, (String group) -> group),
+                Answered.collection(DeleteGroupsResponseData::new, DeleteGroupsResponseData::results),
+                (group, error) -> new DeletableGroupResult().setGroupId(group).setErrorCode(error.code()));
+    }
+
+    @Override
+    public Optional<AuditRule<DeleteGroupsRequestData>> auditRule() {
+        return Optional.of(request -> request.groupsNames().stream());
     }
 
     @Override

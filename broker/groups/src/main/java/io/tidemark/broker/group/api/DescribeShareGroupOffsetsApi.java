@@ -1,5 +1,6 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.FanOut;
@@ -51,6 +52,11 @@ final class DescribeShareGroupOffsetsApi
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS;
+    }
+
+    @Override
+    public AccessRule<DescribeShareGroupOffsetsRequestData, DescribeShareGroupOffsetsResponseData> accessRule() {
+        return new DescribeShareGroupOffsetsRule();
     }
 
     @Override

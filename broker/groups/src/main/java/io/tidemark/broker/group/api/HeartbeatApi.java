@@ -1,5 +1,7 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.group.GroupCoordinators;
@@ -22,6 +24,11 @@ public final class HeartbeatApi implements ApiHandler<HeartbeatRequestData, Hear
     @Override
     public ApiKeys key() {
         return ApiKeys.HEARTBEAT;
+    }
+
+    @Override
+    public AccessRule<HeartbeatRequestData, HeartbeatResponseData> accessRule() {
+        return RequiredRights.one(request -> GroupRights.read(request.groupId()));
     }
 
     @Override

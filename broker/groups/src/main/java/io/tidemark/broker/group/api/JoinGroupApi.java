@@ -1,5 +1,7 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.group.GroupCoordinators;
@@ -25,6 +27,11 @@ public final class JoinGroupApi implements ApiHandler<JoinGroupRequestData, Join
     @Override
     public ApiKeys key() {
         return ApiKeys.JOIN_GROUP;
+    }
+
+    @Override
+    public AccessRule<JoinGroupRequestData, JoinGroupResponseData> accessRule() {
+        return RequiredRights.one(request -> GroupRights.read(request.groupId()));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.group.GroupCoordinators;
@@ -22,6 +24,11 @@ public final class LeaveGroupApi implements ApiHandler<LeaveGroupRequestData, Le
     @Override
     public ApiKeys key() {
         return ApiKeys.LEAVE_GROUP;
+    }
+
+    @Override
+    public AccessRule<LeaveGroupRequestData, LeaveGroupResponseData> accessRule() {
+        return RequiredRights.one(request -> GroupRights.read(request.groupId()));
     }
 
     @Override

@@ -1,14 +1,19 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.api.AccessDecision;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.net.Responder;
 import java.util.List;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * ListGroups (key 16), versions 0 to 5: the groups that this broker coordinates; a client queries all brokers. The
@@ -24,6 +29,23 @@ public final class ListGroupsApi implements ApiHandler<ListGroupsRequestData, Li
     @Override
     public ApiKeys key() {
         return ApiKeys.LIST_GROUPS;
+    }
+
+    /** Lists the groups that the client may describe; all of them with Describe on the cluster. */
+    @Override
+    public AccessRule<ListGroupsRequestData, ListGroupsResponseData> accessRule() {
+        return this::admit;
+    }
+
+    private AccessDecision<ListGroupsRequestData, ListGroupsResponseData> admit(
+            ApiRequest<ListGroupsRequestData> request, ClientAccess client) {
+        ClientAccess access = client.quietly();
+        if (access.mayOnCluster(AclOperation.DESCRIBE))
+            return new AccessDecision.Granted<>();
+        return new AccessDecision.Restricted<>(request.body(),
+                response -> response.setGroups(response.groups().stream()
+                        .filter(each -> access.may(AclOperation.DESCRIBE, ResourceType.GROUP, each.groupId()))
+                        .toList()));
     }
 
     @Override

@@ -1,12 +1,23 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.access.NamedResourcesRule;
+import io.tidemark.broker.access.NamedResourcesRule.Answered;
+import io.tidemark.broker.access.NamedResourcesRule.Requested;
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.access.TopicNames;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
+import java.util.List;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponsePartition;
+import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -29,6 +40,18 @@ public final class OffsetCommitApi implements ApiHandler<OffsetCommitRequestData
     @Override
     public ApiKeys key() {
         return ApiKeys.OFFSET_COMMIT;
+    }
+
+    @Override
+    public AccessRule<OffsetCommitRequestData, OffsetCommitResponseData> accessRule() {
+        TopicNames names = new TopicNames(images);
+        return new RequiredRights<>(request -> List.of(GroupRights.read(request.groupId())),
+                NamedResourcesRule.topics(AclOperation.READ,
+                        new Requested<>(OffsetCommitRequestData::topics,
+                                (OffsetCommitRequestTopic each) -> names.of(each.name(), each.topicId())),
+                        Answered.list(OffsetCommitResponseData::new, OffsetCommitResponseData::topics,
+                                OffsetCommitResponseData::setTopics),
+                        OffsetCommitApi::refused));
     }
 
     @Override
@@ -56,5 +79,11 @@ public final class OffsetCommitApi implements ApiHandler<OffsetCommitRequestData
     private static Errors forVersion(Errors error, short version) {
         return error == Errors.GROUP_ID_NOT_FOUND && version < FIRST_WITH_MEMBER_EPOCHS
                 ? Errors.ILLEGAL_GENERATION : error;
+    }
+
+    private static OffsetCommitResponseTopic refused(OffsetCommitRequestTopic topic, Errors error) {
+        return new OffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId())
+                .setPartitions(topic.partitions().stream().map(each -> new OffsetCommitResponsePartition()
+                        .setPartitionIndex(each.partitionIndex()).setErrorCode(error.code())).toList());
     }
 }

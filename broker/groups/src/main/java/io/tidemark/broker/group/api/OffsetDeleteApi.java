@@ -1,12 +1,21 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.access.NamedResourcesRule;
+import io.tidemark.broker.access.NamedResourcesRule.Answered;
+import io.tidemark.broker.access.NamedResourcesRule.Requested;
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditRule;
 import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.metadata.image.ClusterImage;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestPartition;
 import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestTopic;
@@ -32,6 +41,22 @@ public final class OffsetDeleteApi implements ApiHandler<OffsetDeleteRequestData
     @Override
     public ApiKeys key() {
         return ApiKeys.OFFSET_DELETE;
+    }
+
+    @Override
+    public AccessRule<OffsetDeleteRequestData, OffsetDeleteResponseData> accessRule() {
+        return new RequiredRights<>(request -> List.of(
+                GroupRights.delete(request.groupId())),
+                NamedResourcesRule.topics(AclOperation.READ,
+                        new Requested<>(OffsetDeleteRequestData::topics, OffsetDeleteRequestTopic::name),
+                        Answered.collection(OffsetDeleteResponseData::new, OffsetDeleteResponseData::topics),
+                        OffsetDeleteApi::refused));
+    }
+
+    @Override
+    public Optional<AuditRule<OffsetDeleteRequestData>> auditRule() {
+        return Optional.of(request -> GroupRights.changeIn(request.groupId(),
+                request.topics().stream().map(OffsetDeleteRequestTopic::name)));
     }
 
     @Override
@@ -78,5 +103,12 @@ public final class OffsetDeleteApi implements ApiHandler<OffsetDeleteRequestData
                 missing.partitions().forEach(each -> topicResponse.partitions().add(each.duplicate()));
         }
         return response;
+    }
+
+    private static OffsetDeleteResponseTopic refused(OffsetDeleteRequestTopic topic, Errors error) {
+        OffsetDeleteResponseTopic result = new OffsetDeleteResponseTopic().setName(topic.name());
+        topic.partitions().forEach(each -> result.partitions().add(new OffsetDeleteResponsePartition()
+                .setPartitionIndex(each.partitionIndex()).setErrorCode(error.code())));
+        return result;
     }
 }

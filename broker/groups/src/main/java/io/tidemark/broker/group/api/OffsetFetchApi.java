@@ -1,5 +1,7 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.access.TopicNames;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.FanOut;
@@ -41,6 +43,11 @@ public final class OffsetFetchApi implements ApiHandler<OffsetFetchRequestData, 
     @Override
     public ApiKeys key() {
         return ApiKeys.OFFSET_FETCH;
+    }
+
+    @Override
+    public AccessRule<OffsetFetchRequestData, OffsetFetchResponseData> accessRule() {
+        return new OffsetFetchRule(new TopicNames(images));
     }
 
     @Override

@@ -1,12 +1,17 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.AuthorizedOperations;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.group.api.DescribedGroupsRule.Group;
+import io.tidemark.broker.group.api.DescribedGroupsRule.Request;
+import io.tidemark.broker.group.api.DescribedGroupsRule.Response;
 import io.tidemark.broker.net.Responder;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData.DescribedGroup;
@@ -17,6 +22,13 @@ import org.apache.kafka.common.protocol.Errors;
 final class ShareGroupDescribeApi
         implements
             ApiHandler<ShareGroupDescribeRequestData, ShareGroupDescribeResponseData> {
+    static final AccessRule<ShareGroupDescribeRequestData, ShareGroupDescribeResponseData> RULE = new DescribedGroupsRule<>(
+            new Request<>(ShareGroupDescribeRequestData::groupIds,
+                    ShareGroupDescribeRequestData::includeAuthorizedOperations),
+            new Response<>(ShareGroupDescribeResponseData::new, ShareGroupDescribeResponseData::groups,
+                    ShareGroupDescribeResponseData::setGroups),
+            groupFields());
+
     private final GroupCoordinators groups;
 
     ShareGroupDescribeApi(GroupCoordinators groups) {
@@ -26,6 +38,23 @@ final class ShareGroupDescribeApi
     @Override
     public ApiKeys key() {
         return ApiKeys.SHARE_GROUP_DESCRIBE;
+    }
+
+    @Override
+    public AccessRule<ShareGroupDescribeRequestData, ShareGroupDescribeResponseData> accessRule() {
+        return RULE;
+    }
+
+    private static Group<DescribedGroup> groupFields() {
+        return new Group<>(DescribedGroup::groupId,
+                DescribedGroup::errorCode,
+                group -> group.members().stream().flatMap(each -> Stream.concat(
+                        each.subscribedTopicNames().stream(), each.assignment().topicPartitions().stream()
+                                .map(ShareGroupDescribeResponseData.TopicPartitions::topicName))),
+                (group, error) -> new DescribedGroup().setGroupId(group)
+                        .setErrorCode(error.code()),
+                DescribedGroup::setErrorMessage,
+                DescribedGroup::setAuthorizedOperations);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.group.GroupCoordinators;
@@ -24,6 +26,12 @@ final class ShareGroupHeartbeatApi
     @Override
     public ApiKeys key() {
         return ApiKeys.SHARE_GROUP_HEARTBEAT;
+    }
+
+    @Override
+    public AccessRule<ShareGroupHeartbeatRequestData, ShareGroupHeartbeatResponseData> accessRule() {
+        return RequiredRights
+                .only(request -> GroupRights.ofMember(request.groupId(), request.subscribedTopicNames()));
     }
 
     @Override

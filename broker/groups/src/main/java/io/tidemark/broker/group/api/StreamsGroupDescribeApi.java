@@ -1,15 +1,21 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.AuthorizedOperations;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.group.api.DescribedGroupsRule.Group;
+import io.tidemark.broker.group.api.DescribedGroupsRule.Request;
+import io.tidemark.broker.group.api.DescribedGroupsRule.Response;
 import io.tidemark.broker.net.Responder;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.DescribedGroup;
+import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.TopicInfo;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -33,6 +39,33 @@ public final class StreamsGroupDescribeApi
     @Override
     public ApiKeys key() {
         return ApiKeys.STREAMS_GROUP_DESCRIBE;
+    }
+
+    @Override
+    public AccessRule<StreamsGroupDescribeRequestData, StreamsGroupDescribeResponseData> accessRule() {
+        return new DescribedGroupsRule<>(
+                new Request<>(StreamsGroupDescribeRequestData::groupIds,
+                        StreamsGroupDescribeRequestData::includeAuthorizedOperations),
+                new Response<>(StreamsGroupDescribeResponseData::new,
+                        StreamsGroupDescribeResponseData::groups,
+                        StreamsGroupDescribeResponseData::setGroups),
+                groupFields());
+    }
+
+    private static Group<DescribedGroup> groupFields() {
+        return new Group<>(DescribedGroup::groupId,
+                DescribedGroup::errorCode,
+                group -> group.topology() == null ? Stream.of()
+                        : group.topology().subtopologies().stream()
+                                .flatMap(each -> Stream.of(each.sourceTopics().stream(),
+                                        each.repartitionSinkTopics().stream(),
+                                        each.repartitionSourceTopics().stream().map(TopicInfo::name),
+                                        each.stateChangelogTopics().stream().map(TopicInfo::name)))
+                                .flatMap(names -> names),
+                (group, error) -> new DescribedGroup().setGroupId(group)
+                        .setErrorCode(error.code()),
+                DescribedGroup::setErrorMessage,
+                DescribedGroup::setAuthorizedOperations);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.group.GroupCoordinators;
@@ -8,9 +10,13 @@ import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.streams.StreamsHeartbeat;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.KnownFeatures;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.TopicInfo;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -26,10 +32,10 @@ public final class StreamsGroupHeartbeatApi
             ApiHandler<StreamsGroupHeartbeatRequestData, StreamsGroupHeartbeatResponseData> {
     private final GroupCoordinators groups;
     private final MetadataCache images;
-    private final InternalTopicCreation topics;
+    private final ApplicationTopics topics;
 
-    public StreamsGroupHeartbeatApi(GroupCoordinators groups, MetadataCache images,
-            InternalTopicCreation topics) {
+    StreamsGroupHeartbeatApi(GroupCoordinators groups, MetadataCache images,
+            ApplicationTopics topics) {
         this.groups = groups;
         this.images = images;
         this.topics = topics;
@@ -38,6 +44,21 @@ public final class StreamsGroupHeartbeatApi
     @Override
     public ApiKeys key() {
         return ApiKeys.STREAMS_GROUP_HEARTBEAT;
+    }
+
+    @Override
+    public AccessRule<StreamsGroupHeartbeatRequestData, StreamsGroupHeartbeatResponseData> accessRule() {
+        return RequiredRights.only(StreamsGroupHeartbeatApi::neededRights);
+    }
+
+    /** A member of a Kafka Streams application needs all topics of the application. */
+    private static List<AccessRight> neededRights(StreamsGroupHeartbeatRequestData request) {
+        return GroupRights.ofMember(request.groupId(), request.topology() == null ? null
+                : request.topology().subtopologies().stream()
+                        .flatMap(each -> Stream.concat(each.sourceTopics().stream(),
+                                Stream.concat(each.repartitionSourceTopics().stream(),
+                                        each.stateChangelogTopics().stream()).map(TopicInfo::name)))
+                        .distinct().toList());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
@@ -19,6 +21,11 @@ public final class StreamsGroupTopologyDescriptionUpdateApi
     @Override
     public ApiKeys key() {
         return ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE;
+    }
+
+    @Override
+    public AccessRule<StreamsGroupTopologyDescriptionUpdateRequestData, StreamsGroupTopologyDescriptionUpdateResponseData> accessRule() {
+        return RequiredRights.one(request -> GroupRights.read(request.groupId()));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.group.GroupCoordinators;
@@ -26,6 +28,11 @@ public final class SyncGroupApi implements ApiHandler<SyncGroupRequestData, Sync
     @Override
     public ApiKeys key() {
         return ApiKeys.SYNC_GROUP;
+    }
+
+    @Override
+    public AccessRule<SyncGroupRequestData, SyncGroupResponseData> accessRule() {
+        return RequiredRights.one(request -> GroupRights.read(request.groupId()));
     }
 
     @Override

@@ -1,5 +1,11 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.access.NamedResourcesRule;
+import io.tidemark.broker.access.NamedResourcesRule.Answered;
+import io.tidemark.broker.access.NamedResourcesRule.Requested;
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.access.TopicNames;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.group.GroupCoordinators;
@@ -7,8 +13,11 @@ import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.transactional.TransactionVerification;
 import io.tidemark.broker.transactional.TransactionalProducer;
+import io.tidemark.common.access.AccessRight;
+import java.util.List;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -22,6 +31,7 @@ import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetComm
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * TxnOffsetCommit (key 28), versions 0 to 6: commits a group's offsets as part of a producer's transaction.
@@ -52,6 +62,20 @@ public final class TxnOffsetCommitApi
     @Override
     public ApiKeys key() {
         return ApiKeys.TXN_OFFSET_COMMIT;
+    }
+
+    @Override
+    public AccessRule<TxnOffsetCommitRequestData, TxnOffsetCommitResponseData> accessRule() {
+        TopicNames names = new TopicNames(images);
+        return new RequiredRights<>(request -> List.of(
+                new AccessRight(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, request.transactionalId()),
+                GroupRights.read(request.groupId())),
+                NamedResourcesRule.topics(AclOperation.READ,
+                        new Requested<>(TxnOffsetCommitRequestData::topics,
+                                (TxnOffsetCommitRequestTopic each) -> names.of(each.name(), each.topicId())),
+                        Answered.list(TxnOffsetCommitResponseData::new, TxnOffsetCommitResponseData::topics,
+                                TxnOffsetCommitResponseData::setTopics),
+                        TxnOffsetCommitApi::refused));
     }
 
     @Override
@@ -156,5 +180,11 @@ public final class TxnOffsetCommitApi
                                     .setPartitionIndex(each.partitionIndex()).setErrorCode(each.errorCode()))
                             .toList()));
         return copy;
+    }
+
+    private static TxnOffsetCommitResponseTopic refused(TxnOffsetCommitRequestTopic topic, Errors error) {
+        return new TxnOffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId())
+                .setPartitions(topic.partitions().stream().map(each -> new TxnOffsetCommitResponsePartition()
+                        .setPartitionIndex(each.partitionIndex()).setErrorCode(error.code())).toList());
     }
 }

@@ -1,6 +1,6 @@
 package io.tidemark.broker.share.api;
 
-import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.access.InterBrokerApi;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.share.SharePartitionId;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class InitializeShareGroupStateApi
         implements
-            ApiHandler<InitializeShareGroupStateRequestData, InitializeShareGroupStateResponseData> {
+            InterBrokerApi<InitializeShareGroupStateRequestData, InitializeShareGroupStateResponseData> {
     private final ShareCoordinators coordinators;
 
     InitializeShareGroupStateApi(ShareCoordinators coordinators) {

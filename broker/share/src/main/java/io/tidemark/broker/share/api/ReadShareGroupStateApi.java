@@ -1,6 +1,6 @@
 package io.tidemark.broker.share.api;
 
-import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.access.InterBrokerApi;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.share.SharePartitionId;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadShareGroupStateApi
         implements
-            ApiHandler<ReadShareGroupStateRequestData, ReadShareGroupStateResponseData> {
+            InterBrokerApi<ReadShareGroupStateRequestData, ReadShareGroupStateResponseData> {
     /** The most batches in a response, unless a single partition has more; each has 20 bytes. */
     static final int MAX_BATCHES = 20_000;
 

@@ -1,6 +1,6 @@
 package io.tidemark.broker.share.api;
 
-import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.access.InterBrokerApi;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.share.SharePartitionId;
@@ -22,7 +22,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class ReadShareGroupStateSummaryApi
         implements
-            ApiHandler<ReadShareGroupStateSummaryRequestData, ReadShareGroupStateSummaryResponseData> {
+            InterBrokerApi<ReadShareGroupStateSummaryRequestData, ReadShareGroupStateSummaryResponseData> {
     private final ShareCoordinators coordinators;
 
     ReadShareGroupStateSummaryApi(ShareCoordinators coordinators) {

@@ -1,5 +1,11 @@
 package io.tidemark.broker.share.api;
 
+import io.tidemark.broker.access.NamedResourcesRule;
+import io.tidemark.broker.access.NamedResourcesRule.Answered;
+import io.tidemark.broker.access.NamedResourcesRule.Requested;
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.access.TopicNames;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClusterView;
@@ -11,6 +17,7 @@ import io.tidemark.broker.share.session.ConnectionShareSessions;
 import io.tidemark.broker.share.session.ShareSession;
 import io.tidemark.broker.share.session.ShareSessions;
 import io.tidemark.broker.share.state.ShareCoordinators;
+import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -18,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
 import org.apache.kafka.common.message.ShareAcknowledgeRequestData.AcknowledgePartition;
 import org.apache.kafka.common.message.ShareAcknowledgeRequestData.AcknowledgeTopic;
@@ -29,6 +37,7 @@ import org.apache.kafka.common.message.ShareAcknowledgeResponseData.ShareAcknowl
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ShareRequestMetadata;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** ShareAcknowledge (key 79), versions 1 to 2: with renewed locks (KIP-1222). */
 public final class ShareAcknowledgeApi
@@ -48,6 +57,25 @@ public final class ShareAcknowledgeApi
     @Override
     public ApiKeys key() {
         return ApiKeys.SHARE_ACKNOWLEDGE;
+    }
+
+    @Override
+    public AccessRule<ShareAcknowledgeRequestData, ShareAcknowledgeResponseData> accessRule() {
+        TopicNames names = new TopicNames(images);
+        return new RequiredRights<>(ShareAcknowledgeApi::ofGroup,
+                NamedResourcesRule.topics(AclOperation.READ,
+                        new Requested<>(ShareAcknowledgeRequestData::topics,
+                                (AcknowledgeTopic each) -> names.of(null, each.topicId())),
+                        Answered.collection(ShareAcknowledgeResponseData::new,
+                                ShareAcknowledgeResponseData::responses),
+                        ShareAcknowledgeApi::refused)
+                        .afterOthers(ShareAcknowledgeResponseData::errorCode));
+    }
+
+    /** The handler refuses a request without a group. */
+    private static List<AccessRight> ofGroup(ShareAcknowledgeRequestData request) {
+        return request.groupId() == null ? List.of()
+                : List.of(new AccessRight(AclOperation.READ, ResourceType.GROUP, request.groupId()));
     }
 
     @Override
@@ -131,5 +159,14 @@ public final class ShareAcknowledgeApi
                     .setHost(each.address().getHost()).setPort(each.address().getPort())
                     .setRack(each.rack().isEmpty() ? null : each.rack()));
         return response;
+    }
+
+    private static ShareAcknowledgeTopicResponse refused(AcknowledgeTopic topic, Errors error) {
+        ShareAcknowledgeTopicResponse refused = new ShareAcknowledgeTopicResponse()
+                .setTopicId(topic.topicId());
+        topic.partitions().forEach(each -> refused.partitions()
+                .add(new PartitionData().setPartitionIndex(each.partitionIndex())
+                        .setErrorCode(error.code())));
+        return refused;
     }
 }

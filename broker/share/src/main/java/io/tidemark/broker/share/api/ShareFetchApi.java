@@ -1,7 +1,12 @@
 package io.tidemark.broker.share.api;
 
+import io.tidemark.broker.access.TopicNames;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.ConnectionObserver;
+import io.tidemark.broker.api.TopicRights;
+import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.partition.SharePartitions;
@@ -30,7 +35,10 @@ import org.apache.kafka.common.requests.ShareRequestMetadata;
  * ShareFetch (key 78), versions 1 to 2: with a strict number of records (KIP-1206) and renewed locks (KIP-1222). What it
  * says of earlier records is applied first, so that records that it releases can be in its own response.
  */
-public final class ShareFetchApi implements ApiHandler<ShareFetchRequestData, ShareFetchResponseData> {
+public final class ShareFetchApi
+        implements
+            ApiHandler<ShareFetchRequestData, ShareFetchResponseData>,
+            ConnectionObserver {
     private static final byte BATCH_OPTIMIZED = 0;
     private static final byte RECORD_LIMIT = 1;
 
@@ -40,12 +48,12 @@ public final class ShareFetchApi implements ApiHandler<ShareFetchRequestData, Sh
     private final Supplier<ClusterImage> images;
     private final ShareSessions sessions;
     private final SharePartitions partitions;
-    private final TopicReadRights rights;
+    private final TopicRights rights;
     private final int maxBytes;
 
     /** @param maxBytes {@code fetch.max.bytes} */
     public ShareFetchApi(Supplier<ClusterImage> images, ShareSessions sessions, SharePartitions partitions,
-            TopicReadRights rights, int maxBytes) {
+            TopicRights rights, int maxBytes) {
         this.images = images;
         this.sessions = sessions;
         this.partitions = partitions;
@@ -56,6 +64,21 @@ public final class ShareFetchApi implements ApiHandler<ShareFetchRequestData, Sh
     @Override
     public ApiKeys key() {
         return ApiKeys.SHARE_FETCH;
+    }
+
+    @Override
+    public AccessRule<ShareFetchRequestData, ShareFetchResponseData> accessRule() {
+        return new ShareFetchRule(new TopicNames(images));
+    }
+
+    @Override
+    public void onRequest(ClientConnection connection) {
+        sessions.onRequest(connection);
+    }
+
+    @Override
+    public void onClosed(ClientConnection connection) {
+        sessions.onClosed(connection);
     }
 
     @Override

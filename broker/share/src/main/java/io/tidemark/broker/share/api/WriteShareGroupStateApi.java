@@ -1,6 +1,6 @@
 package io.tidemark.broker.share.api;
 
-import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.access.InterBrokerApi;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.share.DeliveryState;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WriteShareGroupStateApi
         implements
-            ApiHandler<WriteShareGroupStateRequestData, WriteShareGroupStateResponseData> {
+            InterBrokerApi<WriteShareGroupStateRequestData, WriteShareGroupStateResponseData> {
     private static final List<DeliveryState> STATES = List.of(DeliveryState.values());
 
     private final ShareCoordinators coordinators;

@@ -7,6 +7,8 @@
  * <p>The state of share partitions: brokers send these requests to the coordinators on other brokers, which are in
  * {@code broker.share.state}. {@link io.tidemark.broker.share.api.StateRequests} has what their handlers have in common.
  *
+ * <p>{@link io.tidemark.broker.share.api.ShareService} joins the module to the node, and lists the handlers.
+ *
  * <p><b>Threads.</b> A request starts on the shard of its connection, and is processed on the shards that own the
  * coordinators.
  */

@@ -1,6 +1,6 @@
 package io.tidemark.broker.share.deadletter;
 
-import io.tidemark.broker.api.Forwarding;
+import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
@@ -31,11 +31,11 @@ public final class DeadLetterWriter implements DeadLetters {
      * Creates a writer without letters.
      *
      * @param shard the one that applies the metadata
-     * @param forwarding creates missing topics
+     * @param creator creates missing topics
      * @param peers sends letters to other brokers. It has connections of its own, since responses wait for replicas
      * @param io threads that may block
      */
-    public DeadLetterWriter(Shard shard, MetadataCache images, ReplicaHost replicas, Forwarding forwarding,
+    public DeadLetterWriter(Shard shard, MetadataCache images, ReplicaHost replicas, TopicCreator creator,
             Peers peers, Clock clock, Executor io) {
         this.shard = shard;
         this.images = images;
@@ -43,7 +43,7 @@ public final class DeadLetterWriter implements DeadLetters {
         services = new LetterQueue.Services(shard, clock, topics, new SourceRecords(replicas, io),
                 new CopyBudget(), new LetterAppends(images, replicas, peers, clock),
                 new DeadLetterCounts(shard, topics::hasTopic), new RepeatedWarnings(clock));
-        missing = new MissingTopics(shard, forwarding, new MissingTopics.Listener() {
+        missing = new MissingTopics(shard, creator, new MissingTopics.Listener() {
             @Override
             public void retry(PendingLetters letters) {
                 route(letters);

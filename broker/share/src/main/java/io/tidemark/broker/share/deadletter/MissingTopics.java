@@ -1,35 +1,22 @@
 package io.tidemark.broker.share.deadletter;
 
-import io.tidemark.broker.api.Forwarding;
+import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.common.config.key.TopicKeys;
-import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.message.CreateTopicsRequestData;
-import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
-import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
-import org.apache.kafka.common.message.CreateTopicsResponseData;
-import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.Errors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Objects;
 
 /** Creates missing dead-letter topics with the cluster's defaults, while their letters wait. Owned by the shard. */
 final class MissingTopics {
     /** Delay after a request, in milliseconds: a new topic is in this broker's metadata a moment later. */
     static final int RETRY_MS = 200;
 
-    private static final int TIMEOUT_MS = 10_000;
-    private static final int DEFAULT = -1;
-    private static final String PRINCIPAL = "User:ANONYMOUS";
-    private static final Logger LOG = LoggerFactory.getLogger(MissingTopics.class);
+    private static final Map<String, String> CONFIGS = Map.of(
+            TopicKeys.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.name(), "true",
+            TopicKeys.MESSAGE_TIMESTAMP_TYPE.name(), "CreateTime");
 
     /** Receives letters that no longer wait. Called on the shard. */
     interface Listener {
@@ -41,13 +28,13 @@ final class MissingTopics {
     }
 
     private final Shard shard;
-    private final Forwarding forwarding;
+    private final TopicCreator creator;
     private final Listener listener;
     private final Map<String, List<PendingLetters>> waiting = new HashMap<>();
 
-    MissingTopics(Shard shard, Forwarding forwarding, Listener listener) {
+    MissingTopics(Shard shard, TopicCreator creator, Listener listener) {
         this.shard = shard;
-        this.forwarding = forwarding;
+        this.creator = creator;
         this.listener = listener;
     }
 
@@ -58,46 +45,18 @@ final class MissingTopics {
             return;
         }
         waiting.put(topic, new ArrayList<>(List.of(letters)));
-        forwarding.forward(ApiKeys.CREATE_TOPICS, ApiKeys.CREATE_TOPICS.latestVersion(), request(topic),
-                PRINCIPAL, TIMEOUT_MS,
-                outcome -> {
-                    Optional<String> refusal = refusal(topic, outcome);
-                    shard.schedule(RETRY_MS, () -> end(topic, refusal));
-                });
+        creator.create(
+                List.of(TopicCreator.topic(topic, TopicCreator.DEFAULT, TopicCreator.DEFAULT, CONFIGS)), null,
+                result -> shard.schedule(RETRY_MS, () -> end(topic, result)));
     }
 
-    private static CreateTopicsRequestData request(String topic) {
-        CreatableTopic wanted = new CreatableTopic().setName(topic).setNumPartitions(DEFAULT)
-                .setReplicationFactor((short) DEFAULT);
-        wanted.configs().add(new CreatableTopicConfig()
-                .setName(TopicKeys.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.name()).setValue("true"));
-        wanted.configs().add(new CreatableTopicConfig().setName(TopicKeys.MESSAGE_TIMESTAMP_TYPE.name())
-                .setValue("CreateTime"));
-        CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MS);
-        request.topics().add(wanted);
-        return request;
-    }
-
-    /** Returns why the controllers will never create the topic; empty if it exists, or another attempt may succeed. */
-    private static Optional<String> refusal(String topic, Outcome<ApiMessage> outcome) {
-        if (!(outcome instanceof Outcome.Answered<ApiMessage>(CreateTopicsResponseData response)))
-            return Optional.empty();
-        CreatableTopicResult result = response.topics().iterator().next();
-        Errors error = Errors.forCode(result.errorCode());
-        if (error == Errors.NONE)
-            LOG.info("Created topic {} with {} partitions for the dead letters of share groups", topic,
-                    result.numPartitions());
-        boolean isFinal = error != Errors.NONE && error != Errors.TOPIC_ALREADY_EXISTS
-                && !(error.exception() instanceof RetriableException);
-        return isFinal ? Optional.of("Failed to create topic %s: %s: %s".formatted(topic, error,
-                result.errorMessage())) : Optional.empty();
-    }
-
-    private void end(String topic, Optional<String> refusal) {
-        List<PendingLetters> letters = waiting.remove(topic);
-        if (letters != null)
-            letters.forEach(each -> refusal.ifPresentOrElse(why -> listener.refused(each, why),
-                    () -> listener.retry(each)));
+    private void end(String topic, TopicCreator.Result result) {
+        for (PendingLetters each : Objects.requireNonNull(waiting.remove(topic))) {
+            if (result.isRefused())
+                listener.refused(each, result.problem());
+            else
+                listener.retry(each);
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.broker.share.deadletter;
 
+import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
@@ -133,11 +134,12 @@ final class DeadLetterFixture {
                 io, scheduler.clock(), faults, images, _ -> _ -> {}, (_, _) -> {}, _ -> RepairSource.NONE,
                 DamageListener.NONE,
                 (context, _) -> withStore(context, io)));
-        writer = new DeadLetterWriter(shard, images, replicas, (_, _, body, _, _, callback) -> {
-            created.add(body);
-            Outcome<ApiMessage> next = creations.poll();
-            callback.accept(next == null ? new Outcome.NotDone<>("no controller") : next);
-        }, this::send, scheduler.clock(), io);
+        writer = new DeadLetterWriter(shard, images, replicas,
+                new TopicCreator((_, _, body, _, _, callback) -> {
+                    created.add(body);
+                    Outcome<ApiMessage> next = creations.poll();
+                    callback.accept(next == null ? new Outcome.NotDone<>("no controller") : next);
+                }), this::send, scheduler.clock(), io);
         apply(Events.featureLevel("share.version", 2), Events.registered(SELF, 10), Events.unfenced(SELF, 10),
                 Events.registered(OTHER, 20), Events.unfenced(OTHER, 20));
         shard.run(() -> replicas.onRegistered(10));

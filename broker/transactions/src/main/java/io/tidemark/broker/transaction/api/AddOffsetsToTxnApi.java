@@ -1,23 +1,27 @@
 package io.tidemark.broker.transaction.api;
 
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
-import io.tidemark.broker.api.cluster.MetadataApi;
+import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.coordinator.CoordinatorRuntime;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.transaction.coordinator.TransactionCoordinators;
 import io.tidemark.broker.transactional.TransactionalProducer;
+import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * AddOffsetsToTxn (key 25), versions 0 to 4: adds the partition of {@code __consumer_offsets} that a group's offsets
@@ -28,21 +32,27 @@ public final class AddOffsetsToTxnApi
             ApiHandler<AddOffsetsToTxnRequestData, AddOffsetsToTxnResponseData> {
     private final TransactionCoordinators transactions;
     private final Supplier<ClusterImage> images;
-    private final MetadataApi.TopicCreation creation;
+    private final TopicCreator creator;
 
     /**
-     * @param creation creates {@code __consumer_offsets} when it is missing, also where clients may not create topics
+     * @param creator creates {@code __consumer_offsets} when it is missing, also where clients may not create topics
      */
     public AddOffsetsToTxnApi(TransactionCoordinators transactions, Supplier<ClusterImage> images,
-            MetadataApi.TopicCreation creation) {
+            TopicCreator creator) {
         this.transactions = transactions;
         this.images = images;
-        this.creation = creation;
+        this.creator = creator;
     }
 
     @Override
     public ApiKeys key() {
         return ApiKeys.ADD_OFFSETS_TO_TXN;
+    }
+
+    @Override
+    public AccessRule<AddOffsetsToTxnRequestData, AddOffsetsToTxnResponseData> accessRule() {
+        return RequiredRights.only(request -> List.of(TransactionRights.write(request.transactionalId()),
+                new AccessRight(AclOperation.READ, ResourceType.GROUP, request.groupId())));
     }
 
     @Override
@@ -55,7 +65,7 @@ public final class AddOffsetsToTxnApi
             return;
         }
         if (offsets == null) {
-            creation.create(Set.of(Topic.GROUP_METADATA_TOPIC_NAME), request);
+            creator.createMissing(Topic.GROUP_METADATA_TOPIC_NAME, request);
             responder.respond(response(Errors.COORDINATOR_NOT_AVAILABLE, request.version()));
             return;
         }

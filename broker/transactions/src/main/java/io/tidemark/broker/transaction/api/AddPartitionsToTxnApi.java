@@ -1,5 +1,7 @@
 package io.tidemark.broker.transaction.api;
 
+import io.tidemark.broker.access.TopicNames;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.FanOut;
@@ -46,6 +48,16 @@ public final class AddPartitionsToTxnApi
     @Override
     public ApiKeys key() {
         return ApiKeys.ADD_PARTITIONS_TO_TXN;
+    }
+
+    @Override
+    public AccessRule<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> accessRule() {
+        return new AddPartitionsToTxnRule(new TopicNames(images));
+    }
+
+    @Override
+    public boolean isInterBroker(ApiRequest<AddPartitionsToTxnRequestData> request) {
+        return request.version() >= AddPartitionsToTxnRule.FIRST_OF_BROKERS;
     }
 
     @Override

@@ -1,23 +1,39 @@
 package io.tidemark.broker.transaction.api;
 
+import io.tidemark.broker.access.NamedResourcesRule;
+import io.tidemark.broker.access.NamedResourcesRule.Answered;
+import io.tidemark.broker.access.NamedResourcesRule.Requested;
+import io.tidemark.broker.api.AccessDecision;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.transaction.coordinator.TransactionCoordinators;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Consumer;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData.TransactionState;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** DescribeTransactions (key 65), version 0: the state of transactions by transactional id (KIP-664). */
 public final class DescribeTransactionsApi
         implements
             ApiHandler<DescribeTransactionsRequestData, DescribeTransactionsResponseData> {
+    private final AccessRule<DescribeTransactionsRequestData, DescribeTransactionsResponseData> ids = new NamedResourcesRule<>(
+            AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID,
+            new Requested<>(DescribeTransactionsRequestData::transactionalIds, (String id) -> id),
+            Answered.list(DescribeTransactionsResponseData::new,
+                    DescribeTransactionsResponseData::transactionStates,
+                    DescribeTransactionsResponseData::setTransactionStates),
+            (id, error) -> new TransactionState().setTransactionalId(id).setErrorCode(error.code()));
+
     private final TransactionCoordinators transactions;
 
     public DescribeTransactionsApi(TransactionCoordinators transactions) {
@@ -27,6 +43,27 @@ public final class DescribeTransactionsApi
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_TRANSACTIONS;
+    }
+
+    /**
+    * Needs Describe on the transactional ids. Leaves out topics that the client may not describe.
+    */
+    @Override
+    public AccessRule<DescribeTransactionsRequestData, DescribeTransactionsResponseData> accessRule() {
+        return this::admit;
+    }
+
+    private AccessDecision<DescribeTransactionsRequestData, DescribeTransactionsResponseData> admit(
+            ApiRequest<DescribeTransactionsRequestData> request, ClientAccess access) {
+        return ids.admit(request, access).changing(request.body(),
+                response -> visible(response, access.quietly()));
+    }
+
+    private static DescribeTransactionsResponseData visible(DescribeTransactionsResponseData response,
+            ClientAccess access) {
+        response.transactionStates().forEach(state -> state.topics()
+                .removeIf(each -> !access.may(AclOperation.DESCRIBE, ResourceType.TOPIC, each.topic())));
+        return response;
     }
 
     @Override

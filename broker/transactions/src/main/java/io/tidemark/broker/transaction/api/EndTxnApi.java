@@ -1,5 +1,7 @@
 package io.tidemark.broker.transaction.api;
 
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
@@ -23,6 +25,11 @@ public final class EndTxnApi implements ApiHandler<EndTxnRequestData, EndTxnResp
     @Override
     public ApiKeys key() {
         return ApiKeys.END_TXN;
+    }
+
+    @Override
+    public AccessRule<EndTxnRequestData, EndTxnResponseData> accessRule() {
+        return RequiredRights.one(request -> TransactionRights.write(request.transactionalId()));
     }
 
     @Override

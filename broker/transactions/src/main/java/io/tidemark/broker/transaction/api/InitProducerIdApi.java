@@ -1,13 +1,21 @@
 package io.tidemark.broker.transaction.api;
 
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.api.AccessDecision;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.transaction.coordinator.TransactionCoordinators;
+import io.tidemark.common.access.AccessRight;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * InitProducerId (key 22), versions 0 to 5. The coordinator of the transactional id serves producers that have one.
@@ -33,6 +41,38 @@ public final class InitProducerIdApi
     @Override
     public ApiKeys key() {
         return ApiKeys.INIT_PRODUCER_ID;
+    }
+
+    /**
+    * Needs Write on the transactional id, and TwoPhaseCommit for a transaction without a timeout
+    * (KIP-939). A producer without such an id needs Write on any topic, or IdempotentWrite on the cluster (KIP-679).
+    */
+    @Override
+    public AccessRule<InitProducerIdRequestData, InitProducerIdResponseData> accessRule() {
+        return this::admit;
+    }
+
+    private AccessDecision<InitProducerIdRequestData, InitProducerIdResponseData> admit(
+            ApiRequest<InitProducerIdRequestData> request, ClientAccess access) {
+        AccessRight missing = missing(request.body(), access);
+        return missing == null ? new AccessDecision.Granted<>()
+                : RequiredRights.refusal(request, access, missing);
+    }
+
+    private static @Nullable AccessRight missing(InitProducerIdRequestData body, ClientAccess access) {
+        String id = body.transactionalId();
+        if (id == null) {
+            AccessRight idempotentWrite = AccessRight.onCluster(AclOperation.IDEMPOTENT_WRITE);
+            return access.mayOnAny(AclOperation.WRITE, ResourceType.TOPIC) || access.has(idempotentWrite)
+                    ? null
+                    : idempotentWrite;
+        }
+        AccessRight write = TransactionRights.write(id);
+        if (!access.has(write))
+            return write;
+        AccessRight twoPhaseCommit = new AccessRight(AclOperation.TWO_PHASE_COMMIT,
+                ResourceType.TRANSACTIONAL_ID, id);
+        return !body.enable2Pc() || access.has(twoPhaseCommit) ? null : twoPhaseCommit;
     }
 
     @Override

@@ -1,8 +1,11 @@
 package io.tidemark.broker.transaction.api;
 
 import com.google.re2j.PatternSyntaxException;
+import io.tidemark.broker.api.AccessDecision;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.coordinator.ClientPattern;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.transaction.coordinator.TransactionCoordinators;
@@ -12,10 +15,12 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +39,22 @@ public final class ListTransactionsApi
     @Override
     public ApiKeys key() {
         return ApiKeys.LIST_TRANSACTIONS;
+    }
+
+    /** Lists the transactional ids that the client may describe. */
+    @Override
+    public AccessRule<ListTransactionsRequestData, ListTransactionsResponseData> accessRule() {
+        return this::admit;
+    }
+
+    private AccessDecision<ListTransactionsRequestData, ListTransactionsResponseData> admit(
+            ApiRequest<ListTransactionsRequestData> request, ClientAccess client) {
+        ClientAccess access = client.quietly();
+        return new AccessDecision.Restricted<>(request.body(),
+                response -> response.setTransactionStates(response.transactionStates().stream()
+                        .filter(each -> access.may(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID,
+                                each.transactionalId()))
+                        .toList()));
     }
 
     @Override

@@ -1,14 +1,24 @@
 package io.tidemark.broker.transaction.api;
 
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.api.AccessDecision;
+import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditRule;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.FanOut;
+import io.tidemark.broker.net.BrokerLink;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.transaction.partition.MarkerAppends;
 import io.tidemark.broker.transactional.TransactionEnd;
+import io.tidemark.common.access.AccessRight;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarker;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarkerTopic;
@@ -40,6 +50,30 @@ public final class WriteTxnMarkersApi
     @Override
     public ApiKeys key() {
         return ApiKeys.WRITE_TXN_MARKERS;
+    }
+
+    /** Needs ClusterAction, which brokers have, or Alter on the cluster, for administrators. */
+    @Override
+    public AccessRule<WriteTxnMarkersRequestData, WriteTxnMarkersResponseData> accessRule() {
+        return this::admit;
+    }
+
+    @Override
+    public Optional<AuditRule<WriteTxnMarkersRequestData>> auditRule() {
+        return Optional.of(new MarkerAudit());
+    }
+
+    @Override
+    public boolean isInterBroker(ApiRequest<WriteTxnMarkersRequestData> request) {
+        return true;
+    }
+
+    private AccessDecision<WriteTxnMarkersRequestData, WriteTxnMarkersResponseData> admit(
+            ApiRequest<WriteTxnMarkersRequestData> request, ClientAccess access) {
+        AccessRight clusterAction = AccessRight.onCluster(AclOperation.CLUSTER_ACTION);
+        return access.quietly().mayOnCluster(AclOperation.ALTER) || access.has(clusterAction)
+                ? new AccessDecision.Granted<>()
+                : RequiredRights.refusal(request, access, clusterAction);
     }
 
     @Override
@@ -76,5 +110,23 @@ public final class WriteTxnMarkersApi
             }
         }
         return markerResult;
+    }
+
+    /** Operators abort transactions by this key; for brokers it is routine. */
+    static final class MarkerAudit implements AuditRule<WriteTxnMarkersRequestData> {
+        @Override
+        public Stream<String> requested(WriteTxnMarkersRequestData request) {
+            return request.markers().stream()
+                    .map(marker -> "%s the transaction of producer %d in %s".formatted(
+                            marker.transactionResult() ? "commits" : "aborts", marker.producerId(),
+                            AuditRule.list(marker.topics(),
+                                    each -> each.name() + " " + each.partitionIndexes())));
+        }
+
+        @Override
+        public boolean isRoutine(ApiRequest<WriteTxnMarkersRequestData> request, ClientAccess access) {
+            return BrokerLink.CLIENT_ID.equals(request.clientId())
+                    && access.quietly().mayOnCluster(AclOperation.CLUSTER_ACTION);
+        }
     }
 }

@@ -1,0 +1,52 @@
+package io.tidemark.broker.access;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.Forwarding;
+import io.tidemark.broker.api.NodeStatusHandler;
+import io.tidemark.broker.api.RequestHandler;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import java.util.function.Predicate;
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/** The authorization of a node without an authorizer: permits everything, and adds no stage to any request. */
+public final class NoAuthorizer implements Authorization {
+    @Override
+    public <Q extends ApiMessage, R extends ApiMessage> RequestHandler<Q, R> before(ApiHandler<Q, R> api,
+            RequestHandler<Q, R> next) {
+        return next;
+    }
+
+    @Override
+    public NodeStatusHandler guard(NodeStatusHandler handler) {
+        return handler;
+    }
+
+    @Override
+    public Forwarding audited(Forwarding forwarding) {
+        return forwarding;
+    }
+
+    @Override
+    public boolean isBroker(ApiRequest<?> request) {
+        return true;
+    }
+
+    @Override
+    public Predicate<String> visibleTopics(ApiRequest<?> request) {
+        return _ -> true;
+    }
+
+    @Override
+    public Predicate<String> creatableTopics(ApiRequest<?> request) {
+        return _ -> true;
+    }
+
+    @Override
+    public Predicate<String> readableTopics(ApiRequest<?> request) {
+        return _ -> true;
+    }
+
+    @Override
+    public void onDelta(ClusterDelta delta) {}
+}

@@ -1,0 +1,10 @@
+package io.tidemark.broker.api;
+
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/** A stage that requests pass on their way to a handler, such as access control or quotas. */
+public interface RequestFilter {
+    /** Returns this stage for one API, which passes requests on to {@code next}. Called once for each API. */
+    <Q extends ApiMessage, R extends ApiMessage> RequestHandler<Q, R> before(ApiHandler<Q, R> api,
+            RequestHandler<Q, R> next);
+}

@@ -1,0 +1,138 @@
+package io.tidemark.broker.api;
+
+import io.tidemark.common.port.Outcome;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates the topics that no CreateTopics request asks for: missing topics of clients, and those that a feature needs.
+ * Safe on any thread.
+ */
+public final class TopicCreator {
+    /** How long the controllers may take, in milliseconds. */
+    public static final int TIMEOUT_MS = 10_000;
+
+    /** As the number of partitions or replicas, selects the cluster's default. */
+    public static final short DEFAULT = -1;
+
+    /** The most missing topics that are being created at the same time; a further one is created on a retry. */
+    private static final int MAX_PENDING = 100;
+    private static final String OWN_PRINCIPAL = "User:tidemark-broker";
+    private static final Logger LOG = LoggerFactory.getLogger(TopicCreator.class);
+
+    /**
+     * The result for one topic.
+     *
+     * @param isAnswered whether the active controller has decided it
+     */
+    public record Result(String topic, Errors error, @Nullable String reason, boolean isAnswered) {
+        /** Returns whether the topic exists now. Another broker may have created it at the same time. */
+        public boolean exists() {
+            return error == Errors.NONE || error == Errors.TOPIC_ALREADY_EXISTS;
+        }
+
+        /** Returns whether another attempt would fail as well. */
+        public boolean isRefused() {
+            return isAnswered && !exists() && !(error.exception() instanceof RetriableException);
+        }
+
+        /** Describes a failure. */
+        public String problem() {
+            return "Failed to create topic " + topic + ": " + error + (reason == null ? "" : ": " + reason);
+        }
+    }
+
+    private final Forwarding forwarding;
+    private final Map<String, Map<String, String>> internalConfigs = new ConcurrentHashMap<>();
+    private final Set<String> pending = ConcurrentHashMap.newKeySet();
+
+    public TopicCreator(Forwarding forwarding) {
+        this.forwarding = forwarding;
+    }
+
+    /** Describes a topic to create. */
+    public static CreatableTopic topic(String name, int partitions, short replicas,
+            Map<String, String> configs) {
+        CreatableTopic topic = new CreatableTopic().setName(name).setNumPartitions(partitions)
+                .setReplicationFactor(replicas);
+        configs.forEach(
+                (key, value) -> topic.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
+        return topic;
+    }
+
+    /** Sets the configs that a coordinator's topic is created with. Called before the broker serves. */
+    public void defineInternal(String name, Map<String, String> configs) {
+        internalConfigs.put(name, Map.copyOf(configs));
+    }
+
+    /**
+     * Starts to create a topic with the cluster's defaults, unless that is under way. The caller has to retry.
+     *
+     * @param client the request that needs it; null if the broker itself does
+     */
+    public void createMissing(String name, @Nullable ApiRequest<?> client) {
+        if ((client != null && pending.size() >= MAX_PENDING) || !pending.add(name))
+            return;
+        create(List.of(topic(name, DEFAULT, DEFAULT, internalConfigs.getOrDefault(name, Map.of()))), client,
+                result -> {
+                    pending.remove(name);
+                    if (!result.exists())
+                        LOG.warn("{}", result.problem());
+                });
+    }
+
+    /**
+     * Creates topics in one request.
+     *
+     * @param client the request that needs them; null if the broker itself does
+     * @param done is called once for each topic, on any thread
+     */
+    public void create(List<CreatableTopic> topics, @Nullable ApiRequest<?> client, Consumer<Result> done) {
+        CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MS);
+        request.topics().addAll(topics);
+        short version = ApiKeys.CREATE_TOPICS.latestVersion();
+        Consumer<Outcome<ApiMessage>> callback = outcome -> results(topics, outcome).forEach(done);
+        // All clients need the coordinators' topics, so these do not count towards the quota of the first one.
+        if (client == null || topics.stream().allMatch(each -> Topic.isInternal(each.name())))
+            forwarding.forward(ApiKeys.CREATE_TOPICS, version, request,
+                    client == null ? OWN_PRINCIPAL : client.principal().toString(), TIMEOUT_MS, callback);
+        else
+            forwarding.forwardFor(client, ApiKeys.CREATE_TOPICS, version, request, TIMEOUT_MS, callback);
+    }
+
+    private static Stream<Result> results(List<CreatableTopic> topics, Outcome<ApiMessage> outcome) {
+        return switch (outcome) {
+            case Outcome.Answered<ApiMessage>(ApiMessage response) ->
+                ((CreateTopicsResponseData) response).topics().stream().map(TopicCreator::logged);
+            case Outcome.NotDone<ApiMessage>(Errors error, String reason) ->
+                topics.stream().map(each -> new Result(each.name(), error, reason, false));
+            case Outcome.Unknown<ApiMessage>(Errors error, String reason) ->
+                topics.stream().map(each -> new Result(each.name(), error, reason, false));
+        };
+    }
+
+    private static Result logged(CreatableTopicResult topic) {
+        Errors error = Errors.forCode(topic.errorCode());
+        if (error == Errors.NONE)
+            LOG.info("Auto-created topic {} with {} partitions and id {}", topic.name(),
+                    topic.numPartitions(), topic.topicId());
+        return new Result(topic.name(), error, topic.errorMessage(), true);
+    }
+}

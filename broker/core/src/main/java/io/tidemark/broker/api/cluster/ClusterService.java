@@ -1,0 +1,53 @@
+package io.tidemark.broker.api.cluster;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.Forwarding;
+import io.tidemark.broker.api.RequestHandler;
+import io.tidemark.broker.api.TopicCreator;
+import io.tidemark.broker.api.security.CreateAclsApi;
+import io.tidemark.broker.api.security.CreateDelegationTokenApi;
+import io.tidemark.broker.api.security.DelegationTokenChangeApi;
+import io.tidemark.broker.api.security.DeleteAclsApi;
+import io.tidemark.broker.api.security.DescribeAclsApi;
+import io.tidemark.broker.api.security.DescribeDelegationTokenApi;
+import io.tidemark.broker.api.security.DescribeUserScramCredentialsApi;
+import io.tidemark.broker.api.security.SaslAuthenticateApi;
+import io.tidemark.broker.api.security.SaslHandshakeApi;
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.ReplicationKeys;
+import io.tidemark.common.config.key.SecurityKeys;
+import io.tidemark.common.sasl.TokenSecret;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/** Serves the requests about the cluster as a whole: from the metadata, or by forwarding them to the active controller. */
+public record ClusterService(NodeConfig config, MetadataCache images, Forwarding forwarding,
+        TopicCreator topics,
+        LogLevels logLevels) implements BrokerService {
+    @Override
+    public List<ApiHandler<?, ?>> handlers() {
+        LoggerConfigs loggers = new LoggerConfigs(config.nodeId(), logLevels);
+        boolean hasAuthorizer = !config.get(SecurityKeys.AUTHORIZER_CLASS_NAME).isEmpty();
+        List<ApiHandler<?, ?>> handlers = new ArrayList<>(ForwardedApi.all(images, forwarding));
+        Collections.addAll(handlers,
+                new MetadataApi(images, topics, config.get(ReplicationKeys.AUTO_CREATE_TOPICS_ENABLE)),
+                new DescribeClusterApi(images), new DescribeTopicPartitionsApi(config, images),
+                new DescribeConfigsApi(config, images, loggers),
+                new IncrementalAlterConfigsApi(controllers(), loggers), new ListConfigResourcesApi(images),
+                new DescribeClientQuotasApi(images), new DescribeUserScramCredentialsApi(images),
+                new DescribeAclsApi(hasAuthorizer, images), new CreateAclsApi(hasAuthorizer, controllers()),
+                new DeleteAclsApi(hasAuthorizer, controllers()), new CreateDelegationTokenApi(controllers()),
+                DelegationTokenChangeApi.renew(controllers()), DelegationTokenChangeApi.expire(controllers()),
+                new DescribeDelegationTokenApi(images, TokenSecret.of(config)), new SaslHandshakeApi(),
+                new SaslAuthenticateApi());
+        return handlers;
+    }
+
+    private <Q extends ApiMessage> RequestHandler<Q, ApiMessage> controllers() {
+        return ForwardedApi.controllers(forwarding);
+    }
+}

@@ -1,0 +1,40 @@
+package io.tidemark.broker.api.records;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.fetch.FetchConnections;
+import io.tidemark.broker.fetch.FetchSessionFactory;
+import io.tidemark.broker.fetch.FetchSessionSlots;
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.broker.transactional.TransactionVerification;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.ReplicationKeys;
+import java.util.List;
+
+/** Serves the requests that write and read the records of partitions. */
+public final class RecordService implements BrokerService {
+    private final BrokerContext context;
+    private final TransactionVerification verifier;
+
+    /** @param verifier of transactional batches */
+    public RecordService(BrokerContext context, TransactionVerification verifier) {
+        this.context = context;
+        this.verifier = verifier;
+    }
+
+    @Override
+    public List<ApiHandler<?, ?>> handlers() {
+        NodeConfig config = context.config();
+        MetadataCache images = context.images();
+        ReplicaHost replicas = context.replicas();
+        FetchConnections connections = new FetchConnections(new FetchSessionSlots(
+                config.get(ReplicationKeys.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS), context.randomness()));
+        return List.of(new ProduceApi(images, replicas, context.clock(), verifier),
+                new FetchApi(images, new FetchSessionFactory(images, replicas), connections,
+                        config.get(ReplicationKeys.FETCH_MAX_BYTES), config.usesRackAwareSelector()),
+                new ListOffsetsApi(config, images, replicas), new OffsetForLeaderEpochApi(images, replicas),
+                new DeleteRecordsApi(images, replicas), new DescribeProducersApi(images, replicas));
+    }
+}

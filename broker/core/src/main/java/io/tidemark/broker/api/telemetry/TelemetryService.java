@@ -1,0 +1,64 @@
+package io.tidemark.broker.api.telemetry;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.net.ConnectionPeer;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.broker.telemetry.ClientDescription;
+import io.tidemark.broker.telemetry.ClientTelemetry;
+import io.tidemark.common.config.key.ListenerKeys;
+import io.tidemark.common.config.key.MetricKeys;
+import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.port.FaultHandler;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.common.Uuid;
+
+/**
+ * The metrics that clients push. Only a node with a page of metrics takes them; to the clients of others the requests
+ * are not announced, so they push nothing.
+ */
+public final class TelemetryService implements BrokerService {
+    /** The maximum number of requests that wait; further ones are asked to come later. */
+    private static final int MAX_WAITING = 100;
+
+    private static final int CLOSE_MS = 1_000;
+
+    private final boolean isServed;
+    private final BoundedPool thread;
+    private final ClientTelemetry telemetry;
+
+    public TelemetryService(BrokerContext context, FaultHandler faults) {
+        isServed = context.config().get(ListenerKeys.METRICS_LISTENER).isPresent();
+        thread = new BoundedPool("telemetry", 1, MAX_WAITING, faults);
+        telemetry = new ClientTelemetry(thread, context.images(),
+                context.config().get(MetricKeys.TELEMETRY_MAX_BYTES),
+                context.clock(), context.randomness());
+    }
+
+    @Override
+    public List<ApiHandler<?, ?>> handlers() {
+        return isServed
+                ? List.of(new GetTelemetrySubscriptionsApi(telemetry), new PushTelemetryApi(telemetry))
+                : List.of();
+    }
+
+    @Override
+    public List<MetricSource> metrics() {
+        return isServed ? List.of(telemetry) : List.of();
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        thread.close(CLOSE_MS);
+    }
+
+    static ClientDescription describe(ApiRequest<?> request, Uuid instanceId) {
+        return new ClientDescription(instanceId, Objects.requireNonNullElse(request.clientId(), ""),
+                ConnectionPeer.software(request.connection()),
+                request.connection().remoteAddress().getHostAddress(),
+                ConnectionPeer.port(request.connection()));
+    }
+}

@@ -1,0 +1,326 @@
+package io.tidemark.broker.api;
+
+import io.tidemark.broker.access.NoAuthorizer;
+import io.tidemark.broker.api.cluster.AlterReplicaLogDirsApi;
+import io.tidemark.broker.api.cluster.DescribeLogDirsApi;
+import io.tidemark.broker.api.cluster.DescribeTopicPartitionsApi;
+import io.tidemark.broker.api.cluster.MetadataApi;
+import io.tidemark.broker.api.records.RecordService;
+import io.tidemark.broker.authentication.NodeAuthentication;
+import io.tidemark.broker.metrics.ReplicaReadings;
+import io.tidemark.broker.net.ClientNetwork;
+import io.tidemark.broker.net.ConnectionSecurity;
+import io.tidemark.broker.net.RawClient;
+import io.tidemark.broker.net.RefusalLog;
+import io.tidemark.broker.net.Waits;
+import io.tidemark.broker.peer.Peers;
+import io.tidemark.broker.quota.RequestQuotas;
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.broker.transactional.TransactionVerification;
+import io.tidemark.common.config.ConfigException;
+import io.tidemark.common.config.ConfigLoader;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.record.ConfigResourceType;
+import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.port.Randomness;
+import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.quota.QuotaKind;
+import io.tidemark.common.quota.RateWindows;
+import io.tidemark.common.tls.NodeTls;
+import io.tidemark.common.wire.BodyCodec;
+import io.tidemark.common.wire.WireLimits;
+import io.tidemark.replication.directory.LogDirectoryRefusedException;
+import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.LogEnvironment;
+import io.tidemark.sim.FailingFaultHandler;
+import io.tidemark.sim.SeededRandomness;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+
+/**
+ * Runs broker 1 with real logs, one shard and a real listener; the test supplies its metadata. Broker 2 is
+ * registered, and does not run. It serves records and metadata; a {@link Feature} adds more.
+ */
+public final class TestBroker implements AutoCloseable {
+    public static final int SELF = 1;
+    public static final int OTHER = 2;
+    public static final String OTHERS_RACK = "cellar";
+    public static final int FETCH_SLOTS = 2;
+    private static final int MAX_FETCH_BYTES = 1 << 20;
+    private static final int REST_MS = 20_000;
+    private static final BodyCodec CODEC = new BodyCodec(WireLimits.RESPONSES);
+
+    /** What the tests of a feature module add to the broker. */
+    @FunctionalInterface
+    public interface Feature {
+        /** Returns the handlers of the feature. Called once, before the broker has any metadata. */
+        List<ApiHandler<?, ?>> join(BrokerContext context);
+
+        /** Returns the verifier of transactional batches. Called after {@link #join}. */
+        default TransactionVerification verifier() {
+            return (_, _, _, _) -> {
+                throw new AssertionError("this broker has no transactions");
+            };
+        }
+    }
+
+    private static final Forwarding NO_CONTROLLER = (key, _, _, _, _, _) -> {
+        throw new AssertionError(key + " was forwarded");
+    };
+
+    public final NodeConfig config;
+    final MetadataCache images;
+    public final ReplicaHost host;
+    public final LogStore store;
+    public final RequestQuotas quotas = new RequestQuotas(new RateWindows(11, 1_000), SystemClock.INSTANCE);
+
+    /** Whether clients have ClusterAction, as far as quotas are concerned. */
+    public volatile boolean areClientsBrokers = true;
+    private final ShardGroup shards = ShardGroup.start(1, new FailingFaultHandler());
+    private final BoundedPool io = new BoundedPool("io", 2, 1_000, new FailingFaultHandler());
+    private final ClientNetwork network;
+    private final List<MetadataRecord> records = new ArrayList<>();
+    private ClusterImage image = ClusterImage.EMPTY;
+    private int topics;
+    private int correlationId;
+
+    public TestBroker(Path root, String... lines)
+            throws IOException, ConfigException, LogDirectoryRefusedException {
+        this(root, _ -> List.of(), lines);
+    }
+
+    public TestBroker(Path root, Feature feature, String... lines)
+            throws IOException, ConfigException, LogDirectoryRefusedException {
+        Path file = Files.write(root.resolve("server.properties"),
+                List.of("process.roles=broker", "node.id=1",
+                        "listeners=PLAINTEXT://127.0.0.1:0", "controller.quorum.voters=9@127.0.0.1:9",
+                        "controller.listener.names=CONTROLLER", "fetch.max.bytes=" + MAX_FETCH_BYTES,
+                        "max.incremental.fetch.session.cache.slots=" + FETCH_SLOTS,
+                        "log.dirs=" + root.resolve("a") + "," + root.resolve("b"), String.join("\n", lines)));
+        config = new ConfigLoader(OsDisk.INSTANCE, root).load(file).config();
+        SeededRandomness random = new SeededRandomness(1);
+        LogEnvironment environment = new LogEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE, random,
+                new FailingFaultHandler(), LogEnvironment.DEFAULT_MAX_OPEN_SEGMENTS);
+        store = LogStore.open(new LogStore.Setup(OsDisk.INSTANCE, SystemClock.INSTANCE, random,
+                new FailingFaultHandler(), _ -> environment, _ -> LogConfig.DEFAULT, 1), config.logDirs(),
+                SELF,
+                "cluster");
+        images = new MetadataCache(config);
+        host = new ReplicaHost(
+                new ReplicaHost.Dependencies(config, shards.all(), store, io, SystemClock.INSTANCE,
+                        new FailingFaultHandler(), images, _ -> _ -> {}, (_, _) -> {}));
+        network = new ClientNetwork(config, shards, SystemClock.INSTANCE,
+                new ConnectionSecurity(NodeTls.load(config),
+                        NodeAuthentication.load(config, () -> images.get().access(), SystemClock.INSTANCE),
+                        io, new RefusalLog(shards.shard(0))));
+        network.bind();
+        ApiRouter router = new ApiRouter(handlers(feature, random),
+                List.of(quotas.filter(_ -> areClientsBrokers)),
+                (_, _, responder) -> responder.closeConnection(), images);
+        network.accept(router, router, router::unservedApiVersions);
+        apply(Events.registered(SELF, 10), Events.unfenced(SELF, 10),
+                Events.record().setBrokerRegistered(Events.registration(OTHER, 20).setRack(OTHERS_RACK))
+                        .build(),
+                Events.unfenced(OTHER, 20));
+        onShard(() -> {
+            host.onRegistered(10);
+            return true;
+        });
+    }
+
+    private List<ApiHandler<?, ?>> handlers(Feature feature, Randomness random) {
+        Peers unreachable = (_, _, _, _, callback) -> callback.accept(null);
+        BrokerContext context = new BrokerContext(config, SystemClock.INSTANCE, random, shards.shard(0), io,
+                images,
+                host, new ReplicaReadings(host.shards(), images), NO_CONTROLLER,
+                new TopicCreator(NO_CONTROLLER),
+                new NoAuthorizer(), () -> unreachable);
+        List<ApiHandler<?, ?>> handlers = new ArrayList<>(feature.join(context));
+        handlers.addAll(new RecordService(context, feature.verifier()).handlers());
+        handlers.addAll(List.of(new DescribeLogDirsApi(config, OsDisk.INSTANCE, store, io, host),
+                new AlterReplicaLogDirsApi(config, store, images, host),
+                new DescribeTopicPartitionsApi(config, images),
+                new MetadataApi(images, context.topics(), false)));
+        return handlers;
+    }
+
+    // ---- metadata
+
+    private void apply(MetadataRecord... more) {
+        onShard(() -> {
+            records.addAll(List.of(more));
+            ClusterDelta delta = image.replay(List.of(more), records.size());
+            image = delta.after();
+            host.onDelta(delta);
+            quotas.limit(image.quotas());
+            return true;
+        });
+    }
+
+    /** Creates a topic whose only replicas are on this broker. */
+    public Uuid topic(String name, int partitions, Map<String, String> topicConfig)
+            throws InterruptedException {
+        Uuid id = created(name, partitions, topicConfig, SELF);
+        for (int i = 0; i < partitions; i++)
+            await(new TopicIdPartition(id, i, name), true);
+        return id;
+    }
+
+    public Uuid topic(String name, int partitions) throws InterruptedException {
+        return topic(name, partitions, Map.of());
+    }
+
+    /**
+     * Creates a topic of one partition with these replicas, the first of which leads; this broker must be one of them.
+     */
+    public Uuid topicOn(String name, int... replicas) throws InterruptedException {
+        Uuid id = created(name, 1, Map.of(), replicas);
+        await(new TopicIdPartition(id, 0, name), replicas[0] == SELF);
+        return id;
+    }
+
+    /** Creates a topic of one partition that only the other broker has. */
+    public void topicElsewhere(String name) {
+        created(name, 1, Map.of(), OTHER);
+    }
+
+    private Uuid created(String name, int partitions, Map<String, String> topicConfig,
+            int... replicas) {
+        Uuid id = new Uuid(77, ++topics);
+        List<MetadataRecord> events = new ArrayList<>(List.of(Events.topic(id, name)));
+        for (int i = 0; i < partitions; i++)
+            events.add(Events.created(Events.partition(id, i, replicas)));
+        if (!topicConfig.isEmpty())
+            events.add(Events.config(ConfigResourceType.TOPIC, name, topicConfig));
+        apply(events.toArray(MetadataRecord[]::new));
+        return id;
+    }
+
+    /** Deletes a topic whose partitions are on this broker. */
+    public void delete(String name, Uuid id, int partitions) throws InterruptedException {
+        apply(Events.topicDeleted(id));
+        for (int i = 0; i < partitions; i++) {
+            TopicIdPartition partition = new TopicIdPartition(id, i, name);
+            Waits.until(partition + " is gone", () -> onShard(
+                    () -> of(partition)
+                            .find(partition) instanceof ShardReplicas.PartitionLookup.Unavailable));
+        }
+    }
+
+    /** Makes the broker suspect, or not any more, that another one has become the leader of a partition. */
+    public void setLeaderStale(TopicIdPartition partition, boolean isDoubted) {
+        images.reportStaleLeader(partition, isDoubted);
+    }
+
+    /** Sets a quota for each client id. */
+    public void limitClients(QuotaKind kind, double perSecond) {
+        apply(Events.quota(ClientQuotaEntity.CLIENT_ID, null, kind.key(), perSecond));
+    }
+
+    /** Sets a dynamic config for all brokers. */
+    public void setOnBrokers(String key, String value) {
+        apply(Events.config(ConfigResourceType.CLUSTER_DEFAULT, "", Map.of(key, value)));
+    }
+
+    public void setShareVersion(int level) {
+        apply(Events.featureLevel("share.version", level));
+    }
+
+    /** Sets where a share group begins that has no offset. */
+    public void resetShareGroups(String groupId, String to) {
+        apply(Events.config(ConfigResourceType.GROUP, groupId, Map.of("share.auto.offset.reset", to)));
+    }
+
+    private void await(TopicIdPartition partition, boolean leads) throws InterruptedException {
+        Waits.until(partition + " is there", () -> onShard(
+                () -> of(partition).find(partition) instanceof ShardReplicas.PartitionLookup.Hosted hosted
+                        && hosted.partition().isLeader() == leads));
+    }
+
+    private ShardReplicas of(TopicIdPartition partition) {
+        return host.of(partition.topicPartition());
+    }
+
+    /** Returns a partition's log end offset. */
+    public long endOf(String topic, int partition) {
+        return Objects.requireNonNull(store.log(new TopicPartition(topic, partition)))
+                .logEndOffset();
+    }
+
+    private <T> T onShard(Supplier<T> task) {
+        CompletableFuture<T> done = new CompletableFuture<>();
+        shards.shard(0).execute(() -> done.complete(task.get()));
+        return done.join();
+    }
+
+    // ---- clients
+
+    /** Returns the port on which it accepts clients and other brokers. */
+    public int port() {
+        return network.listeners().getFirst().listener().port();
+    }
+
+    public RawClient connect() throws IOException {
+        return new RawClient(port());
+    }
+
+    public byte[] frame(ApiKeys key, int version, ApiMessage body) {
+        return RawClient.frame(key, (short) version, ++correlationId, body);
+    }
+
+    /** Sends a request over a new connection, and returns the response. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    public // The key says which response it is.
+    <R extends ApiMessage> R sendAndReceive(ApiKeys key, int version, ApiMessage body) throws IOException {
+        try (RawClient client = connect()) {
+            client.send(frame(key, version, body));
+            return receive(client, key, version);
+        }
+    }
+
+    /** Receives the next response on a connection. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    public // The key says which response it is.
+    <R extends ApiMessage> R receive(RawClient client, ApiKeys key, int version) throws IOException {
+        ByteBuffer response = client.receive();
+        // The correlation id, and the tagged fields that a flexible header has.
+        response.position(Integer.BYTES + (key.responseHeaderVersion((short) version) > 0 ? 1 : 0));
+        return (R) CODEC.readResponse(key, (short) version, response);
+    }
+
+    @Override
+    public void close() {
+        network.close();
+        try {
+            if (!shards.close(REST_MS) || !io.close(REST_MS))
+                throw new AssertionError("a thread hangs");
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+        store.close();
+    }
+}

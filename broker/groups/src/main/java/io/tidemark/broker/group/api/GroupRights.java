@@ -1,0 +1,38 @@
+package io.tidemark.broker.group.api;
+
+import io.tidemark.common.access.AccessRight;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
+
+/** What the access and audit rules of requests about groups share. */
+final class GroupRights {
+    private GroupRights() {}
+
+    static AccessRight read(String group) {
+        return new AccessRight(AclOperation.READ, ResourceType.GROUP, group);
+    }
+
+    static AccessRight delete(String group) {
+        return new AccessRight(AclOperation.DELETE, ResourceType.GROUP, group);
+    }
+
+    /** A regular expression finds only topics that the client may describe; names must all be of such topics. */
+    static List<AccessRight> ofMember(String group, @Nullable List<String> topics) {
+        List<AccessRight> needed = new ArrayList<>();
+        needed.add(read(group));
+        if (topics != null)
+            topics.forEach(
+                    each -> needed.add(new AccessRight(AclOperation.DESCRIBE, ResourceType.TOPIC, each)));
+        return needed;
+    }
+
+    /** Describes a change for the audit log in one text, so that a small request cannot repeat a long group id there. */
+    static Stream<String> changeIn(String group, Stream<String> topics) {
+        return Stream.of("group " + group + ", " + topics.collect(Collectors.joining(", ")));
+    }
+}

@@ -1,0 +1,90 @@
+package io.tidemark.broker.group.api;
+
+import io.tidemark.broker.access.Authorization;
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.coordinator.CoordinatorTopic;
+import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.group.lag.EndOffsets;
+import io.tidemark.broker.group.lag.GroupLag;
+import io.tidemark.broker.group.lag.RemotePartitions;
+import io.tidemark.broker.peer.Peers;
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.broker.share.ShareStateStore;
+import io.tidemark.broker.transactional.TransactionVerification;
+import io.tidemark.common.config.key.GroupKeys;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metrics.MetricSource;
+import java.util.List;
+import org.apache.kafka.common.internals.Topic;
+
+/** The members and offsets of the groups that this broker coordinates. */
+public final class GroupService implements BrokerService {
+    private final BrokerContext context;
+    private final ShareStateStore shareStates;
+    private final TransactionVerification verifier;
+    private final GroupCoordinators groups;
+
+    /** The connections for the lag of groups; a response may have a large batch. */
+    private final Peers leaders;
+    private final GroupLag lag;
+
+    /**
+     * Creates coordinators that start when this broker begins to lead their partitions.
+     *
+     * @param shareStates stores what share groups have read
+     * @param verifier of offsets that are committed in a transaction
+     */
+    public GroupService(BrokerContext context, ShareStateStore shareStates,
+            TransactionVerification verifier) {
+        this.context = context;
+        this.shareStates = shareStates;
+        this.verifier = verifier;
+        context.topics().defineInternal(Topic.GROUP_METADATA_TOPIC_NAME,
+                new CoordinatorTopic(context.config(), GroupKeys.OFFSETS_TOPIC_SEGMENT_BYTES).configs());
+        groups = new GroupCoordinators(context.config(), context.replicas(), context.images(),
+                context.clock(),
+                context.io(), context.randomness(), shareStates);
+        leaders = context.peers().get();
+        lag = new GroupLag(groups, context.images(), context.replicas(), context.readings(),
+                new RemotePartitions(context.firstShard(), leaders, context.images(), context.clock()),
+                context.clock());
+    }
+
+    public GroupCoordinators coordinators() {
+        return groups;
+    }
+
+    @Override
+    public List<ApiHandler<?, ?>> handlers() {
+        MetadataCache images = context.images();
+        Authorization access = context.authorization();
+        return List.of(new JoinGroupApi(groups), new SyncGroupApi(groups), new HeartbeatApi(groups),
+                new LeaveGroupApi(groups), new DescribeGroupsApi(groups), new ListGroupsApi(groups),
+                new DeleteGroupsApi(groups), new OffsetCommitApi(groups, images),
+                new TxnOffsetCommitApi(groups, images, verifier), new OffsetFetchApi(groups, images),
+                new OffsetDeleteApi(groups, images),
+                new ConsumerGroupHeartbeatApi(groups, images, access::visibleTopics),
+                new ConsumerGroupDescribeApi(groups),
+                new StreamsGroupHeartbeatApi(groups, images,
+                        new ApplicationTopics(context.topics(), access::creatableTopics, context.clock())),
+                new StreamsGroupDescribeApi(groups), new StreamsGroupTopologyDescriptionUpdateApi(),
+                new IfShareGroupsEnabled<>(new ShareGroupHeartbeatApi(groups), images),
+                new IfShareGroupsEnabled<>(new ShareGroupDescribeApi(groups), images),
+                new IfShareGroupsEnabled<>(new DescribeShareGroupOffsetsApi(groups, images, shareStates,
+                        new EndOffsets(context.firstShard(), leaders, images)), images),
+                new IfShareGroupsEnabled<>(new AlterShareGroupOffsetsApi(groups), images),
+                new IfShareGroupsEnabled<>(new DeleteShareGroupOffsetsApi(groups), images));
+    }
+
+    @Override
+    public void onDelta(ClusterDelta delta) {
+        groups.onDelta(delta);
+    }
+
+    @Override
+    public List<MetricSource> metrics() {
+        return List.of(lag);
+    }
+}

@@ -1,0 +1,54 @@
+package io.tidemark.broker.node;
+
+import io.tidemark.broker.api.Forwarding;
+import io.tidemark.broker.authentication.NodeAuthentication;
+import io.tidemark.broker.net.LinkSecurity;
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.metadata.image.BrokerImage;
+import io.tidemark.common.metadata.record.Listener;
+import io.tidemark.common.port.EventLoopShard;
+import io.tidemark.common.port.ShardGroup;
+import io.tidemark.replication.directory.LogStore;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/**
+ * The parts of a node that its broker's own services are built from; features get a {@link BrokerContext}. Thread-safe.
+ *
+ * @param store the open logs
+ * @param io threads that may block
+ * @param lookups threads that resolve host names
+ * @param images the newest metadata
+ * @param tls the key and trust stores
+ * @param authentication of clients
+ * @param linkSecurity secures the connections to other brokers
+ */
+record NodeContext(NodeConfig config, NodeEnvironment environment, ShardGroup shards, LogStore store,
+        Executor io, Executor lookups, MetadataCache images, Forwarding forwarding, BrokerTls tls,
+        NodeAuthentication authentication, LinkSecurity linkSecurity) {
+
+    /** Returns the shard that applies the metadata, and owns what belongs to no partition. */
+    EventLoopShard firstShard() {
+        return shards.shard(0);
+    }
+
+    /**
+     * Returns the address of another broker: its listener with the name of this broker's own one between brokers, so
+     * that {@code inter.broker.listener.name} can be changed on one broker after the other. Without one of that name,
+     * it is the first listener that the broker registers with, if that speaks the same protocol.
+     */
+    Optional<Listener> address(int brokerId) {
+        BrokerImage broker = images.get().brokers().broker(brokerId);
+        if (broker == null)
+            return Optional.empty();
+        String name = config.listeners().interBroker();
+        Optional<Listener> named = broker.listeners().stream().filter(each -> each.getName().equals(name))
+                .findFirst();
+        return named.or(() -> broker.listeners().stream().findFirst().filter(this::isOfOwnProtocol));
+    }
+
+    private boolean isOfOwnProtocol(Listener other) {
+        return other.getSecurityProtocol().equals(config.listeners().interBrokerProtocol().name);
+    }
+}

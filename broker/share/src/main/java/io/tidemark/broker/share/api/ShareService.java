@@ -1,0 +1,97 @@
+package io.tidemark.broker.share.api;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.coordinator.CoordinatorTopic;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.broker.share.ShareStateStore;
+import io.tidemark.broker.share.deadletter.DeadLetterWriter;
+import io.tidemark.broker.share.partition.SharePartitions;
+import io.tidemark.broker.share.session.ShareSessions;
+import io.tidemark.broker.share.state.ShareCoordinators;
+import io.tidemark.broker.share.store.CoordinatedStateStore;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.ReplicationKeys;
+import io.tidemark.common.config.key.ShareGroupKeys;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.internals.Topic;
+
+/**
+ * Delivers the records of this broker's partitions to share groups, stores the state of that delivery, and writes what
+ * a group gives up to its dead-letter topic.
+ */
+public final class ShareService implements BrokerService {
+    private final BrokerContext context;
+    private final ShareCoordinators coordinators;
+    private final ShareStateStore states;
+    private final DeadLetterWriter deadLetters;
+    private final SharePartitions partitions;
+    private final ShareSessions sessions;
+
+    public ShareService(BrokerContext context) {
+        this.context = context;
+        NodeConfig config = context.config();
+        // Not compacted: the coordinators delete obsolete records themselves.
+        context.topics().defineInternal(Topic.SHARE_GROUP_STATE_TOPIC_NAME,
+                new CoordinatorTopic(config, ShareGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_SEGMENT_BYTES)
+                        .withMinIsr(ShareGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR)
+                        .with(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE)
+                        .with(TopicConfig.RETENTION_MS_CONFIG, "-1").configs());
+        coordinators = new ShareCoordinators(config, context.replicas(), context.images(), context.clock(),
+                context.io());
+        states = new CoordinatedStateStore(config, context.firstShard(), context.clock(), context.images(),
+                coordinators, context.peers().get(),
+                () -> context.topics().createMissing(Topic.SHARE_GROUP_STATE_TOPIC_NAME, null));
+        deadLetters = new DeadLetterWriter(context.firstShard(), context.images(), context.replicas(),
+                context.topics(), context.peers().get(), context.clock(), context.io());
+        partitions = new SharePartitions(context.replicas(), context.images(), context.clock(),
+                context.randomness(), states, deadLetters);
+        sessions = new ShareSessions(partitions, config.get(ShareGroupKeys.GROUP_SHARE_MAX_SHARE_SESSIONS));
+    }
+
+    /** Returns the access to the states of all share partitions in the cluster. */
+    public ShareStateStore states() {
+        return states;
+    }
+
+    @Override
+    public List<ApiHandler<?, ?>> handlers() {
+        List<ApiHandler<?, ?>> handlers = new ArrayList<>(stateHandlers(coordinators));
+        handlers.add(new ShareFetchApi(context.images(), sessions, partitions,
+                context.authorization()::readableTopics,
+                context.config().get(ReplicationKeys.FETCH_MAX_BYTES)));
+        handlers.add(new ShareAcknowledgeApi(context.images(), sessions, partitions));
+        return handlers;
+    }
+
+    /** Returns the handlers by which brokers reach share coordinators. */
+    public static List<ApiHandler<?, ?>> stateHandlers(ShareCoordinators coordinators) {
+        return List.of(new InitializeShareGroupStateApi(coordinators),
+                new ReadShareGroupStateApi(coordinators),
+                new WriteShareGroupStateApi(coordinators), new DeleteShareGroupStateApi(coordinators),
+                new ReadShareGroupStateSummaryApi(coordinators));
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // The metadata that did not change is the same object.
+    public void onDelta(ClusterDelta delta) {
+        if (delta.before().access() != delta.after().access())
+            sessions.onAccessChanged();
+    }
+
+    @Override
+    public List<MetricSource> metrics() {
+        return List.of(deadLetters.metrics());
+    }
+
+    @Override
+    public void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
+        new ShareGroupStatuses(partitions).addTo(response, request.getShareGroupsList(), done);
+    }
+}

@@ -1,0 +1,61 @@
+package io.tidemark.broker.transaction.api;
+
+import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.coordinator.CoordinatorTopic;
+import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.broker.transaction.coordinator.TransactionCoordinators;
+import io.tidemark.broker.transaction.partition.MarkerAppends;
+import io.tidemark.broker.transaction.partition.MarkerSender;
+import io.tidemark.broker.transaction.partition.OffsetTransactionCompletion;
+import io.tidemark.broker.transaction.partition.TransactionVerifier;
+import io.tidemark.broker.transactional.TransactionVerification;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.TransactionKeys;
+import java.util.List;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.internals.Topic;
+
+/** The transactions that this broker coordinates, and those in the partitions that it leads. */
+public final class TransactionService implements BrokerService {
+    private final BrokerContext context;
+    private final ProducerIdBlocks producerIds;
+    private final TransactionVerifier verifier;
+    private final MarkerAppends markers;
+    private final TransactionCoordinators transactions;
+
+    /** @param offsets ends transactions in the partitions of group coordinators */
+    public TransactionService(BrokerContext context, OffsetTransactionCompletion offsets) {
+        this.context = context;
+        NodeConfig config = context.config();
+        MetadataCache images = context.images();
+        context.topics().defineInternal(Topic.TRANSACTION_STATE_TOPIC_NAME,
+                new CoordinatorTopic(config, TransactionKeys.TRANSACTION_STATE_LOG_SEGMENT_BYTES)
+                        .withMinIsr(TransactionKeys.TRANSACTION_STATE_LOG_MIN_ISR)
+                        .with(TopicConfig.COMPRESSION_TYPE_CONFIG, "uncompressed")
+                        .with(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false").configs());
+        producerIds = new ProducerIdBlocks(context.firstShard(), config.nodeId(), images::ownBrokerEpoch,
+                context.forwarding());
+        verifier = new TransactionVerifier(config, context.replicas(), images, context.peers().get(),
+                context.clock());
+        markers = new MarkerAppends(images, context.replicas(), verifier, offsets, context.clock());
+        transactions = new TransactionCoordinators(config, context.replicas(), images, context.clock(),
+                context.io(),
+                new MarkerSender(images, context.peers().get()), producerIds::next);
+    }
+
+    /** Returns the verifier of transactional batches. */
+    public TransactionVerification verifier() {
+        return verifier;
+    }
+
+    @Override
+    public List<ApiHandler<?, ?>> handlers() {
+        return List.of(new InitProducerIdApi(producerIds, transactions),
+                new AddPartitionsToTxnApi(transactions, context.images()),
+                new AddOffsetsToTxnApi(transactions, context.images(), context.topics()),
+                new EndTxnApi(transactions), new WriteTxnMarkersApi(markers),
+                new DescribeTransactionsApi(transactions), new ListTransactionsApi(transactions));
+    }
+}

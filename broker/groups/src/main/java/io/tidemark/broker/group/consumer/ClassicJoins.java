@@ -36,18 +36,16 @@ final class ClassicJoins {
     private final GroupAdmission admission;
     private final MemberUpdates updates;
     private final GroupConversions conversions;
-    private final GroupWriter writer;
-    private final MemberSessions sessions;
+    private final ConsumerSessions sessions;
 
     ClassicJoins(MetadataCache metadata, Randomness randomness, GroupAdmission admission,
             MemberUpdates updates,
-            GroupConversions conversions, GroupWriter writer, MemberSessions sessions) {
+            GroupConversions conversions, ConsumerSessions sessions) {
         this.metadata = metadata;
         this.randomness = randomness;
         this.admission = admission;
         this.updates = updates;
         this.conversions = conversions;
-        this.writer = writer;
         this.sessions = sessions;
     }
 
@@ -120,7 +118,7 @@ final class ClassicJoins {
         String memberId = response.memberId();
         StoredConsumerGroup committed = step.committed().consumerGroup(change.groupId());
         if (!change.records().isEmpty())
-            writer.append(change, step, (error, _) -> {
+            sessions.append(change, step, (error, _) -> {
                 if (error == Errors.NONE)
                     reply.accept(response);
                 else

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** Handles SyncGroup and Heartbeat for members of a consumer group that use the classic protocol. */
 final class ClassicMembers {
     private final MetadataCache metadata;
-    private final MemberSessions sessions;
+    private final ConsumerSessions sessions;
 
-    ClassicMembers(MetadataCache metadata, MemberSessions sessions) {
+    ClassicMembers(MetadataCache metadata, ConsumerSessions sessions) {
         this.metadata = metadata;
         this.sessions = sessions;
     }

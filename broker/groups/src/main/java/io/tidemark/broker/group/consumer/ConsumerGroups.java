@@ -8,17 +8,13 @@ import io.tidemark.broker.group.assignor.UniformAssignor;
 import io.tidemark.broker.group.classic.ClassicGroups;
 import io.tidemark.broker.group.classic.GroupClient;
 import io.tidemark.broker.group.classic.JoinReply;
-import io.tidemark.broker.group.consumer.ConsumerTimer.Revocation;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.member.SenderIdentity;
-import io.tidemark.broker.group.state.ConsumerMember;
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupMembers;
 import io.tidemark.broker.group.state.GroupMembers.Committer;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
-import io.tidemark.broker.group.state.MemberAssignment;
-import io.tidemark.broker.group.state.MemberAssignment.Phase;
 import io.tidemark.broker.group.state.StoredConsumerGroup;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfig;
@@ -50,12 +46,12 @@ public final class ConsumerGroups implements GroupMembers {
     private final Randomness randomness;
     private final ClassicGroups classic;
     private final HeartbeatFields fields;
-    private final MemberSessions sessions;
+    private final ConsumerSessions sessions;
     private final ExpressionSearches searches;
     private final MemberHeartbeats heartbeats;
     private final ClassicJoins classicJoins;
     private final ClassicMembers classicMembers;
-    private final Departures departures;
+    private final ConsumerDepartures departures;
     private final ConsumerDescriptions descriptions;
     private final GroupConversions conversions;
 
@@ -74,18 +70,17 @@ public final class ConsumerGroups implements GroupMembers {
         GroupAdmission admission = new GroupAdmission(metadata, classic.settings());
         fields = new HeartbeatFields(names);
         GroupConfigs configs = GroupConfigs.ofConsumers(metadata);
-        sessions = new MemberSessions(configs);
-        GroupWriter writer = new GroupWriter(classic, sessions);
+        sessions = new ConsumerSessions(configs, classic);
         GroupRebalance rebalance = new GroupRebalance(metadata, configs,
                 names.stream().map(ConsumerGroups::assignor).toList());
         searches = new ExpressionSearches(metadata, this::heartbeat);
         MemberUpdates updates = new MemberUpdates(metadata, sessions, rebalance, searches);
         conversions = new GroupConversions(metadata, classic, sessions, admission);
-        heartbeats = new MemberHeartbeats(configs, sessions, updates, searches, writer, admission);
-        classicJoins = new ClassicJoins(metadata, randomness, admission, updates, conversions, writer,
+        heartbeats = new MemberHeartbeats(configs, sessions, updates, searches, admission);
+        classicJoins = new ClassicJoins(metadata, randomness, admission, updates, conversions,
                 sessions);
         classicMembers = new ClassicMembers(metadata, sessions);
-        departures = new Departures(sessions, rebalance, searches, conversions, writer);
+        departures = new ConsumerDepartures(sessions, rebalance, searches, conversions);
         descriptions = new ConsumerDescriptions(metadata, rebalance);
     }
 
@@ -94,35 +89,16 @@ public final class ConsumerGroups implements GroupMembers {
                 .orElseThrow(() -> new IllegalArgumentException("Unknown assignor " + name));
     }
 
-    /** Begins the sessions of all members anew. */
+    /** Restarts the sessions of all members. */
     public void begin(CoordinatorStep<GroupsState, GroupRecord> step) {
-        for (String groupId : step.newest().groupIds()) {
-            StoredConsumerGroup group = step.newest().consumerGroup(groupId);
-            if (group != null)
-                begin(groupId, group, step);
-        }
-    }
-
-    private void begin(String groupId, StoredConsumerGroup group,
-            CoordinatorStep<GroupsState, GroupRecord> step) {
-        group.members().forEach((memberId, member) -> begin(groupId, group, memberId, member, step));
-    }
-
-    private void begin(String groupId, StoredConsumerGroup group, String memberId, ConsumerMember member,
-            CoordinatorStep<GroupsState, GroupRecord> step) {
-        sessions.renew(groupId, memberId, member, step);
-        MemberAssignment assignment = group.assignment(memberId);
-        if (assignment.phase() == Phase.REVOKING)
-            step.setTimer(new Revocation(groupId, memberId, assignment.epoch()), member.rebalanceTimeoutMs());
+        sessions.begin(step);
     }
 
     /** Handles a timer of a consumer group; returns false for any other timer. */
     public boolean onTimer(Object name, CoordinatorStep<GroupsState, GroupRecord> step) {
         if (!(name instanceof ConsumerTimer timer))
-            return false;
+            return departures.onTimer(name, step);
         switch (timer) {
-            case ConsumerTimer.Session session -> departures.onSession(session, step);
-            case Revocation revocation -> departures.onRevocation(revocation, step);
             case ConsumerTimer.Rejoin rejoin -> departures.onRejoin(rejoin, step);
             case ConsumerTimer.Search search -> searches.advance(search, step);
         }

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class GroupConversions {
     private final MetadataCache metadata;
     private final ClassicGroups classic;
-    private final MemberSessions sessions;
+    private final ConsumerSessions sessions;
     private final GroupAdmission admission;
 
-    GroupConversions(MetadataCache metadata, ClassicGroups classic, MemberSessions sessions,
+    GroupConversions(MetadataCache metadata, ClassicGroups classic, ConsumerSessions sessions,
             GroupAdmission admission) {
         this.metadata = metadata;
         this.classic = classic;

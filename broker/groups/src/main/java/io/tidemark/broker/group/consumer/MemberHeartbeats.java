@@ -26,19 +26,17 @@ import org.jspecify.annotations.Nullable;
 /** Handles the heartbeats of members that join or stay. */
 final class MemberHeartbeats {
     private final GroupConfigs configs;
-    private final MemberSessions sessions;
+    private final ConsumerSessions sessions;
     private final MemberUpdates updates;
     private final ExpressionSearches searches;
-    private final GroupWriter writer;
     private final GroupAdmission admission;
 
-    MemberHeartbeats(GroupConfigs configs, MemberSessions sessions, MemberUpdates updates,
-            ExpressionSearches searches, GroupWriter writer, GroupAdmission admission) {
+    MemberHeartbeats(GroupConfigs configs, ConsumerSessions sessions, MemberUpdates updates,
+            ExpressionSearches searches, GroupAdmission admission) {
         this.configs = configs;
         this.sessions = sessions;
         this.updates = updates;
         this.searches = searches;
-        this.writer = writer;
         this.admission = admission;
     }
 
@@ -114,7 +112,7 @@ final class MemberHeartbeats {
     private void respond(GroupChange change, ConsumerHeartbeat heartbeat,
             ConsumerGroupHeartbeatResponseData response, CoordinatorStep<GroupsState, GroupRecord> step) {
         if (!change.records().isEmpty()) {
-            writer.append(change, step, heartbeat.respondingWith(response));
+            sessions.append(change, step, heartbeat.respondingWith(response));
             return;
         }
         String memberId = heartbeat.body().memberId();

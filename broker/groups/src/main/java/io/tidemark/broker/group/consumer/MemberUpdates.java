@@ -1,8 +1,8 @@
 package io.tidemark.broker.group.consumer;
 
 import io.tidemark.broker.coordinator.CoordinatorStep;
-import io.tidemark.broker.group.consumer.ConsumerTimer.Revocation;
 import io.tidemark.broker.group.consumer.ConsumerTimer.Search;
+import io.tidemark.broker.group.session.MemberSessions.Revoking;
 import io.tidemark.broker.group.state.ConsumerGroupRecord.AssignmentChanged;
 import io.tidemark.broker.group.state.ConsumerGroupRecord.ExpressionChanged;
 import io.tidemark.broker.group.state.ConsumerGroupRecord.MemberChanged;
@@ -22,11 +22,11 @@ import java.util.Objects;
 /** Adds to the change of a group what a member's request means for it, whatever protocol the member uses. */
 final class MemberUpdates {
     private final MetadataCache metadata;
-    private final MemberSessions sessions;
+    private final ConsumerSessions sessions;
     private final GroupRebalance rebalance;
     private final ExpressionSearches searches;
 
-    MemberUpdates(MetadataCache metadata, MemberSessions sessions, GroupRebalance rebalance,
+    MemberUpdates(MetadataCache metadata, ConsumerSessions sessions, GroupRebalance rebalance,
             ExpressionSearches searches) {
         this.metadata = metadata;
         this.sessions = sessions;
@@ -97,7 +97,7 @@ final class MemberUpdates {
         live.check(newest);
     }
 
-    private static MemberAssignment reconcile(GroupChange change, MemberUpdate update, LiveGroup live,
+    private MemberAssignment reconcile(GroupChange change, MemberUpdate update, LiveGroup live,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         String memberId = update.memberId();
         MemberAssignment before = change.group().assignment(memberId);
@@ -107,8 +107,8 @@ final class MemberUpdates {
         if (!after.assigned().all().equals(before.assigned().all()))
             live.reports().expectReport(memberId);
         if (after.phase() == Phase.REVOKING && before.phase() != Phase.REVOKING)
-            step.setTimer(new Revocation(change.groupId(), memberId, after.epoch()),
-                    update.member().rebalanceTimeoutMs());
+            sessions.awaitRevocation(change.groupId(), memberId,
+                    new Revoking(after.epoch(), update.member().rebalanceTimeoutMs()), step);
         return after;
     }
 }

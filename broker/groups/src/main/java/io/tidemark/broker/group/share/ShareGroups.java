@@ -5,6 +5,7 @@ import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.broker.coordinator.config.GroupConfigs;
 import io.tidemark.broker.group.classic.ClassicGroups;
 import io.tidemark.broker.group.member.GroupRefusal;
+import io.tidemark.broker.group.session.MemberTimer;
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
@@ -58,10 +59,9 @@ public final class ShareGroups {
         descriptions = new ShareDescriptions(metadata);
     }
 
-    /** Begins the sessions of all members anew, and continues with the deletion of states. */
+    /** Restarts the sessions of all members, and continues with the deletion of states. */
     public void begin(CoordinatorStep<GroupsState, GroupRecord> step) {
-        for (String groupId : step.newest().groupIds())
-            sessions.restore(groupId, step);
+        sessions.begin(step);
         cleanUp(step);
     }
 
@@ -73,15 +73,12 @@ public final class ShareGroups {
 
     /** Handles a timer of a share group; returns false for any other timer. */
     public boolean onTimer(Object name, CoordinatorStep<GroupsState, GroupRecord> step) {
-        if (!(name instanceof ShareTimer timer))
+        if (name instanceof CleanUpTimer(String groupId))
+            states.cleanUp(groupId, step);
+        else if (name instanceof MemberTimer timer && departures.onTimer(timer, step))
+            forgetIfEmpty(timer.groupId());
+        else
             return false;
-        switch (timer) {
-            case ShareTimer.Session session -> {
-                departures.onSession(session, step);
-                forgetIfEmpty(session.groupId());
-            }
-            case ShareTimer.CleanUp(String groupId) -> states.cleanUp(groupId, step);
-        }
         return true;
     }
 
@@ -98,7 +95,7 @@ public final class ShareGroups {
             return;
         result.handle(failed, step);
         // Not all states may have been deleted, and others may have become obsolete meanwhile.
-        step.setTimer(new ShareTimer.CleanUp(request.groupId()), PartitionStates.RETRY_MS);
+        step.setTimer(new CleanUpTimer(request.groupId()), PartitionStates.RETRY_MS);
     }
 
     /** Handles ShareGroupHeartbeat, by which members join, stay and leave. */

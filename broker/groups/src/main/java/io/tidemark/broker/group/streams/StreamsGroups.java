@@ -8,10 +8,6 @@ import io.tidemark.broker.group.state.GroupMembers;
 import io.tidemark.broker.group.state.GroupMembers.Committer;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
-import io.tidemark.broker.group.state.MemberAssignment.Phase;
-import io.tidemark.broker.group.state.MemberTasks;
-import io.tidemark.broker.group.state.StoredStreamsGroup;
-import io.tidemark.broker.group.streams.StreamsTimer.Revocation;
 import io.tidemark.broker.replica.MetadataCache;
 import java.util.List;
 import java.util.Objects;
@@ -43,33 +39,16 @@ public final class StreamsGroups implements GroupMembers {
         descriptions = new StreamsDescriptions(metadata, configs, sessions);
     }
 
-    /** Begins the sessions of all members anew. */
+    /** Restarts the sessions of all members. */
     public void begin(CoordinatorStep<GroupsState, GroupRecord> step) {
-        for (String groupId : step.newest().groupIds()) {
-            StoredStreamsGroup group = step.newest().streamsGroup(groupId);
-            if (group != null)
-                group.members().keySet().forEach(each -> begin(groupId, group, each, step));
-        }
-    }
-
-    private void begin(String groupId, StoredStreamsGroup group, String memberId,
-            CoordinatorStep<GroupsState, GroupRecord> step) {
-        sessions.renew(groupId, memberId, step);
-        MemberTasks tasks = group.tasks(memberId);
-        if (tasks.phase() == Phase.REVOKING)
-            step.setTimer(new Revocation(groupId, memberId, tasks.epoch()),
-                    Objects.requireNonNull(group.members().get(memberId)).rebalanceTimeoutMs());
+        sessions.begin(step);
     }
 
     /** Handles a timer of a streams group; returns false for any other timer. */
     public boolean onTimer(Object name, CoordinatorStep<GroupsState, GroupRecord> step) {
-        if (!(name instanceof StreamsTimer timer))
-            return false;
-        switch (timer) {
-            case StreamsTimer.Session session -> departures.onSession(session, step);
-            case Revocation revocation -> departures.onRevocation(revocation, step);
-            case StreamsTimer.FirstMembers first -> departures.onFirstMembers(first, step);
-        }
+        if (!(name instanceof FirstMembersTimer first))
+            return departures.onTimer(name, step);
+        departures.onFirstMembers(first, step);
         return true;
     }
 

@@ -4,6 +4,7 @@ import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.member.SenderIdentity;
 import io.tidemark.broker.group.member.SenderIdentity.Claim;
+import io.tidemark.broker.group.session.MemberSessions.Revoking;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.MemberAssignment.Phase;
@@ -15,8 +16,6 @@ import io.tidemark.broker.group.state.StreamsGroupRecord.TargetTasksChanged;
 import io.tidemark.broker.group.state.StreamsGroupRecord.TopologyChanged;
 import io.tidemark.broker.group.state.StreamsMember;
 import io.tidemark.broker.group.streams.LiveApplication.Planned;
-import io.tidemark.broker.group.streams.StreamsTimer.FirstMembers;
-import io.tidemark.broker.group.streams.StreamsTimer.Revocation;
 import io.tidemark.broker.group.topology.StreamsTopology;
 import io.tidemark.broker.group.topology.Subtopology;
 import io.tidemark.broker.group.topology.TaskId;
@@ -190,7 +189,7 @@ final class StreamsMemberHeartbeats {
         if (delayMs == 0)
             return;
         live.awaitMembers(step.nowMs() + delayMs);
-        step.setTimer(new FirstMembers(groupId), delayMs);
+        step.setTimer(new FirstMembersTimer(groupId), delayMs);
     }
 
     /** Gives a static member that has returned with another id what it had. */
@@ -207,7 +206,7 @@ final class StreamsMemberHeartbeats {
                 new MemberTasks(0, 0, Phase.STABLE, had.assigned(), had.revoking(), had.activeSince())));
     }
 
-    private static void reconcile(StreamsChange change, Update update, LiveApplication live,
+    private void reconcile(StreamsChange change, Update update, LiveApplication live,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         String memberId = update.memberId();
         MemberTasks before = change.group().tasks(memberId);
@@ -217,8 +216,8 @@ final class StreamsMemberHeartbeats {
         if (!after.assigned().equals(before.assigned()))
             live.reports().expectReport(memberId);
         if (after.phase() == Phase.REVOKING && before.phase() != Phase.REVOKING)
-            step.setTimer(new Revocation(change.groupId(), memberId, after.epoch()),
-                    update.after().rebalanceTimeoutMs());
+            sessions.awaitRevocation(change.groupId(), memberId,
+                    new Revoking(after.epoch(), update.after().rebalanceTimeoutMs()), step);
     }
 
     /** Responds once everything that the response is based on is committed. */

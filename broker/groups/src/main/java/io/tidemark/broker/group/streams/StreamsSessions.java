@@ -1,22 +1,26 @@
 package io.tidemark.broker.group.streams;
 
-import io.tidemark.broker.coordinator.AppendCallback;
 import io.tidemark.broker.coordinator.CoordinatorStep;
-import io.tidemark.broker.group.member.SessionDeadlines;
+import io.tidemark.broker.group.session.MemberSessions;
+import io.tidemark.broker.group.session.MemberSessions.Revoking;
+import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
+import io.tidemark.broker.group.state.MemberAssignment.Phase;
+import io.tidemark.broker.group.state.MemberTasks;
 import io.tidemark.broker.group.state.StoredStreamsGroup;
 import java.util.HashMap;
 import java.util.Map;
-import org.apache.kafka.common.protocol.Errors;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The sessions of members, and what is known of groups that have some. */
-final class StreamsSessions {
+final class StreamsSessions extends MemberSessions<StoredStreamsGroup> {
     private final StreamsConfigs configs;
-    private final SessionDeadlines deadlines = new SessionDeadlines(StreamsTimer.Session::new);
     private final Map<String, LiveApplication> groups = new HashMap<>();
 
     StreamsSessions(StreamsConfigs configs) {
+        super(GroupKind.STREAMS, GroupsState::streamsGroup, StoredStreamsGroup::members);
         this.configs = configs;
     }
 
@@ -25,42 +29,29 @@ final class StreamsSessions {
         return groups.computeIfAbsent(groupId, _ -> new LiveApplication());
     }
 
-    /** The number of a group's members. */
-    int count(String groupId) {
-        return deadlines.count(groupId);
-    }
-
     void renew(String groupId, String memberId, CoordinatorStep<GroupsState, GroupRecord> step) {
-        deadlines.renew(groupId, memberId, configs.common().sessionTimeoutMs(groupId), step);
+        extend(groupId, memberId, configs.common().sessionTimeoutMs(groupId), step);
     }
 
-    void end(String groupId, String memberId, CoordinatorStep<GroupsState, GroupRecord> step) {
-        deadlines.end(groupId, memberId, step);
-        if (deadlines.count(groupId) == 0)
+    @Override
+    protected void resume(String groupId, StoredStreamsGroup group, String memberId,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        renew(groupId, memberId, step);
+    }
+
+    @Override
+    protected @Nullable Revoking revoking(StoredStreamsGroup group, String memberId) {
+        MemberTasks assigned = group.tasks(memberId);
+        return assigned.phase() != Phase.REVOKING ? null : new Revoking(assigned.epoch(),
+                Objects.requireNonNull(group.members().get(memberId)).rebalanceTimeoutMs());
+    }
+
+    @Override
+    public void end(String groupId, String memberId, CoordinatorStep<?, ?> step) {
+        super.end(groupId, memberId, step);
+        if (count(groupId) == 0)
             groups.remove(groupId);
         else
             group(groupId).remove(memberId);
-    }
-
-    boolean hasExpired(StreamsTimer.Session session, CoordinatorStep<GroupsState, GroupRecord> step) {
-        return deadlines.hasExpired(session.groupId(), session.memberId(), step);
-    }
-
-    /**
-     * Appends a change of a group. If that fails, members that were to be removed may still be in the group, and get
-     * sessions again.
-     *
-     * @param then called with the result
-     */
-    void append(StreamsChange change, CoordinatorStep<GroupsState, GroupRecord> step,
-            AppendCallback<GroupsState, GroupRecord> then) {
-        String groupId = change.groupId();
-        step.appendInParts(change.records(), (error, later) -> {
-            StoredStreamsGroup group = later.newest().streamsGroup(groupId);
-            if (error != Errors.NONE && group != null)
-                group.members().keySet().stream().filter(each -> !deadlines.has(groupId, each))
-                        .forEach(each -> renew(groupId, each, later));
-            then.onCompletion(error, later);
-        });
     }
 }

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.coordinator.SteppedMachine.Log;
 import io.tidemark.broker.group.member.TestTopics;
+import io.tidemark.broker.group.session.MemberTimer;
 import io.tidemark.broker.group.state.PartitionSet;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
@@ -201,7 +202,7 @@ class ShareGroupsTest {
 
         fixture.machine.passMs(SESSION_MS);
         assertThat(fixture.describe().groupState()).isEqualTo("Empty");
-        assertThat(fixture.machine.timers(ShareTimer.Session.class)).isZero();
+        assertThat(fixture.machine.timers(MemberTimer.Session.class)).isZero();
     }
 
     @Test

@@ -2,24 +2,31 @@ package io.tidemark.broker.group.consumer;
 
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.coordinator.config.GroupConfigs;
-import io.tidemark.broker.group.member.SessionDeadlines;
+import io.tidemark.broker.group.classic.ClassicGroups;
+import io.tidemark.broker.group.session.MemberSessions;
+import io.tidemark.broker.group.session.MemberSessions.Revoking;
 import io.tidemark.broker.group.state.ConsumerMember;
+import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
+import io.tidemark.broker.group.state.MemberAssignment;
+import io.tidemark.broker.group.state.MemberAssignment.Phase;
 import io.tidemark.broker.group.state.StoredConsumerGroup;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The sessions of members: one that sends no heartbeat for its session timeout is removed. */
-final class MemberSessions {
+/** The sessions of members, and what is known of groups that have some. */
+final class ConsumerSessions extends MemberSessions<StoredConsumerGroup> {
     private final GroupConfigs configs;
-    private final SessionDeadlines deadlines = new SessionDeadlines(ConsumerTimer.Session::new);
+    private final ClassicGroups classic;
     private final Map<String, LiveGroup> groups = new HashMap<>();
 
-    MemberSessions(GroupConfigs configs) {
+    ConsumerSessions(GroupConfigs configs, ClassicGroups classic) {
+        super(GroupKind.CONSUMER, GroupsState::consumerGroup, StoredConsumerGroup::members);
         this.configs = configs;
+        this.classic = classic;
     }
 
     /** The group with its sessions; null if it has none. */
@@ -28,26 +35,35 @@ final class MemberSessions {
         return groups.get(groupId);
     }
 
-    /** The number of members with sessions. */
-    int count(String groupId) {
-        return deadlines.count(groupId);
-    }
-
     /** Renews a member's session. */
     LiveGroup renew(String groupId, String memberId, ConsumerMember member,
             CoordinatorStep<GroupsState, GroupRecord> step) {
-        deadlines.renew(groupId, memberId, member.classic() == null ? configs.sessionTimeoutMs(groupId)
+        extend(groupId, memberId, member.classic() == null ? configs.sessionTimeoutMs(groupId)
                 : member.classic().sessionTimeoutMs(), step);
         return groups.computeIfAbsent(groupId, _ -> new LiveGroup());
     }
 
-    void end(String groupId, String memberId, CoordinatorStep<GroupsState, GroupRecord> step) {
+    @Override
+    protected void resume(String groupId, StoredConsumerGroup group, String memberId,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        renew(groupId, memberId, Objects.requireNonNull(group.members().get(memberId)), step);
+    }
+
+    @Override
+    protected @Nullable Revoking revoking(StoredConsumerGroup group, String memberId) {
+        MemberAssignment assigned = group.assignment(memberId);
+        return assigned.phase() != Phase.REVOKING ? null : new Revoking(assigned.epoch(),
+                Objects.requireNonNull(group.members().get(memberId)).rebalanceTimeoutMs());
+    }
+
+    @Override
+    public void end(String groupId, String memberId, CoordinatorStep<?, ?> step) {
         LiveGroup group = groups.get(groupId);
         if (group == null)
             return;
         group.forget(memberId);
-        deadlines.end(groupId, memberId, step);
-        if (deadlines.count(groupId) == 0)
+        super.end(groupId, memberId, step);
+        if (count(groupId) == 0)
             groups.remove(groupId);
     }
 
@@ -64,19 +80,14 @@ final class MemberSessions {
             step.cancelTimer(new ConsumerTimer.Rejoin(groupId, memberId));
     }
 
-    /** Gives sessions to all members of a group that have none, after a change of the group has failed. */
-    void restore(String groupId, StoredConsumerGroup group, CoordinatorStep<GroupsState, GroupRecord> step) {
+    /** Also forgets what was computed, and a classic group that this one was to become. */
+    @Override
+    protected void restore(String groupId, StoredConsumerGroup group,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        classic.release(groupId, step);
         LiveGroup live = groups.get(groupId);
         if (live != null)
             live.forget();
-        group.members().forEach((memberId, member) -> {
-            if (!deadlines.has(groupId, memberId))
-                renew(groupId, memberId, member, step);
-        });
-    }
-
-    /** Returns whether a session has expired when its timer runs; otherwise sets the timer again. */
-    boolean hasExpired(ConsumerTimer.Session session, CoordinatorStep<GroupsState, GroupRecord> step) {
-        return deadlines.hasExpired(session.groupId(), session.memberId(), step);
+        super.restore(groupId, group, step);
     }
 }

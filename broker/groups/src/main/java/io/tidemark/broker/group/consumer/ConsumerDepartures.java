@@ -1,16 +1,13 @@
 package io.tidemark.broker.group.consumer;
 
-import io.tidemark.broker.coordinator.AppendCallback;
 import io.tidemark.broker.coordinator.AppendErrors;
 import io.tidemark.broker.coordinator.CoordinatorStep;
-import io.tidemark.broker.group.classic.RebalanceReason;
 import io.tidemark.broker.group.consumer.ConsumerTimer.Rejoin;
-import io.tidemark.broker.group.consumer.ConsumerTimer.Revocation;
 import io.tidemark.broker.group.consumer.ConsumerTimer.Search;
-import io.tidemark.broker.group.consumer.ConsumerTimer.Session;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.member.SenderIdentity;
 import io.tidemark.broker.group.member.SenderIdentity.Claim;
+import io.tidemark.broker.group.session.Departures;
 import io.tidemark.broker.group.state.AssignedPartitions;
 import io.tidemark.broker.group.state.ConsumerGroupRecord.AssignmentChanged;
 import io.tidemark.broker.group.state.GroupRecord;
@@ -31,29 +28,23 @@ import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
 import org.apache.kafka.common.message.LeaveGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
 import org.apache.kafka.common.protocol.Errors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Handles members that leave, fall silent, or do not give up partitions in time. */
-final class Departures {
-    /** The pause before a failed append is repeated. */
-    private static final int RETRY_MS = 5_000;
+final class ConsumerDepartures extends Departures<StoredConsumerGroup> {
     private static final short FIRST_WITH_SEVERAL_MEMBERS = 3;
-    private static final Logger LOG = LoggerFactory.getLogger(Departures.class);
 
-    private final MemberSessions sessions;
+    private final ConsumerSessions sessions;
     private final GroupRebalance rebalance;
     private final ExpressionSearches searches;
     private final GroupConversions conversions;
-    private final GroupWriter writer;
 
-    Departures(MemberSessions sessions, GroupRebalance rebalance, ExpressionSearches searches,
-            GroupConversions conversions, GroupWriter writer) {
+    ConsumerDepartures(ConsumerSessions sessions, GroupRebalance rebalance, ExpressionSearches searches,
+            GroupConversions conversions) {
+        super(sessions);
         this.sessions = sessions;
         this.rebalance = rebalance;
         this.searches = searches;
         this.conversions = conversions;
-        this.writer = writer;
     }
 
     void leave(ConsumerHeartbeat heartbeat, CoordinatorStep<GroupsState, GroupRecord> step) {
@@ -72,7 +63,7 @@ final class Departures {
             remove(change, Set.of(body.memberId()), step);
         ConsumerGroupHeartbeatResponseData response = new ConsumerGroupHeartbeatResponseData()
                 .setMemberId(body.memberId()).setMemberEpoch(body.memberEpoch());
-        writer.append(change, step, heartbeat.respondingWith(response));
+        sessions.append(change, step, heartbeat.respondingWith(response));
     }
 
     /** Keeps the partitions of a static member that will return within its session, but for those that it had to give up. */
@@ -129,28 +120,9 @@ final class Departures {
     private void leave(GroupChange change, Set<String> memberIds, LeaveGroupResponseData response,
             Consumer<LeaveGroupResponseData> reply, CoordinatorStep<GroupsState, GroupRecord> step) {
         remove(change, memberIds, step);
-        writer.append(change, step, (error, _) -> reply.accept(error == Errors.NONE ? response
+        sessions.append(change, step, (error, _) -> reply.accept(error == Errors.NONE ? response
                 : new LeaveGroupResponseData().setErrorCode(
                         AppendErrors.toClient(error, Errors.UNKNOWN_SERVER_ERROR).code())));
-    }
-
-    /** Removes a member whose session has expired. */
-    void onSession(Session timer, CoordinatorStep<GroupsState, GroupRecord> step) {
-        if (sessions.hasExpired(timer, step))
-            expel(timer.groupId(), timer.memberId(), "a member's session timed out", step, (_, _) -> {});
-    }
-
-    /** Removes a member that still has partitions after the time that it has itself allowed for that. */
-    void onRevocation(Revocation timer, CoordinatorStep<GroupsState, GroupRecord> step) {
-        StoredConsumerGroup group = step.newest().consumerGroup(timer.groupId());
-        MemberAssignment assignment = group == null ? MemberAssignment.NONE
-                : group.assignment(timer.memberId());
-        if (assignment.phase() == Phase.REVOKING && assignment.epoch() == timer.epoch())
-            expel(timer.groupId(), timer.memberId(), "a member did not revoke its partitions in time", step,
-                    (error, later) -> {
-                        if (error != Errors.NONE)
-                            later.setTimer(timer, RETRY_MS);
-                    });
     }
 
     /** Removes a member with the classic protocol that has not joined again, or not synced, in time. */
@@ -161,16 +133,11 @@ final class Departures {
                     (_, _) -> {});
     }
 
-    private void expel(String groupId, String memberId, String why,
-            CoordinatorStep<GroupsState, GroupRecord> step, AppendCallback<GroupsState, GroupRecord> then) {
-        StoredConsumerGroup group = step.newest().consumerGroup(groupId);
-        if (group == null || !group.members().containsKey(memberId)) {
-            sessions.end(groupId, memberId, step);
-            return;
-        }
-        LOG.info("Group {}: {}", new RebalanceReason(groupId), new RebalanceReason(why, memberId, null));
+    @Override
+    protected GroupChange removal(String groupId, StoredConsumerGroup group, String memberId,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
         GroupChange change = new GroupChange(groupId, group);
         remove(change, Set.of(memberId), step);
-        writer.append(change, step, then);
+        return change;
     }
 }

@@ -1,0 +1,138 @@
+package io.tidemark.broker.group.session;
+
+import io.tidemark.broker.coordinator.AppendCallback;
+import io.tidemark.broker.coordinator.CoordinatorStep;
+import io.tidemark.broker.group.session.MemberTimer.Revocation;
+import io.tidemark.broker.group.session.MemberTimer.Session;
+import io.tidemark.broker.group.state.GroupKind;
+import io.tidemark.broker.group.state.GroupRecord;
+import io.tidemark.broker.group.state.GroupsState;
+import io.tidemark.broker.group.state.PreparedChange;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sessions of the members of one kind of group. A heartbeat only notes the time, which is cheap; the timer finds the
+ * member alive, and is then set again.
+ *
+ * @param <G> a group as it is stored
+ */
+public abstract class MemberSessions<G> {
+    /** A member has to give up a part of its assignment of an epoch, within the time that it has itself allowed. */
+    public record Revoking(int epoch, int timeoutMs) {}
+
+    private final GroupKind kind;
+    private final BiFunction<GroupsState, String, @Nullable G> stored;
+    private final Function<G, Map<String, ?>> members;
+    private final Map<String, Map<String, Long>> untilMs = new HashMap<>();
+
+    /** @param stored finds a group of this kind by its id */
+    protected MemberSessions(GroupKind kind, BiFunction<GroupsState, String, @Nullable G> stored,
+            Function<G, Map<String, ?>> members) {
+        this.kind = kind;
+        this.stored = stored;
+        this.members = members;
+    }
+
+    /** Begins the session of a stored member. */
+    protected abstract void resume(String groupId, G group, String memberId,
+            CoordinatorStep<GroupsState, GroupRecord> step);
+
+    /** Returns what a member has to give up; null if nothing. */
+    protected @Nullable Revoking revoking(G group, String memberId) {
+        return null;
+    }
+
+    /** Begins the sessions of all members, when a coordinator starts. */
+    public final void begin(CoordinatorStep<GroupsState, GroupRecord> step) {
+        for (String groupId : step.newest().groupIds()) {
+            G group = stored.apply(step.newest(), groupId);
+            if (group == null)
+                continue;
+            for (String memberId : members.apply(group).keySet()) {
+                resume(groupId, group, memberId, step);
+                Revoking revoking = revoking(group, memberId);
+                if (revoking != null)
+                    awaitRevocation(groupId, memberId, revoking, step);
+            }
+        }
+    }
+
+    /** Returns the number of members of a group that have sessions. */
+    public final int count(String groupId) {
+        return untilMs.getOrDefault(groupId, Map.of()).size();
+    }
+
+    protected final void extend(String groupId, String memberId, int timeoutMs, CoordinatorStep<?, ?> step) {
+        Long before = untilMs.computeIfAbsent(groupId, _ -> new HashMap<>()).put(memberId,
+                step.nowMs() + timeoutMs);
+        if (before == null)
+            step.setTimer(new Session(kind, groupId, memberId), timeoutMs);
+    }
+
+    /** Ends a member's session, if it has one. */
+    public void end(String groupId, String memberId, CoordinatorStep<?, ?> step) {
+        Map<String, Long> group = untilMs.get(groupId);
+        if (group == null || group.remove(memberId) == null)
+            return;
+        step.cancelTimer(new Session(kind, groupId, memberId));
+        if (group.isEmpty())
+            untilMs.remove(groupId);
+    }
+
+    /** Starts the time in which a member has to give up a part of its assignment. */
+    public final void awaitRevocation(String groupId, String memberId, Revoking revoking,
+            CoordinatorStep<?, ?> step) {
+        step.setTimer(new Revocation(kind, groupId, memberId, revoking.epoch()), revoking.timeoutMs());
+    }
+
+    /**
+     * Appends a change of a group, and restores the sessions if that fails.
+     *
+     * @param then called with the result
+     */
+    public final void append(PreparedChange<G, ?> change, CoordinatorStep<GroupsState, GroupRecord> step,
+            AppendCallback<GroupsState, GroupRecord> then) {
+        String groupId = change.groupId();
+        step.appendInParts(change.records(), (error, later) -> {
+            G group = stored.apply(later.newest(), groupId);
+            if (error != Errors.NONE && group != null)
+                restore(groupId, group, later);
+            then.onCompletion(error, later);
+        });
+    }
+
+    /** After a failed change, members that were to be removed may still be in the group, and get sessions again. */
+    protected void restore(String groupId, G group, CoordinatorStep<GroupsState, GroupRecord> step) {
+        for (String memberId : members.apply(group).keySet()) {
+            if (!untilMs.getOrDefault(groupId, Map.of()).containsKey(memberId))
+                resume(groupId, group, memberId, step);
+        }
+    }
+
+    final GroupKind kind() {
+        return kind;
+    }
+
+    /** Returns the newest state of a group; null unless it has this member. */
+    final @Nullable G groupWith(String groupId, String memberId,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        G group = stored.apply(step.newest(), groupId);
+        return group != null && members.apply(group).containsKey(memberId) ? group : null;
+    }
+
+    /** Returns whether a session has expired when its timer runs; otherwise sets the timer again. */
+    final boolean hasExpired(Session timer, CoordinatorStep<?, ?> step) {
+        Long deadlineMs = untilMs.getOrDefault(timer.groupId(), Map.of()).get(timer.memberId());
+        if (deadlineMs == null)
+            return false;
+        if (deadlineMs <= step.nowMs())
+            return true;
+        step.setTimer(timer, deadlineMs - step.nowMs());
+        return false;
+    }
+}

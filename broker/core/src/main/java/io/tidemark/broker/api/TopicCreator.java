@@ -4,6 +4,7 @@ import io.tidemark.common.port.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -72,7 +73,7 @@ public final class TopicCreator {
             Map<String, String> configs) {
         CreatableTopic topic = new CreatableTopic().setName(name).setNumPartitions(partitions)
                 .setReplicationFactor(replicas);
-        configs.forEach(
+        new TreeMap<>(configs).forEach(
                 (key, value) -> topic.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
         return topic;
     }

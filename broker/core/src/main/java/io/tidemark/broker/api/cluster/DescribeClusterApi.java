@@ -5,7 +5,6 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.AuthorizedOperations;
-import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.metadata.image.BrokerImage;
@@ -51,22 +50,19 @@ public final class DescribeClusterApi
     */
     @Override
     public AccessRule<DescribeClusterRequestData, DescribeClusterResponseData> accessRule() {
-        return this::admit;
-    }
-
-    private AccessDecision<DescribeClusterRequestData, DescribeClusterResponseData> admit(
-            ApiRequest<DescribeClusterRequestData> request, ClientAccess access) {
-        if (!request.body().includeClusterAuthorizedOperations())
-            return new AccessDecision.Granted<>();
-        int permitted = access.quietly().mayOnCluster(AclOperation.DESCRIBE)
-                ? access.permitted(AuthorizedOperations.ON_CLUSTER, ResourceType.CLUSTER,
-                        Resource.CLUSTER_NAME)
-                : 0;
-        return permitted == AuthorizedOperations.ON_CLUSTER ? new AccessDecision.Granted<>()
-                : new AccessDecision.Restricted<>(request.body(),
-                        response -> response.errorCode() == Errors.NONE.code()
-                                ? response.setClusterAuthorizedOperations(permitted)
-                                : response);
+        return (request, access) -> {
+            if (!request.body().includeClusterAuthorizedOperations())
+                return new AccessDecision.Granted<>();
+            int permitted = access.quietly().mayOnCluster(AclOperation.DESCRIBE)
+                    ? access.permitted(AuthorizedOperations.ON_CLUSTER, ResourceType.CLUSTER,
+                            Resource.CLUSTER_NAME)
+                    : 0;
+            return permitted == AuthorizedOperations.ON_CLUSTER ? new AccessDecision.Granted<>()
+                    : new AccessDecision.Restricted<>(request.body(),
+                            response -> response.errorCode() == Errors.NONE.code()
+                                    ? response.setClusterAuthorizedOperations(permitted)
+                                    : response);
+        };
     }
 
     @Override

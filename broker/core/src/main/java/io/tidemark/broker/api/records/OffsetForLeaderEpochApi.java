@@ -7,7 +7,6 @@ import io.tidemark.broker.api.AccessDecision;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
-import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.ReplicaHost;
@@ -55,18 +54,14 @@ public final class OffsetForLeaderEpochApi
     /** Needs Describe on the topics, or ClusterAction, which brokers have. */
     @Override
     public AccessRule<OffsetForLeaderEpochRequestData, OffsetForLeaderEpochResponseData> accessRule() {
-        return this::admit;
+        return (request, access) -> access.quietly().mayOnCluster(AclOperation.CLUSTER_ACTION)
+                ? new AccessDecision.Granted<>()
+                : ofConsumers.admit(request, access);
     }
 
     @Override
     public boolean isInterBroker(ApiRequest<OffsetForLeaderEpochRequestData> request) {
         return request.body().replicaId() >= 0;
-    }
-
-    private AccessDecision<OffsetForLeaderEpochRequestData, OffsetForLeaderEpochResponseData> admit(
-            ApiRequest<OffsetForLeaderEpochRequestData> request, ClientAccess access) {
-        return access.quietly().mayOnCluster(AclOperation.CLUSTER_ACTION) ? new AccessDecision.Granted<>()
-                : ofConsumers.admit(request, access);
     }
 
     private static OffsetForLeaderTopicResult refused(OffsetForLeaderTopic topic, Errors error) {

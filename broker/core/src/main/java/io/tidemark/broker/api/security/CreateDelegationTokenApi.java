@@ -6,7 +6,6 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.AuditRule;
-import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.CompletingResponder;
 import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.broker.net.Responder;
@@ -47,32 +46,29 @@ public final class CreateDelegationTokenApi
     /** A token of another owner needs CreateTokens on that user. */
     @Override
     public AccessRule<CreateDelegationTokenRequestData, CreateDelegationTokenResponseData> accessRule() {
-        return this::admit;
+        return (request, access) -> {
+            CreateDelegationTokenRequestData body = request.body();
+            if (body.ownerPrincipalName() == null || body.ownerPrincipalName().isEmpty())
+                return new AccessDecision.Granted<>();
+            KafkaPrincipal owner = new KafkaPrincipal(String.valueOf(body.ownerPrincipalType()),
+                    body.ownerPrincipalName());
+            if (owner.equals(access.principal())
+                    || access.may(AclOperation.CREATE_TOKENS, ResourceType.USER, owner.toString()))
+                return new AccessDecision.Granted<>();
+            return new AccessDecision.Refused<>(new CreateDelegationTokenResponseData()
+                    .setErrorCode(Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED.code())
+                    .setIssueTimestampMs(-1).setExpiryTimestampMs(-1)
+                    .setMaxTimestampMs(-1)
+                    .setPrincipalType(owner.getPrincipalType()).setPrincipalName(owner.getName())
+                    // Only versions with these fields can name another owner.
+                    .setTokenRequesterPrincipalType(access.principal().getPrincipalType())
+                    .setTokenRequesterPrincipalName(access.principal().getName()));
+        };
     }
 
     @Override
     public Optional<AuditRule<CreateDelegationTokenRequestData>> auditRule() {
         return Optional.of(new ForwardedChange<>());
-    }
-
-    private AccessDecision<CreateDelegationTokenRequestData, CreateDelegationTokenResponseData> admit(
-            ApiRequest<CreateDelegationTokenRequestData> request, ClientAccess access) {
-        CreateDelegationTokenRequestData body = request.body();
-        if (body.ownerPrincipalName() == null || body.ownerPrincipalName().isEmpty())
-            return new AccessDecision.Granted<>();
-        KafkaPrincipal owner = new KafkaPrincipal(String.valueOf(body.ownerPrincipalType()),
-                body.ownerPrincipalName());
-        if (owner.equals(access.principal())
-                || access.may(AclOperation.CREATE_TOKENS, ResourceType.USER, owner.toString()))
-            return new AccessDecision.Granted<>();
-        return new AccessDecision.Refused<>(new CreateDelegationTokenResponseData()
-                .setErrorCode(Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED.code())
-                .setIssueTimestampMs(-1).setExpiryTimestampMs(-1)
-                .setMaxTimestampMs(-1)
-                .setPrincipalType(owner.getPrincipalType()).setPrincipalName(owner.getName())
-                // Only versions with these fields can name another owner.
-                .setTokenRequesterPrincipalType(access.principal().getPrincipalType())
-                .setTokenRequesterPrincipalName(access.principal().getName()));
     }
 
     @Override

@@ -50,13 +50,9 @@ public final class DescribeDelegationTokenApi
     /** Leaves out the tokens that the client neither owns nor may renew, unless it may describe them. */
     @Override
     public AccessRule<DescribeDelegationTokenRequestData, DescribeDelegationTokenResponseData> accessRule() {
-        return this::admit;
-    }
-
-    private AccessDecision<DescribeDelegationTokenRequestData, DescribeDelegationTokenResponseData> admit(
-            ApiRequest<DescribeDelegationTokenRequestData> request, ClientAccess access) {
-        return new AccessDecision.Restricted<>(request.body(), response -> response.setTokens(
-                response.tokens().stream().filter(token -> maySee(token, access)).toList()));
+        return (request, access) -> new AccessDecision.Restricted<>(request.body(),
+                response -> response.setTokens(
+                        response.tokens().stream().filter(token -> maySee(token, access)).toList()));
     }
 
     private static boolean maySee(DescribedDelegationToken token, ClientAccess access) {

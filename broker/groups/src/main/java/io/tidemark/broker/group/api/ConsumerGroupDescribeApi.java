@@ -55,8 +55,7 @@ public final class ConsumerGroupDescribeApi
                         Stream.of(each.assignment(), each.targetAssignment())
                                 .flatMap(assigned -> assigned.topicPartitions().stream())
                                 .map(ConsumerGroupDescribeResponseData.TopicPartitions::topicName))),
-                (group, error) -> new DescribedGroup().setGroupId(group)
-                        .setErrorCode(error.code()),
+                ConsumerGroupDescribeApi::refusal,
                 DescribedGroup::setErrorMessage,
                 DescribedGroup::setAuthorizedOperations);
     }

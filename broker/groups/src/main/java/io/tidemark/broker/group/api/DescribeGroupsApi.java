@@ -46,17 +46,14 @@ public final class DescribeGroupsApi
     /** Needs Describe on the groups. Tells what else the client may do with them, if it asks (KIP-430). */
     @Override
     public AccessRule<DescribeGroupsRequestData, DescribeGroupsResponseData> accessRule() {
-        return this::admit;
-    }
-
-    private AccessDecision<DescribeGroupsRequestData, DescribeGroupsResponseData> admit(
-            ApiRequest<DescribeGroupsRequestData> request, ClientAccess access) {
-        AccessDecision<DescribeGroupsRequestData, DescribeGroupsResponseData> decision = ofGroups.admit(
-                request,
-                access);
-        return request.body().includeAuthorizedOperations()
-                ? decision.changing(request.body(), response -> withOperations(response, access))
-                : decision;
+        return (request, access) -> {
+            AccessDecision<DescribeGroupsRequestData, DescribeGroupsResponseData> decision = ofGroups.admit(
+                    request,
+                    access);
+            return request.body().includeAuthorizedOperations()
+                    ? decision.changing(request.body(), response -> withOperations(response, access))
+                    : decision;
+        };
     }
 
     private static DescribeGroupsResponseData withOperations(DescribeGroupsResponseData response,

@@ -34,18 +34,16 @@ public final class ListGroupsApi implements ApiHandler<ListGroupsRequestData, Li
     /** Lists the groups that the client may describe; all of them with Describe on the cluster. */
     @Override
     public AccessRule<ListGroupsRequestData, ListGroupsResponseData> accessRule() {
-        return this::admit;
-    }
-
-    private AccessDecision<ListGroupsRequestData, ListGroupsResponseData> admit(
-            ApiRequest<ListGroupsRequestData> request, ClientAccess client) {
-        ClientAccess access = client.quietly();
-        if (access.mayOnCluster(AclOperation.DESCRIBE))
-            return new AccessDecision.Granted<>();
-        return new AccessDecision.Restricted<>(request.body(),
-                response -> response.setGroups(response.groups().stream()
-                        .filter(each -> access.may(AclOperation.DESCRIBE, ResourceType.GROUP, each.groupId()))
-                        .toList()));
+        return (request, client) -> {
+            ClientAccess access = client.quietly();
+            if (access.mayOnCluster(AclOperation.DESCRIBE))
+                return new AccessDecision.Granted<>();
+            return new AccessDecision.Restricted<>(request.body(),
+                    response -> response.setGroups(response.groups().stream()
+                            .filter(each -> access.may(AclOperation.DESCRIBE, ResourceType.GROUP,
+                                    each.groupId()))
+                            .toList()));
+        };
     }
 
     @Override

@@ -51,8 +51,7 @@ final class ShareGroupDescribeApi
                 group -> group.members().stream().flatMap(each -> Stream.concat(
                         each.subscribedTopicNames().stream(), each.assignment().topicPartitions().stream()
                                 .map(ShareGroupDescribeResponseData.TopicPartitions::topicName))),
-                (group, error) -> new DescribedGroup().setGroupId(group)
-                        .setErrorCode(error.code()),
+                ShareGroupDescribeApi::refusal,
                 DescribedGroup::setErrorMessage,
                 DescribedGroup::setAuthorizedOperations);
     }

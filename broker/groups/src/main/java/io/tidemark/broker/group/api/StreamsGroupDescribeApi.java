@@ -62,8 +62,7 @@ public final class StreamsGroupDescribeApi
                                         each.repartitionSourceTopics().stream().map(TopicInfo::name),
                                         each.stateChangelogTopics().stream().map(TopicInfo::name)))
                                 .flatMap(names -> names),
-                (group, error) -> new DescribedGroup().setGroupId(group)
-                        .setErrorCode(error.code()),
+                StreamsGroupDescribeApi::refusal,
                 DescribedGroup::setErrorMessage,
                 DescribedGroup::setAuthorizedOperations);
     }

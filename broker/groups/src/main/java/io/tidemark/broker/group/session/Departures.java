@@ -56,7 +56,8 @@ public abstract class Departures<G> {
         if (revoking == null || revoking.epoch() != timer.epoch())
             return;
         String assignment = timer.kind() == GroupKind.STREAMS ? "tasks" : "partitions";
-        expel(timer.groupId(), timer.memberId(), "a member did not revoke its " + assignment + " in time", step,
+        expel(timer.groupId(), timer.memberId(), "a member did not revoke its " + assignment + " in time",
+                step,
                 (error, later) -> {
                     if (error != Errors.NONE)
                         later.setTimer(timer, RETRY_MS);

@@ -3,7 +3,6 @@ package io.tidemark.broker.transaction.api;
 import io.tidemark.broker.access.NamedResourcesRule;
 import io.tidemark.broker.access.NamedResourcesRule.Answered;
 import io.tidemark.broker.access.NamedResourcesRule.Requested;
-import io.tidemark.broker.api.AccessDecision;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
@@ -26,7 +25,7 @@ import org.apache.kafka.common.resource.ResourceType;
 public final class DescribeTransactionsApi
         implements
             ApiHandler<DescribeTransactionsRequestData, DescribeTransactionsResponseData> {
-    private final AccessRule<DescribeTransactionsRequestData, DescribeTransactionsResponseData> ids = new NamedResourcesRule<>(
+    private final AccessRule<DescribeTransactionsRequestData, DescribeTransactionsResponseData> ofIds = new NamedResourcesRule<>(
             AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID,
             new Requested<>(DescribeTransactionsRequestData::transactionalIds, (String id) -> id),
             Answered.list(DescribeTransactionsResponseData::new,
@@ -50,12 +49,7 @@ public final class DescribeTransactionsApi
     */
     @Override
     public AccessRule<DescribeTransactionsRequestData, DescribeTransactionsResponseData> accessRule() {
-        return this::admit;
-    }
-
-    private AccessDecision<DescribeTransactionsRequestData, DescribeTransactionsResponseData> admit(
-            ApiRequest<DescribeTransactionsRequestData> request, ClientAccess access) {
-        return ids.admit(request, access).changing(request.body(),
+        return (request, access) -> ofIds.admit(request, access).changing(request.body(),
                 response -> visible(response, access.quietly()));
     }
 

@@ -49,14 +49,11 @@ public final class InitProducerIdApi
     */
     @Override
     public AccessRule<InitProducerIdRequestData, InitProducerIdResponseData> accessRule() {
-        return this::admit;
-    }
-
-    private AccessDecision<InitProducerIdRequestData, InitProducerIdResponseData> admit(
-            ApiRequest<InitProducerIdRequestData> request, ClientAccess access) {
-        AccessRight missing = missing(request.body(), access);
-        return missing == null ? new AccessDecision.Granted<>()
-                : RequiredRights.refusal(request, access, missing);
+        return (request, access) -> {
+            AccessRight missing = missing(request.body(), access);
+            return missing == null ? new AccessDecision.Granted<>()
+                    : RequiredRights.refusal(request, access, missing);
+        };
     }
 
     private static @Nullable AccessRight missing(InitProducerIdRequestData body, ClientAccess access) {

@@ -44,17 +44,14 @@ public final class ListTransactionsApi
     /** Lists the transactional ids that the client may describe. */
     @Override
     public AccessRule<ListTransactionsRequestData, ListTransactionsResponseData> accessRule() {
-        return this::admit;
-    }
-
-    private AccessDecision<ListTransactionsRequestData, ListTransactionsResponseData> admit(
-            ApiRequest<ListTransactionsRequestData> request, ClientAccess client) {
-        ClientAccess access = client.quietly();
-        return new AccessDecision.Restricted<>(request.body(),
-                response -> response.setTransactionStates(response.transactionStates().stream()
-                        .filter(each -> access.may(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID,
-                                each.transactionalId()))
-                        .toList()));
+        return (request, client) -> {
+            ClientAccess access = client.quietly();
+            return new AccessDecision.Restricted<>(request.body(),
+                    response -> response.setTransactionStates(response.transactionStates().stream()
+                            .filter(each -> access.may(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID,
+                                    each.transactionalId()))
+                            .toList()));
+        };
     }
 
     @Override

@@ -55,7 +55,12 @@ public final class WriteTxnMarkersApi
     /** Needs ClusterAction, which brokers have, or Alter on the cluster, for administrators. */
     @Override
     public AccessRule<WriteTxnMarkersRequestData, WriteTxnMarkersResponseData> accessRule() {
-        return this::admit;
+        return (request, access) -> {
+            AccessRight clusterAction = AccessRight.onCluster(AclOperation.CLUSTER_ACTION);
+            return access.quietly().mayOnCluster(AclOperation.ALTER) || access.has(clusterAction)
+                    ? new AccessDecision.Granted<>()
+                    : RequiredRights.refusal(request, access, clusterAction);
+        };
     }
 
     @Override
@@ -66,14 +71,6 @@ public final class WriteTxnMarkersApi
     @Override
     public boolean isInterBroker(ApiRequest<WriteTxnMarkersRequestData> request) {
         return true;
-    }
-
-    private AccessDecision<WriteTxnMarkersRequestData, WriteTxnMarkersResponseData> admit(
-            ApiRequest<WriteTxnMarkersRequestData> request, ClientAccess access) {
-        AccessRight clusterAction = AccessRight.onCluster(AclOperation.CLUSTER_ACTION);
-        return access.quietly().mayOnCluster(AclOperation.ALTER) || access.has(clusterAction)
-                ? new AccessDecision.Granted<>()
-                : RequiredRights.refusal(request, access, clusterAction);
     }
 
     @Override

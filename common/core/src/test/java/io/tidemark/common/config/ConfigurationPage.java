@@ -105,7 +105,7 @@ final class ConfigurationPage {
     }
 
     private void ownKeys() {
-        page.append("\n## Keys that Kafka 4.3 has not, or not among its broker's own\n\n");
+        page.append("\n## Keys that Kafka's broker does not define\n\n");
         everyKey().filter(ConfigKey::isOwn)
                 .forEach(key -> page.append("- ").append(code(key.name())).append('\n'));
     }

@@ -26,7 +26,7 @@ class ConfigurationPageTest {
     void everyChangedDefaultStandsInTheTableWithKafkasAndTheReason() {
         String page = ConfigurationPage.render();
         String table = page.substring(page.indexOf("## Defaults that differ"),
-                page.indexOf("## Keys that Kafka 4.3"));
+                page.indexOf("## Keys that Kafka's broker"));
         assertThat(table).contains("| `broker.session.timeout.ms` | 9000 | 1500",
                 "| `log.dir` | /tmp/kafka-logs |",
                 "| `min.insync.replicas` | 1 | half of the topic's replicas, rounded up |",

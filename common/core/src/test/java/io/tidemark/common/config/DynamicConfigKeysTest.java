@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DynamicConfigKeysTest {
     private final NodeConfig defaults = NodeConfigs.of();
 
-    /** The expected values are those of Kafka 4.3.1's GroupConfig and ClientMetricsConfigs, but for two defaults, and KIP-1191's. */
+    /** The expected values are those of Kafka's GroupConfig and ClientMetricsConfigs, but for two defaults, and KIP-1395's. */
     @Test
     void groupsAndSubscriptionsHaveKafkasKeysAndDefaults() {
         Map<String, String> ours = new HashMap<>();

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the definitions with those of Kafka 4.3.1. */
+/** Compares the definitions with those of Kafka 4.4.0. */
 class KafkaDefaultsTest {
     /** The keys whose defaults differ on purpose; a new one must be added here and on the reference page. */
     private static final List<String> DEVIATIONS = List.of("broker.heartbeat.interval.ms", "broker.id",
@@ -40,17 +40,11 @@ class KafkaDefaultsTest {
             "share.coordinator.state.topic.replication.factor", "transaction.state.log.min.isr",
             "socket.listen.backlog.size", "transaction.state.log.replication.factor");
 
-    /** The keys since Kafka 4.4. */
-    private static final List<String> SINCE_4_4 = List.of("group.share.max.release.backoff.ms",
-            "errors.deadletterqueue.auto.create.topics.enable",
-            "errors.deadletterqueue.group.enable", "errors.deadletterqueue.topic.name.prefix",
-            "group.streams.acceptable.recovery.lag", "group.streams.assignor.offload.enable",
-            "group.streams.assignors", "group.streams.max.warmup.replicas",
-            "group.streams.min.task.offset.interval.ms", "group.streams.num.warmup.replicas",
-            "group.streams.rack.aware.assignment.tags", "group.streams.task.offset.interval.ms",
-            "group.streams.topology.description.plugin.class", "max.decompressed.message.bytes",
-            "remote.copy.lag.bytes", "remote.copy.lag.ms",
-            "sasl.oauthbearer.allow.unverified.audience", "sasl.oauthbearer.allow.unverified.issuer");
+    /** The keys of later versions of Kafka. */
+    private static final List<String> LATER = List.of("group.share.max.release.backoff.ms");
+
+    /** A key that released versions accept, and so may have stored, with values above Kafka's maximum. */
+    private static final String WITHOUT_MAXIMUM = "max.decompressed.message.bytes";
 
     /** The keys that are dynamic in Kafka, but are read only at the start here. */
     private static final List<String> READ_AT_THE_START = List.of("config.providers", "listeners",
@@ -86,8 +80,7 @@ class KafkaDefaultsTest {
     @Test
     void everyKeyHasKafkasTypeAndScope() {
         nodeKeys().filter(key -> !key.isOwn()).forEach(key -> assertLike(key, ofBrokers));
-        TopicKeys.TABLE.keys().stream().filter(key -> !SINCE_4_4.contains(key.name()))
-                .forEach(key -> assertLike(key, ofTopics));
+        TopicKeys.TABLE.keys().forEach(key -> assertLike(key, ofTopics));
     }
 
     private static void assertLike(ConfigKey<?> key, Map<String, KafkaKey> kafkaKeys) {
@@ -100,8 +93,7 @@ class KafkaDefaultsTest {
     @Test
     void everyKeyHasKafkasBoundsWhereKafkaHasAny() {
         nodeKeys().filter(key -> !key.isOwn()).forEach(key -> assertBounds(key, ofBrokers));
-        TopicKeys.TABLE.keys().stream().filter(key -> !SINCE_4_4.contains(key.name()))
-                .forEach(key -> assertBounds(key, ofTopics));
+        TopicKeys.TABLE.keys().forEach(key -> assertBounds(key, ofTopics));
     }
 
     private static void assertBounds(ConfigKey<?> key, Map<String, KafkaKey> kafkaKeys) {
@@ -114,7 +106,8 @@ class KafkaDefaultsTest {
                 .contains(ours.max())
                         ? ""
                         : Long.toString(ours.max());
-        assertThat(ours.min() + ".." + max).as("bounds of %s", key).isEqualTo(range);
+        assertThat(ours.min() + ".." + max).as("bounds of %s", key)
+                .isEqualTo(key.name().equals(WITHOUT_MAXIMUM) ? "1.." : range);
     }
 
     @Test
@@ -124,8 +117,8 @@ class KafkaDefaultsTest {
                 .forEach(key -> different.add(key.name()));
         assertThat(different).as("defaults that are not Kafka's").isSubsetOf(DEVIATIONS);
         TopicConfig plain = new TopicDefaults(defaults, Map.of(), Map.of()).forTopic(Map.of());
-        assertThat(TopicKeys.TABLE.keys().stream().filter(key -> !SINCE_4_4.contains(key.name()))
-                .filter(key -> differs(key, ofTopics, plain.get(key))).map(ConfigKey::name))
+        assertThat(TopicKeys.TABLE.keys().stream().filter(key -> differs(key, ofTopics, plain.get(key)))
+                .map(ConfigKey::name))
                 .containsExactly("min.insync.replicas");
     }
 
@@ -167,9 +160,7 @@ class KafkaDefaultsTest {
         assertThat(nodeKeys().filter(ConfigKey::isOwn).map(ConfigKey::name))
                 .containsExactlyInAnyOrderElementsOf(OWN);
         assertThat(OWN).noneMatch(ofBrokers::containsKey);
-        assertThat(TopicKeys.TABLE.keys()).extracting(ConfigKey::name)
-                .hasSize(ofTopics.size() + (int) SINCE_4_4.stream()
-                        .filter(name -> DynamicConfigKeys.TOPIC.find(name).isPresent()).count());
+        assertThat(TopicKeys.TABLE.keys()).extracting(ConfigKey::name).hasSize(ofTopics.size());
     }
 
     @Test
@@ -200,7 +191,7 @@ class KafkaDefaultsTest {
 
     private static Stream<ConfigKey<?>> nodeKeys() {
         return NodeKeys.tables().stream().flatMap(table -> table.keys().stream())
-                .filter(key -> !SINCE_4_4.contains(key.name()));
+                .filter(key -> !LATER.contains(key.name()));
     }
 
     private static Map<String, KafkaKey> kafkaKeys(String kind) {
@@ -211,7 +202,7 @@ class KafkaDefaultsTest {
 
     private static Stream<String[]> lines(String kind) {
         try (InputStream in = Objects
-                .requireNonNull(KafkaDefaultsTest.class.getResourceAsStream("kafka-4.3.1-keys.tsv"))) {
+                .requireNonNull(KafkaDefaultsTest.class.getResourceAsStream("kafka-keys.tsv"))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines()
                     .map(line -> line.split("\t", -1)).filter(fields -> fields[0].equals(kind)).toList()
                     .stream();

@@ -130,6 +130,9 @@ public final class LogKeys {
     public static final ConfigKey<Integer> MESSAGE_MAX_BYTES = TABLE.bytes("message.max.bytes", 1_048_588)
             .atLeast(0).dynamic().served()
             .doc("The maximum size of a record batch, after compression if it is compressed.");
+    public static final ConfigKey<Integer> MAX_DECOMPRESSED_MESSAGE_BYTES = TABLE
+            .bytes("max.decompressed.message.bytes", 2_147_483_639)
+            .atLeast(1).dynamic().served().doc("The maximum size of one record after decompression.");
     public static final ConfigKey<Integer> PRODUCER_ID_EXPIRATION_MS = TABLE
             .ms("producer.id.expiration.ms", 86_400_000)
             .atLeast(1).dynamic().served()

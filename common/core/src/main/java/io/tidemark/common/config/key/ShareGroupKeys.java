@@ -133,7 +133,7 @@ public final class ShareGroupKeys {
             .noEffect().doc("The task assignors of streams groups.");
     public static final ConfigKey<Boolean> GROUP_STREAMS_ASSIGNOR_OFFLOAD_ENABLE = TABLE
             .flag("group.streams.assignor.offload.enable", true)
-            .noEffect().hidden().doc("Whether the assignment is computed on a separate thread.");
+            .dynamic().noEffect().hidden().doc("Whether the assignment is computed on a separate thread.");
     public static final ConfigKey<Integer> GROUP_STREAMS_TASK_OFFSET_INTERVAL_MS = TABLE
             .ms("group.streams.task.offset.interval.ms", 60_000)
             .atLeast(1).served().hidden().doc("How often members report the offsets of their tasks.");

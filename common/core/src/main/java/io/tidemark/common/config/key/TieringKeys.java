@@ -115,6 +115,14 @@ public final class TieringKeys {
             .served()
             .doc("How much of a partition that is in remote storage also stays on disk; -2 means as much "
                     + "as `log.retention.bytes` says.");
+    public static final ConfigKey<Long> LOG_REMOTE_COPY_LAG_MS = TABLE.ms("log.remote.copy.lag.ms", 0L)
+            .atLeast(-1).dynamic().served()
+            .doc("The age at which a closed segment is uploaded; -1 means the local retention time.");
+    public static final ConfigKey<Long> LOG_REMOTE_COPY_LAG_BYTES = TABLE
+            .bytes("log.remote.copy.lag.bytes", -1L)
+            .atLeast(-1).dynamic().served()
+            .doc("A closed segment is uploaded at the latest when this many newer bytes are on disk; -1 means "
+                    + "the local retention size.");
     public static final ConfigKey<Boolean> FOLLOWER_FETCH_LAST_TIERED_OFFSET_ENABLE = TABLE
             .flag("follower.fetch.last.tiered.offset.enable", false)
             .dynamic().doc("Whether a new follower begins with what is not in remote storage yet.");

@@ -82,8 +82,9 @@ public final class TopicKeys {
             .atLeast(1).from(CompactionKeys.LOG_CLEANER_MAX_COMPACTION_LAG_MS).served()
             .doc("The maximum time for which a record stays uncompacted.");
     public static final ConfigKey<Integer> MAX_DECOMPRESSED_MESSAGE_BYTES = TABLE
-            .bytes("max.decompressed.message.bytes", Integer.MAX_VALUE)
-            .atLeast(1).served().doc("The maximum size of one record after decompression (Kafka 4.4).");
+            .key("max.decompressed.message.bytes", ValueType.integers(Unit.BYTES))
+            .atLeast(1).from(LogKeys.MAX_DECOMPRESSED_MESSAGE_BYTES).served()
+            .doc("The maximum size of one record after decompression.");
     public static final ConfigKey<Integer> MAX_MESSAGE_BYTES = TABLE
             .key("max.message.bytes", ValueType.integers(Unit.BYTES))
             .atLeast(0).from(LogKeys.MESSAGE_MAX_BYTES).served()
@@ -119,13 +120,15 @@ public final class TopicKeys {
     public static final ConfigKey<Boolean> PREALLOCATE = TABLE.key("preallocate", ValueType.FLAG)
             .from(LogKeys.LOG_PREALLOCATE)
             .doc("Whether the file of a new segment is preallocated.");
-    public static final ConfigKey<Long> REMOTE_COPY_LAG_BYTES = TABLE.bytes("remote.copy.lag.bytes", 0L)
-            .atLeast(-1).served()
-            .doc("A closed segment is uploaded once this many newer bytes are on disk; -1 means as many"
-                    + " as stay on disk (Kafka 4.4).");
-    public static final ConfigKey<Long> REMOTE_COPY_LAG_MS = TABLE.ms("remote.copy.lag.ms", 0L).atLeast(-1)
-            .served()
-            .doc("A closed segment is uploaded at this age; -1 means the local retention time (Kafka 4.4).");
+    public static final ConfigKey<Long> REMOTE_COPY_LAG_BYTES = TABLE
+            .key("remote.copy.lag.bytes", ValueType.longs(Unit.BYTES))
+            .atLeast(-1).from(TieringKeys.LOG_REMOTE_COPY_LAG_BYTES).served()
+            .doc("A closed segment is uploaded at the latest when this many newer bytes are on disk; -1 means "
+                    + "the local retention size.");
+    public static final ConfigKey<Long> REMOTE_COPY_LAG_MS = TABLE
+            .key("remote.copy.lag.ms", ValueType.longs(Unit.MILLISECONDS))
+            .atLeast(-1).from(TieringKeys.LOG_REMOTE_COPY_LAG_MS).served()
+            .doc("The age at which a closed segment is uploaded; -1 means the local retention time.");
     public static final ConfigKey<Boolean> REMOTE_LOG_COPY_DISABLE = TABLE
             .flag("remote.log.copy.disable", false)
             .served()

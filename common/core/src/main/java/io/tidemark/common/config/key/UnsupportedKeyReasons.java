@@ -27,6 +27,7 @@ public final class UnsupportedKeyReasons {
                 controller.performance.always.log.threshold.ms controller.performance.sample.period.ms
                 controller.socket.timeout.ms delete.records.purgatory.purge.interval.requests
                 fetch.purgatory.purge.interval.requests
+                group.consumer.assignor.offload.enable group.share.assignor.offload.enable
                 group.coordinator.append.linger.ms group.coordinator.background.threads
                 group.coordinator.cached.buffer.max.bytes group.coordinator.threads
                 group.share.initialize.retry.interval.ms internal.metadata.delete.delay.millis
@@ -45,8 +46,9 @@ public final class UnsupportedKeyReasons {
                 share.coordinator.threads
                 share.fetch.purgatory.purge.interval.requests unclean.leader.election.interval.ms
                 unstable.api.versions.enable unstable.feature.versions.enable""");
-        put("it names or serves a Java class, and classes cannot be loaded here", """
-                group.share.persister.class.name kafka.metrics.reporters""");
+        put("it names or serves a Java class, and classes cannot be loaded here",
+                """
+                        group.share.dlq.manager.class.name group.share.persister.class.name kafka.metrics.reporters""");
         put("it names a security class, and any but Kafka's default stops the start", """
                 sasl.client.callback.handler.class sasl.oauthbearer.jwt.retriever.class
                 sasl.oauthbearer.jwt.validator.class security.providers ssl.engine.factory.class""");

@@ -1,14 +1,13 @@
 package io.tidemark.testing.system.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,18 +39,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Writes real records through three nodes with each codec and acks, and checks that they are read back byte for byte
- * and that the nodes' log files hold identical batches. By default it uses the sample in the distribution, 5,000
- * records; with {@code -Dcampaign=packages} it uses the descriptions of all Debian packages, from a file beside the
- * project ({@code -Dpackages=FILE} sets another path).
+ * and that the nodes' log files hold identical batches. It uses the sample in the distribution, 5,000 records, which
+ * {@code -Dcampaign=packages} writes twelve times; {@code -Dpackages=FILE} sets another file of that format.
  */
 class PackagesIT {
-    private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "../.."));
     private static final Path DISTRIBUTION = Path.of(System.getProperty("tidemark.home", ""));
-    private static final boolean IS_CAMPAIGN = System.getProperty("campaign", "").equals("packages");
-    private static final Path FILE = IS_CAMPAIGN
-            ? Path.of(System.getProperty("packages",
-                    ROOT.resolve("../shared/data/debian-packages.jsonl.gz").toString()))
-            : DISTRIBUTION.resolve("sample/packages.jsonl.gz");
+    private static final int COPIES = System.getProperty("campaign", "").equals("packages") ? 12 : 1;
+    private static final Path FILE = Path
+            .of(System.getProperty("packages", DISTRIBUTION.resolve("sample/packages.jsonl.gz").toString()));
     private static final int NODES = 3;
     private static final int PARTITIONS = 6;
     /** Long enough that a busy machine causes no retry: without idempotence a retry may duplicate records. */
@@ -65,9 +60,7 @@ class PackagesIT {
 
     @BeforeAll
     static void start() throws Exception {
-        assumeTrue(Files.isRegularFile(FILE),
-                () -> "needs the descriptions of packages in " + FILE.toAbsolutePath().normalize());
-        records.addAll(PackageRecord.read(FILE));
+        Collections.nCopies(COPIES, PackageRecord.read(FILE)).forEach(records::addAll);
         cluster = TidemarkCluster.create(directory.resolve("cluster"), DISTRIBUTION.resolve("bin/tidemark"),
                 NODES, TidemarkCluster.PATIENT);
         cluster.startAll();

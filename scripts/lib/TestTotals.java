@@ -3,26 +3,59 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * Adds up the Surefire reports of all modules below the directory that is its argument: prints each test
- * that was skipped with its reason, each that failed, and as the last line the totals. Exits with 1 when a
- * test failed or none ran.
+ * Adds up the Surefire reports of all modules below the directory that is its first argument: prints each
+ * test that was skipped with its reason, each that failed, and as the last line the totals. Exits with 1 when a
+ * test failed or none ran. A second argument is the list of allowed skips; any other skip then counts as a failure.
  */
 final class TestTotals {
     private static final int MODULE_DEPTH = 2;
 
+    private final Optional<AllowedSkips> allowedSkips;
     private int tests;
     private int failed;
     private int skipped;
-    private String test = "";
+    private String suite = "";
+    private String testClass = "";
+    private String testName = "";
+
+    /** A file with lines of {@code Class | reason} or {@code Class#method | reason}, where {@code *} is any text. */
+    private record AllowedSkips(Path file, List<Pattern> tests) {
+        static AllowedSkips read(Path file) throws IOException {
+            return new AllowedSkips(file, Files.readAllLines(file).stream()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .map(AllowedSkips::parse)
+                    .toList());
+        }
+
+        private static Pattern parse(String line) {
+            String[] parts = line.split("\\|", 2);
+            if (parts.length < 2 || parts[1].isBlank())
+                throw new IllegalArgumentException("Expected 'test | reason', got: " + line);
+            String test = parts[0].contains("#") ? parts[0].strip() : parts[0].strip() + "#*";
+            // The reports add the package before a name, and parameters after it.
+            return Pattern.compile("(.*\\.)?" + Pattern.quote(test).replace("*", "\\E.*\\Q") + "([(\\[].*)?");
+        }
+
+        boolean allows(String testClass, String testName) {
+            return tests.stream().anyMatch(test -> test.matcher(testClass + "#" + testName).matches());
+        }
+    }
+
+    private TestTotals(Optional<AllowedSkips> allowedSkips) {
+        this.allowedSkips = allowedSkips;
+    }
 
     public static void main(String[] args) throws IOException, XMLStreamException {
-        TestTotals totals = new TestTotals();
+        TestTotals totals = new TestTotals(
+                args.length > 1 ? Optional.of(AllowedSkips.read(Path.of(args[1]))) : Optional.empty());
         for (Path report : reports(Path.of(args[0])))
             totals.add(report);
         int passed = totals.tests - totals.failed - totals.skipped;
@@ -63,17 +96,37 @@ final class TestTotals {
     private void take(XMLStreamReader xml) throws XMLStreamException {
         switch (xml.getLocalName()) {
             case "testsuite" -> {
+                suite = xml.getAttributeValue(null, "name");
                 tests += number(xml, "tests");
                 failed += number(xml, "failures") + number(xml, "errors");
                 skipped += number(xml, "skipped");
             }
-            case "testcase" -> test = xml.getAttributeValue(null, "classname") + "."
-                    + xml.getAttributeValue(null, "name");
-            case "skipped" -> System.out.println("skipped " + test + ": " + reason(xml));
-            case "failure", "error" -> System.out.println("FAILED  " + test + ": " + reason(xml));
+            case "testcase" -> {
+                testClass = xml.getAttributeValue(null, "classname");
+                testName = xml.getAttributeValue(null, "name");
+            }
+            case "skipped" -> skip(reason(xml));
+            case "failure", "error" -> print("FAILED ", reason(xml));
             default -> {
             }
         }
+    }
+
+    /** A test case may lack its class, or name a nested one; the suite is the top-level class. */
+    private void skip(String reason) {
+        Optional<AllowedSkips> refusing = allowedSkips
+                .filter(list -> !list.allows(testClass, testName) && !list.allows(suite, testName));
+        if (refusing.isEmpty()) {
+            print("skipped", reason);
+            return;
+        }
+        print("FAILED ", "skipped, but not listed in " + refusing.get().file() + ": " + reason);
+        skipped--;
+        failed++;
+    }
+
+    private void print(String result, String reason) {
+        System.out.println(result + " " + testClass + "." + testName + ": " + reason);
     }
 
     private static int number(XMLStreamReader xml, String attribute) {

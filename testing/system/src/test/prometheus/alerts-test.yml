@@ -1,6 +1,6 @@
 # "promtool test rules testing/system/src/test/prometheus/alerts-test.yml" checks when the alerts fire.
 rule_files:
-  - ../../../monitoring/alerts.yml
+  - ../../../../../deploy/monitoring/alerts.yml
 
 evaluation_interval: 15s
 

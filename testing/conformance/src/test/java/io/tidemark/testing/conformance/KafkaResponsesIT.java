@@ -33,6 +33,7 @@ class KafkaResponsesIT {
     private static final Path DIFFERENCES = ROOT.resolve("docs/reference/differences.txt");
     private static final Recordings RECORDINGS = new Recordings(
             ROOT.resolve("testing/conformance/src/test/resources/io/tidemark/testing/conformance/responses"));
+    private static final Path KAFKA = ROOT.resolve("testing/kafka-peer/target/control").toAbsolutePath();
     private static final String SELECTION = System.getProperty("scenarios", "*");
 
     /** A recording waits longer for delayed effects, so that it does not depend on the speed of the machine. */
@@ -72,7 +73,7 @@ class KafkaResponsesIT {
     private void record() throws Exception {
         Map<String, Transcript> transcripts = RECORDINGS.read();
         transcripts.keySet().removeIf(name -> ListedDifference.matches(SELECTION, name));
-        try (ServerCluster kafka = KafkaCluster.format(directory, ChosenServers.KAFKA_JARS, 1, SETTINGS)) {
+        try (ServerCluster kafka = KafkaCluster.format(directory, KAFKA, 1, SETTINGS)) {
             kafka.startAll();
             transcripts.putAll(run(kafka, RECORDING_SETTLE_FACTOR));
         }

@@ -11,9 +11,6 @@
   <artifactId>tidemark-log</artifactId>
   <name>replication/log</name>
   <description>The storage engine: segments, recovery, producer states, compaction and log directories.</description>
-  <properties>
-    <kafka.peer.version>4.3.1</kafka.peer.version>
-  </properties>
   <dependencies>
     <dependency>
       <groupId>io.tidemark</groupId>
@@ -51,74 +48,6 @@
           </exclusions>
         </dependency>
       </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <!-- Apache Kafka's own server, for tests that compare: beside the class path, since its clients are older. -->
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>kafka-peer</id>
-                <phase>generate-test-resources</phase>
-                <goals>
-                  <goal>copy</goal>
-                </goals>
-                <configuration>
-                  <outputDirectory>${project.build.directory}/kafka-peer</outputDirectory>
-                  <artifactItems>
-                    <artifactItem>
-                      <groupId>org.apache.kafka</groupId>
-                      <artifactId>kafka-storage</artifactId>
-                      <version>${kafka.peer.version}</version>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>org.apache.kafka</groupId>
-                      <artifactId>kafka-server-common</artifactId>
-                      <version>${kafka.peer.version}</version>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>org.apache.kafka</groupId>
-                      <artifactId>kafka-metadata</artifactId>
-                      <version>${kafka.peer.version}</version>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>org.apache.kafka</groupId>
-                      <artifactId>kafka-clients</artifactId>
-                      <version>${kafka.peer.version}</version>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>com.fasterxml.jackson.core</groupId>
-                      <artifactId>jackson-databind</artifactId>
-                      <version>2.21.2</version>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>com.fasterxml.jackson.core</groupId>
-                      <artifactId>jackson-core</artifactId>
-                      <version>2.21.2</version>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>com.fasterxml.jackson.core</groupId>
-                      <artifactId>jackson-annotations</artifactId>
-                      <version>2.21</version>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>org.slf4j</groupId>
-                      <artifactId>slf4j-api</artifactId>
-                      <version>1.7.36</version>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>org.slf4j</groupId>
-                      <artifactId>slf4j-nop</artifactId>
-                      <version>1.7.36</version>
-                    </artifactItem>
-                  </artifactItems>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

@@ -13,10 +13,7 @@
   <packaging>pom</packaging>
   <name>testing/kafka-peer</name>
   <properties>
-    <kafka.peer.version>4.3.1</kafka.peer.version>
-    <!-- scripts/faults puts another version beside the one above, for which there is no jar of MirrorMaker. -->
-    <kafka.peer.directory>${project.build.directory}/lib</kafka.peer.directory>
-    <kafka.mirror.version>4.3.1</kafka.mirror.version>
+    <kafka.peer.version>4.4.0</kafka.peer.version>
   </properties>
   <dependencies>
     <dependency>
@@ -29,15 +26,23 @@
       <artifactId>kafka-tools</artifactId>
       <version>${kafka.peer.version}</version>
     </dependency>
-    <dependency>
-      <!-- MirrorMaker 2, and with it Kafka Connect. -->
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>connect-mirror</artifactId>
-      <version>${kafka.mirror.version}</version>
-    </dependency>
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <!-- The whole directory is a class path, so the jars of an earlier version must not stay in it. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <version>3.5.0</version>
+        <executions>
+          <execution>
+            <phase>initialize</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -49,7 +54,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <outputDirectory>${kafka.peer.directory}</outputDirectory>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <includeScope>runtime</includeScope>
             </configuration>
           </execution>

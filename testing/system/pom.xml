@@ -39,6 +39,20 @@
       <artifactId>testcontainers</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- Only so that MirrorMaker's jars are there before the tests run; none of them is on the class path. -->
+      <groupId>io.tidemark</groupId>
+      <artifactId>tidemark-mirror-maker</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The coordinators of Apache Kafka 4.3.1 from its published jars, which bring an older kafka-clients and so have a
- * class loader of their own; a test accesses their classes by name.
+ * The coordinators of Apache Kafka 4.4.0 from its published jars, which bring their own versions of libraries and so
+ * have a class loader of their own; a test accesses their classes by name.
  */
 public final class KafkaCoordinatorClasses {
     public static final String GROUP = "coordinator.group.";

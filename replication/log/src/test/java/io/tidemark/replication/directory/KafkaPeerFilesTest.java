@@ -102,7 +102,10 @@ class KafkaPeerFilesTest {
         assertThat(KafkaPeer.call(kafka, "allAbortedTxns").toString()).contains("producerId=7")
                 .contains("firstOffset=11").contains("lastOffset=20").contains("lastStableOffset=21");
 
-        KafkaPeer.call(kafka, "append", KafkaPeer.create(LOG + "AbortedTxn", 8L, 22L, 30L, 25L));
+        Object aborted = KafkaPeer.create("common.message.AbortedTxn");
+        Map.of("setProducerId", 8L, "setFirstOffset", 22L, "setLastOffset", 30L, "setLastStableOffset", 25L)
+                .forEach((setter, value) -> KafkaPeer.call(aborted, setter, value));
+        KafkaPeer.call(kafka, "append", aborted);
         KafkaPeer.call(kafka, "close");
         List<AbortedTransaction> into = new ArrayList<>();
         ours.check();

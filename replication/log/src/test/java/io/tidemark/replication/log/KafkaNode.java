@@ -16,7 +16,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.jspecify.annotations.Nullable;
 
-/** One node of Apache Kafka 4.3.1, broker and controller in one process, on the loopback interface. */
+/** One node of Apache Kafka 4.4.0, broker and controller in one process, on the loopback interface. */
 final class KafkaNode implements AutoCloseable {
     private static final int TIMEOUT_S = 60;
     private static final String CLUSTER_ID = "4L6g3nShT-eMCtK--X86sw";

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Apache Kafka 4.3.1's kafka-dump-log reads directories written by Tidemark without complaint, and finds the same
+ * Apache Kafka 4.4.0's kafka-dump-log reads directories written by Tidemark without complaint, and finds the same
  * records.
  */
 class KafkaReadsOurLogsTest {

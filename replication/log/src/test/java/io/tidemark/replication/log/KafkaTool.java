@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Apache Kafka 4.3.1's own tools, from its published jars, in a separate class loader. */
+/** Apache Kafka 4.4.0's own tools, from its published jars, in a separate class loader. */
 final class KafkaTool {
     /** The directory into which the build puts Kafka's jars. */
     static final Path JARS = Path.of(System.getProperty("tidemark.root", "../.."), "testing/kafka-peer",

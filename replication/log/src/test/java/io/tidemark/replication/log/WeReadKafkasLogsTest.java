@@ -37,7 +37,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Apache Kafka 4.3.1 writes a log directory, and Tidemark opens it: after a clean shutdown, and after kill -9. */
+/** Apache Kafka 4.4.0 writes a log directory, and Tidemark opens it: after a clean shutdown, and after kill -9. */
 class WeReadKafkasLogsTest {
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
     /** Kafka uses the real clock, and the new owner of the directory one that stands still. */

@@ -15,11 +15,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Server classes of Apache Kafka 4.3.1, from its published jars, which the build puts outside of the class path. They
- * need their own, older kafka-clients, and so a class loader of their own; tests call them by reflection.
+ * Server classes of Apache Kafka 4.4.0, from its published jars, which the build puts outside of the class path. They
+ * bring their own versions of libraries, and so have a class loader of their own; tests call them by reflection.
  */
 public final class KafkaPeer {
-    private static final ClassLoader LOADER = loader(Path.of("target", "kafka-peer"));
+    private static final ClassLoader LOADER = loader(
+            Path.of(System.getProperty("tidemark.root", "../.."), "testing/kafka-peer/target/lib"));
 
     private KafkaPeer() {}
 

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs tools of Apache Kafka 4.3.1 in a separate JVM. One JVM runs several tools in turn, so that the measurements do
+ * Runs tools of Apache Kafka 4.4.0 in a separate JVM. One JVM runs several tools in turn, so that the measurements do
  * not include their compilation. The caller has to check a tool's output for success: some tools print their figures
  * and then fail while they clean up.
  */

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * Measures how long {@code tidemark topics list} takes from its start to its end, beside {@code kafka-topics --list} of
- * Apache Kafka 4.3.1, in turns and against the same node. {@code -Drounds=N} sets the number of measurements.
+ * Apache Kafka 4.4.0, in turns and against the same node. {@code -Drounds=N} sets the number of measurements.
  */
 final class StartBench implements Part {
     private static final Targets TARGETS = new Targets(

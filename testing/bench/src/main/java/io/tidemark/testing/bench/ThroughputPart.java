@@ -119,9 +119,8 @@ final class ThroughputPart implements Part {
         if (!isEncrypted)
             return ClusterComparison.start(directory, SETTINGS);
         String settings = SETTINGS + "\n" + protocol.nodeSettings();
-        Path jars = ChosenServers.KAFKA_JARS.resolveSibling("control");
         return ClusterComparison.start(ChosenServers.create(directory.resolve("tidemark"), 3, settings),
-                KafkaCluster.format(directory.resolve("kafka"), jars, 3, settings)
+                KafkaCluster.format(directory.resolve("kafka"), ChosenServers.KAFKA_JARS, 3, settings)
                         .withClientSettings(protocol.clientSettings()),
                 false);
     }

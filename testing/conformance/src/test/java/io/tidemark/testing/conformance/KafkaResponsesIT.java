@@ -33,7 +33,7 @@ class KafkaResponsesIT {
     private static final Path DIFFERENCES = ROOT.resolve("docs/reference/differences.txt");
     private static final Recordings RECORDINGS = new Recordings(
             ROOT.resolve("testing/conformance/src/test/resources/io/tidemark/testing/conformance/responses"));
-    private static final Path KAFKA = ROOT.resolve("testing/kafka-peer/target/control").toAbsolutePath();
+    private static final Path KAFKA = ROOT.resolve("testing/kafka-peer/target/lib").toAbsolutePath();
     private static final String SELECTION = System.getProperty("scenarios", "*");
 
     /** A recording waits longer for delayed effects, so that it does not depend on the speed of the machine. */

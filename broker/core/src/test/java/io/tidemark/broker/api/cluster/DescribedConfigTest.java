@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Expects what Kafka 4.3.1 returns for a broker with the same file. */
+/** Expects what Kafka returns for a broker with the same file. */
 class DescribedConfigTest {
     private static final String FILE = """
             node.id=7

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Expects the results that Kafka 4.3.1 returns. */
+/** Expects the results that Kafka returns. */
 class ListOffsetsApiTest {
     private static final int LATEST = ApiKeys.LIST_OFFSETS.latestVersion(false);
 

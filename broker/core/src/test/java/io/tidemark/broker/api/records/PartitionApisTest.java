@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests OffsetForLeaderEpoch, DeleteRecords and DescribeProducers; expects the results that Kafka 4.3.1 returns. */
+/** Tests OffsetForLeaderEpoch, DeleteRecords and DescribeProducers; expects the results that Kafka returns. */
 class PartitionApisTest {
     private static final int TIMEOUT_MS = 20_000;
 

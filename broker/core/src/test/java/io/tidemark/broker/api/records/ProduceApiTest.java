@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Expects the responses that Kafka 4.3.1 returns. */
+/** Expects the responses that Kafka returns. */
 class ProduceApiTest {
     @TempDir
     private Path root;

@@ -32,7 +32,7 @@ final class GroupMetadataFormat {
     private static final short WITH_STATE_TIMESTAMP = 2;
     private static final short WITH_INSTANCE_ID = 3;
     private static final short COMPACT = 4;
-    /** The version that Kafka 4.3 writes, though it reads a later one. */
+    /** The version that Kafka 4.4 writes, though it reads a later one. */
     private static final short WRITTEN = WITH_INSTANCE_ID;
 
     private GroupMetadataFormat() {}

@@ -105,7 +105,8 @@ class KafkaPeerGroupsTest {
 
     private static Object kafkaGroup(String id, StoredGroup group) {
         String state = group.members().isEmpty() ? "EMPTY" : "STABLE";
-        Object kafkas = instance(GROUP + "classic.ClassicGroup", instance("common.utils.LogContext"), id,
+        Object kafkas = instance(GROUP + "classic.ClassicGroup",
+                instance("common.utils.internals.LogContext"), id,
                 callStatic(GROUP + "classic.ClassicGroupState", "valueOf", state),
                 callStatic("common.utils.SystemTime", "getSystemTime"), group.generation(),
                 Optional.of(group.protocolType()), Optional.ofNullable(group.protocol()),

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedSet;
 
 /**
- * The record format of {@code __transaction_state}. Writes the same bytes as Kafka 4.3, and reads all of Kafka's versions.
+ * The record format of {@code __transaction_state}. Writes the same bytes as Kafka 4.4, and reads all of Kafka's versions.
  *
  * <pre>
  *   key     version (int16) 0   transactional id

@@ -17,7 +17,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** A coordinator with one transactional id, whose producer has epoch 0. It responds as Kafka 4.3.1 does. */
+/** A coordinator with one transactional id, whose producer has epoch 0. It responds as Kafka does. */
 public final class TestTransactionCoordinator implements Peers {
     public static final String ID = "tx";
     public static final long PRODUCER = 5;

@@ -25,15 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares the answers of a node with those of Apache Kafka 4.4.0 to the same principals with the same ACLs. With
- * {@code -Dregenerate=true} Kafka's are recorded again, by a node made of the jars in {@code
- * testing/kafka-peer/target/control}.
+ * {@code -Dregenerate=true} Kafka's are recorded again.
  */
 class AccessComparisonIT {
     private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "../.."));
     private static final Path RECORDED = ROOT
             .resolve(
                     "testing/conformance/src/test/resources/io/tidemark/testing/conformance/access/kafka-answers.txt");
-    private static final Path KAFKA = ROOT.resolve("testing/kafka-peer/target/control").toAbsolutePath();
     private static final int TIMEOUT_MS = 30_000;
     private static final String HEADER = """
             # What Apache Kafka 4.4.0 answers to the principals of TestPrincipals: a line for each request, and below it
@@ -91,7 +89,7 @@ class AccessComparisonIT {
     }
 
     private void record() throws Exception {
-        try (ServerCluster kafka = KafkaCluster.format(directory, KAFKA, 1, SETTINGS)) {
+        try (ServerCluster kafka = KafkaCluster.format(directory, ChosenServers.KAFKA_JARS, 1, SETTINGS)) {
             kafka.launch(1);
             Files.writeString(RECORDED, HEADER + AccessTableRun.of(kafka.clientAddress(1)));
         }

@@ -1,7 +1,8 @@
 package io.tidemark.testing.faults.machine;
 
+import static io.tidemark.testing.cluster.ChosenServers.KAFKA_JARS;
+
 import io.tidemark.deploy.node.ProductVersion;
-import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.KafkaCluster;
 import io.tidemark.testing.cluster.NodeLauncher;
 import io.tidemark.testing.cluster.ServerCluster;
@@ -51,9 +52,6 @@ public enum Product {
     };
 
     private static final String JAR = "kafka-server-common-";
-
-    /** The jars that {@code scripts/faults} fetches for the comparison. */
-    private static final Path KAFKA_JARS = ChosenServers.KAFKA_JARS.resolveSibling("control");
 
     public abstract String version() throws IOException;
 

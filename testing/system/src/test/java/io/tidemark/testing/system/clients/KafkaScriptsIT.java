@@ -148,7 +148,8 @@ class KafkaScriptsIT {
         topics("--alter --topic 'comp.*' --partitions 3");
         assertThat(sameAsKafka("kafka-topics.sh", main, "--describe --topic 'comp.*|none'")).hasLineCount(4);
         assertThat(
-                sameAsKafka("kafka-configs.sh", "kafka.admin.ConfigCommand", "--describe --topic compared"))
+                sameAsKafka("kafka-configs.sh", "org.apache.kafka.tools.ConfigCommand",
+                        "--describe --topic compared"))
                 .contains("  cleanup.policy=compact,delete sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:");
         assertThat(sameAsKafka("kafka-leader-election.sh", "org.apache.kafka.tools.LeaderElectionCommand",
                 "--election-type preferred --topic compared --partition 2"))
@@ -161,7 +162,7 @@ class KafkaScriptsIT {
         shell(alter + "'producer_byte_rate=1024,consumer_byte_rate=2048' --user ann");
         assertThat(shell(alter + "'SCRAM-SHA-256=[iterations=8192,password=secret]' --user ann"))
                 .isEqualTo("Completed updating config for user ann.\n");
-        assertThat(sameAsKafka("kafka-configs.sh", "kafka.admin.ConfigCommand",
+        assertThat(sameAsKafka("kafka-configs.sh", "org.apache.kafka.tools.ConfigCommand",
                 "--describe --entity-type users"))
                 .isEqualTo(
                         """

@@ -56,6 +56,8 @@ class MirrorMakerIT {
     private static final int POLL_MS = 200;
     private static final String RETENTION_MS = "123456789";
 
+    private static final Path MIRROR_MAKER_JARS = Path
+            .of(System.getProperty("tidemark.root", ""), "testing/mirror-maker/target/lib").toAbsolutePath();
     private static final Path MANUAL = Path.of(System.getProperty("tidemark.root", ""), "docs",
             "getting-started", "migration.md");
     private static final Pattern RECIPE = Pattern.compile("(?s)```properties\n(clusters = .*?)```");
@@ -149,7 +151,7 @@ class MirrorMakerIT {
                         """.formatted(kafka.bootstrapServers(), ours.bootstrapServers()));
         return Command.in(directory, Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-cp",
-                ChosenServers.KAFKA_JARS + "/*", "org.apache.kafka.connect.mirror.MirrorMaker",
+                MIRROR_MAKER_JARS + "/*", "org.apache.kafka.connect.mirror.MirrorMaker",
                 settings.toString())
                 .start(directory.resolve("mirror-maker.out"), directory.resolve("mirror-maker.err"));
     }

@@ -121,7 +121,7 @@ class LogConfigurationTest {
                 if (files.filter(file -> !file.toString().endsWith(".gz")).count() <= 1)
                     return;
             }
-            Thread.yield();
+            Thread.onSpinWait();
         }
     }
 }

@@ -3,34 +3,25 @@ package io.tidemark.cli.acls;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Adds ACLs. */
 @Command(name = "add", description = "Allows or forbids users to do something.", footer = {"", "Examples:",
     "  tidemark acls add --user ann --producer --topic orders",
     "  tidemark acls add --user ann --consumer --topic orders --group billing",
     "  tidemark acls add --user bob --operation Read --topic team1. --prefixed --dry-run"})
-final class AddAclsCommand implements Callable<Integer>, OptionHints {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class AddAclsCommand extends ConnectingCommand implements OptionHints {
     @Mixin
     private AclSelection selection;
 

@@ -3,7 +3,7 @@ package io.tidemark.cli.acls;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.JsonLines;
 import java.io.PrintWriter;
 import java.util.Collection;
@@ -11,7 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -21,21 +20,13 @@ import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Lists ACLs. */
 @Command(name = "list", aliases = "ls", description = "Lists the ACLs: all, or those that count for a user or a resource, also by the beginning of its "
         + "name.", footer = {"", "Examples:", "  tidemark acls list", "  tidemark acls list --topic orders",
             "  tidemark acls list --user ann --json"})
-final class ListAclsCommand implements Callable<Integer>, OptionHints {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class ListAclsCommand extends ConnectingCommand implements OptionHints {
     @Mixin
     private ResourceSelection resources;
 

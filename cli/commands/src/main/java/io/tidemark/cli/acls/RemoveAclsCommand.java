@@ -3,33 +3,24 @@ package io.tidemark.cli.acls;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Removes ACLs. */
 @Command(name = "remove", aliases = {"rm",
     "delete"}, description = "Removes the ACLs that have everything that the options name.", footer = {"",
         "Examples:", "  tidemark acls remove --user ann --topic orders --operation Write",
         "  tidemark acls remove --user ann --dry-run"})
-final class RemoveAclsCommand implements Callable<Integer>, OptionHints {
+final class RemoveAclsCommand extends ConnectingCommand implements OptionHints {
     /** The most ACLs that are removed with one request. */
     private static final int BATCH = 500;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Mixin
     private AclSelection selection;

@@ -2,7 +2,7 @@ package io.tidemark.cli.balance;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.reassign.MoveOptions;
 import io.tidemark.cli.reassign.PlanExecution;
@@ -16,29 +16,20 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Spreads what the brokers hold and do evenly over them. */
 @Command(name = "balance", description = "Spreads replicas, bytes, load and leaders evenly over the running brokers, and says why each partition moves. "
         + "Copying gives way to clients.", footer = {"", "Examples:", "  tidemark balance --dry-run",
             "  tidemark balance --drain 3 --yes"})
-public final class BalanceCommand implements Callable<Integer> {
+public final class BalanceCommand extends ConnectingCommand {
     /** The highest rate without {@code --throttle}, in bytes per second and broker. */
     private static final long HIGHEST_RATE = 1_000_000_000;
 
     /** The rate of the estimate without {@code --throttle}. */
     private static final long ESTIMATED_RATE = 50_000_000;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Mixin
     private MoveOptions moves;

@@ -40,7 +40,7 @@ final class BalanceInputs {
     static BalanceInput of(ObservedLayout observed, LoadSample sample, Set<Integer> drained,
             Set<String> fixed)
             throws CommandException {
-        requireKnown(observed, drained, fixed);
+        observed.layout().requireKnown(drained, fixed);
         List<BalanceBroker> brokers = new ArrayList<>();
         for (int id : observed.layout().brokerIds()) {
             LayoutBroker broker = observed.layout().broker(id);
@@ -69,20 +69,6 @@ final class BalanceInputs {
             }
         }
         return unmovable;
-    }
-
-    private static void requireKnown(ObservedLayout observed, Set<Integer> drained, Set<String> fixed)
-            throws CommandException {
-        for (int id : drained) {
-            if (!observed.layout().brokerIds().contains(id))
-                throw new CommandException(
-                        "There is no broker " + id + "; 'tidemark brokers list' shows which there are");
-        }
-        for (String topic : fixed) {
-            if (observed.topics().stream().noneMatch(each -> each.name().equals(topic)))
-                throw new CommandException(
-                        "There is no topic '" + topic + "'; 'tidemark topics list' shows which there are");
-        }
     }
 
     /** How much can be copied to a broker; unlimited if it does not tell the size of its disks. */

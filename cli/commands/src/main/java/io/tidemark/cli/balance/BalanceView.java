@@ -1,5 +1,6 @@
 package io.tidemark.cli.balance;
 
+import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.reassign.PlanView;
 import io.tidemark.cli.show.BrokerIdList;
 import io.tidemark.cli.show.ConsoleText;
@@ -61,7 +62,7 @@ final class BalanceView implements PlanView {
     public String summary() {
         return "%s, %s to copy, which takes %s at %s/s for each broker".formatted(
                 ConsoleText.count(plan.moves().size(), "partition"), DataSize.format(plan.bytesToCopy()),
-                text(estimate()), DataSize.format(bytesPerSecond));
+                Durations.estimate(estimate()), DataSize.format(bytesPerSecond));
     }
 
     /** How long the busiest broker sends or receives. */
@@ -78,12 +79,6 @@ final class BalanceView implements PlanView {
         long most = Math.max(sent.values().stream().mapToLong(Long::longValue).max().orElse(0),
                 received.values().stream().mapToLong(Long::longValue).max().orElse(0));
         return Duration.ofSeconds(Math.ceilDiv(most, bytesPerSecond));
-    }
-
-    private static String text(Duration time) {
-        if (time.toHours() > 0)
-            return time.toHours() + " h " + time.toMinutesPart() + " min";
-        return time.toMinutes() > 0 ? time.toMinutes() + " min" : time.toSeconds() + " s";
     }
 
     /** Writes a line for each partition that moves, one for each broker, and one for the whole. */

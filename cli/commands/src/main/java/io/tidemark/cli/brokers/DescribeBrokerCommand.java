@@ -2,7 +2,7 @@ package io.tidemark.cli.brokers;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.layout.BrokerStorage;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.show.ConsoleText;
@@ -13,30 +13,20 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Describes a broker with its log directories. */
 @Command(name = "describe", description = "Shows a broker's log directories, and which of its replicas are not in sync.", footer = {
     "", "Example:", "  tidemark brokers describe 3"})
-final class DescribeBrokerCommand implements Callable<Integer> {
+final class DescribeBrokerCommand extends ConnectingCommand {
     /** The most replicas that are named. */
     private static final int MAX_NAMES = 20;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Parameters(paramLabel = "N", description = "The broker's node.id.")
     private int id;

@@ -2,29 +2,20 @@ package io.tidemark.cli.brokers;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.layout.PlanGoal;
 import io.tidemark.cli.reassign.MoveOptions;
 import io.tidemark.cli.reassign.PlanExecution;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Moves everything that a broker holds to the others, which share it evenly. */
 @Command(name = "drain", description = "Moves all replicas and leaders of a broker to the others, and waits until they have moved. The broker "
         + "may be running or lost.", footer = {"", "Example:", "  tidemark brokers drain 3 --throttle 50MB"})
-final class DrainBrokerCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class DrainBrokerCommand extends ConnectingCommand {
     @Mixin
     private MoveOptions moves;
 

@@ -2,7 +2,7 @@ package io.tidemark.cli.brokers;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.layout.BrokerStorage;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.show.DataSize;
@@ -10,24 +10,14 @@ import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Lists the brokers with what they hold. */
 @Command(name = "list", aliases = "ls", description = "Lists the brokers, what they hold, and how much disk space is free.", footer = {
     "", "Example:", "  tidemark brokers list"})
-final class ListBrokersCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class ListBrokersCommand extends ConnectingCommand {
     @Option(names = "--json", description = "One JSON object a line, for each broker.")
     private boolean json;
 

@@ -2,30 +2,21 @@ package io.tidemark.cli.brokers;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.layout.PlanGoal;
 import io.tidemark.cli.reassign.MoveOptions;
 import io.tidemark.cli.reassign.PlanExecution;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Gives everything that one broker holds to another. */
 @Command(name = "replace", description = "Moves all replicas of a broker to another one, in the same places, and waits until they have moved. The "
         + "old broker may be running or lost; the new one is running.", footer = {"", "Example:",
             "  tidemark brokers replace 3 4"})
-final class ReplaceBrokerCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class ReplaceBrokerCommand extends ConnectingCommand {
     @Mixin
     private MoveOptions moves;
 

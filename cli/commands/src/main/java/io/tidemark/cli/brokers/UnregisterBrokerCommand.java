@@ -2,27 +2,17 @@ package io.tidemark.cli.brokers;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.show.ConsoleText;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Removes a broker that is stopped and holds nothing from the cluster. */
 @Command(name = "unregister", description = "Makes the cluster forget a broker that is stopped and holds no replicas.", footer = {
     "", "Example:", "  tidemark brokers unregister 3"})
-final class UnregisterBrokerCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class UnregisterBrokerCommand extends ConnectingCommand {
     @Parameters(paramLabel = "N", description = "The broker's node.id.")
     private int id;
 

@@ -1,6 +1,5 @@
 package io.tidemark.cli.cluster;
 
-import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -23,7 +22,7 @@ public record AvailableOffsets(Map<TopicPartition, Long> offsets, Map<TopicParti
 
     static String describe(Map<TopicPartition, String> missing) {
         TreeMap<TopicPartition, String> sorted = new TreeMap<>(
-                Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
+                TopicPartitions.BY_NAME);
         sorted.putAll(missing);
         String named = sorted.entrySet().stream().limit(MAX_NAMED)
                 .map(each -> each.getKey() + " (" + each.getValue() + ")").collect(Collectors.joining(", "));

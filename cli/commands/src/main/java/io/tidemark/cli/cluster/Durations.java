@@ -34,4 +34,11 @@ public final class Durations implements ITypeConverter<Duration> {
             default -> Duration.ofDays(count);
         };
     }
+
+    /** Formats an estimate, such as "2 h 5 min". */
+    public static String estimate(Duration time) {
+        if (time.toHours() > 0)
+            return time.toHours() + " h " + time.toMinutesPart() + " min";
+        return time.toMinutes() > 0 ? time.toMinutes() + " min" : time.toSeconds() + " s";
+    }
 }

@@ -3,7 +3,6 @@ package io.tidemark.cli.cluster;
 import io.tidemark.cli.CommandException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,8 +28,7 @@ final class PositionCheck {
             Map<TopicPartition, Long> ends) throws CommandException {
         List<TopicPartition> beyond = offsets.keySet().stream()
                 .filter(each -> of(offsets, each) > of(ends, each))
-                .sorted(Comparator.comparing(TopicPartition::topic)
-                        .thenComparingInt(TopicPartition::partition))
+                .sorted(TopicPartitions.BY_NAME)
                 .toList();
         boolean isBeyondAll = beyond.size() == offsets.size();
         for (TopicPartition each : beyond) {

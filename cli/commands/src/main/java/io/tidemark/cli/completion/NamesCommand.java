@@ -2,18 +2,14 @@ package io.tidemark.cli.completion;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * Prints names of the cluster for the scripts of {@link CompletedShell}. Leaves out those that a shell would not read as
@@ -21,7 +17,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "names", hidden = true, description = "Prints the names of topics, groups or brokers that a shell can complete.", footer = {
     "", "Example:", "  tidemark names topics"})
-public final class NamesCommand implements Callable<Integer> {
+public final class NamesCommand extends ConnectingCommand {
     /** The kinds of names. */
     enum Kind {
         TOPICS, GROUPS, BROKERS
@@ -29,12 +25,6 @@ public final class NamesCommand implements Callable<Integer> {
 
     private static final int MAX_NAMES = 10_000;
     private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9._/@%+][A-Za-z0-9._/@%+-]*");
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Parameters(paramLabel = "KIND", description = "topics, groups or brokers.")
     private Kind kind;

@@ -3,7 +3,7 @@ package io.tidemark.cli.configs;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Table;
@@ -13,28 +13,19 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows configs of one resource. */
 @Command(name = "describe", description = "Shows settings with their source and default, and whether a change needs a restart: those that "
         + "differ from the default, or those that are named, with what they mean.", footer = {"", "Examples:",
             "  tidemark configs describe --broker 1",
             "  tidemark configs describe --topic orders retention.ms"})
-final class DescribeConfigsCommand implements Callable<Integer>, OptionHints {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class DescribeConfigsCommand extends ConnectingCommand implements OptionHints {
     @Mixin
     private ResourceOptions resource;
 

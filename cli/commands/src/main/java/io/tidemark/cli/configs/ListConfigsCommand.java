@@ -2,7 +2,7 @@ package io.tidemark.cli.configs;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Table;
@@ -11,31 +11,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
 import org.apache.kafka.common.config.ConfigResource;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Lists all configs that were set at run time. */
 @Command(name = "list", aliases = "ls", description = "Lists all settings that were made while the cluster ran: of topics, brokers, groups and "
         + "client metrics.", footer = {"", "Example:", "  tidemark configs list"})
-final class ListConfigsCommand implements Callable<Integer> {
+final class ListConfigsCommand extends ConnectingCommand {
     /** The most resources that are read with one request. */
     private static final int BATCH = 500;
 
     private static final Set<ConfigResource.Type> TYPES = Set.of(ConfigResource.Type.TOPIC,
             ConfigResource.Type.BROKER, ConfigResource.Type.GROUP, ConfigResource.Type.CLIENT_METRICS);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Option(names = "--json", description = "One JSON object a line, for each setting.")
     private boolean json;

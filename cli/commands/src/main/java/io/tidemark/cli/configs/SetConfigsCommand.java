@@ -2,35 +2,26 @@ package io.tidemark.cli.configs;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.PropertiesFile;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Sets configs of one resource. */
 @Command(name = "set", description = "Changes settings while the cluster runs: all that are named, or none if one of them is refused.", footer = {
     "", "Examples:", "  tidemark configs set --topic orders retention.ms=86400000",
     "  tidemark configs set --all-brokers log.cleaner.threads=2 --dry-run"})
-final class SetConfigsCommand implements Callable<Integer>, OptionHints {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class SetConfigsCommand extends ConnectingCommand implements OptionHints {
     @Mixin
     private ResourceOptions resource;
 

@@ -2,28 +2,19 @@ package io.tidemark.cli.configs;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Removes configs of one resource. */
 @Command(name = "unset", description = "Removes settings, so that the value of the next level applies: of all brokers, of their files, "
         + "or the default.", footer = {"", "Example:",
             "  tidemark configs unset --topic orders retention.ms"})
-final class UnsetConfigsCommand implements Callable<Integer>, OptionHints {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class UnsetConfigsCommand extends ConnectingCommand implements OptionHints {
     @Mixin
     private ResourceOptions resource;
 

@@ -4,7 +4,7 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.Position;
@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.IsolationLevel;
@@ -28,29 +27,21 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Prints a topic's records. */
 @Command(name = "consume", description = "Prints a topic's records, the value of each on a line, and then waits for more until "
         + "Ctrl-C. With --group it goes on where the group has ended, and commits what it has printed.", footer = {
             "", "Examples:", "  tidemark consume orders --until-end",
             "  tidemark consume orders --group billing --json"})
-public final class ConsumeCommand implements Callable<Integer>, OptionHints {
+public final class ConsumeCommand extends ConnectingCommand implements OptionHints {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     /** Keeps fetch responses small enough for the heap that the launcher sets for commands. */
     private static final Map<String, Object> DEFAULTS = Map.of(ConsumerConfig.FETCH_MAX_BYTES_CONFIG,
             16 << 20);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Mixin
     TopicSynonym topicSynonym;

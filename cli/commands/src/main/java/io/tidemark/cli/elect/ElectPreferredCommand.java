@@ -2,7 +2,7 @@ package io.tidemark.cli.elect;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.elect.Election.Outcome;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
@@ -12,25 +12,16 @@ import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.ElectionType;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Lets the preferred replicas lead. */
 @Command(name = "preferred", description = "Lets the first replica of each partition lead it again, so that the load is spread as planned. "
         + "No record is lost.", footer = {"", "Examples:", "  tidemark elect preferred",
             "  tidemark elect preferred --topic orders --partition 0"})
-final class ElectPreferredCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class ElectPreferredCommand extends ConnectingCommand {
     @Mixin
     private PartitionOptions partitions;
 

@@ -2,7 +2,7 @@ package io.tidemark.cli.elect;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.elect.Election.Outcome;
 import io.tidemark.cli.show.BrokerIdList;
 import io.tidemark.cli.show.ConsoleText;
@@ -12,28 +12,19 @@ import io.tidemark.cli.show.PartitionJson;
 import io.tidemark.cli.show.Table;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Lets replicas lead that may lack records. */
 @Command(name = "unclean", description = "Lets a replica that was out of sync lead a partition without a leader. Records that only the lost "
         + "replicas have are gone for good, even if these come back. Without --yes it elects nobody.", footer = {
             "", "Examples:", "  tidemark elect unclean --topic orders --dry-run",
             "  tidemark elect unclean --topic orders --partition 0 --yes"})
-final class ElectUncleanCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class ElectUncleanCommand extends ConnectingCommand {
     @Mixin
     private PartitionOptions partitions;
 

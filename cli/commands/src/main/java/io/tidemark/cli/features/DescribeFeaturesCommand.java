@@ -2,30 +2,20 @@ package io.tidemark.cli.features;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Shows the levels of features. */
 @Command(name = "describe", aliases = {"list",
     "ls"}, description = "Shows each feature's level, and the levels that the node supports which is asked.", footer = {
         "", "Example:", "  tidemark features describe"})
-final class DescribeFeaturesCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class DescribeFeaturesCommand extends ConnectingCommand {
     @Option(names = "--json", description = "One JSON object a line, for each feature.")
     private boolean json;
 

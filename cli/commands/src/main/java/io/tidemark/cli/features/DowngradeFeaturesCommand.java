@@ -2,27 +2,17 @@ package io.tidemark.cli.features;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Lowers the levels of features. */
 @Command(name = "downgrade", description = "Lowers features to a level; 0 turns one off. The cluster refuses what would lose data.", footer = {
     "", "Example:", "  tidemark features downgrade transaction.version=1 --dry-run"})
-final class DowngradeFeaturesCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class DowngradeFeaturesCommand extends ConnectingCommand {
     @Parameters(paramLabel = "FEATURE=LEVEL", arity = "1..*")
     private Map<String, Integer> levels;
 

@@ -2,29 +2,19 @@ package io.tidemark.cli.features;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Raises the levels of features. */
 @Command(name = "upgrade", description = "Raises features to a level, or all of them to the highest that the node supports which is asked. "
         + "The cluster refuses a level that one of its nodes does not support.", footer = {"", "Examples:",
             "  tidemark features upgrade --dry-run",
             "  tidemark features upgrade transaction.version=2"})
-final class UpgradeFeaturesCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class UpgradeFeaturesCommand extends ConnectingCommand {
     @Parameters(paramLabel = "FEATURE=LEVEL", arity = "0..*")
     Map<String, Integer> levels = Map.of();
 

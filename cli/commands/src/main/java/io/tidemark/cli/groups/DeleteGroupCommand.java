@@ -2,7 +2,7 @@ package io.tidemark.cli.groups;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.groups.kind.KnownGroup;
 import io.tidemark.cli.groups.kind.KnownGroup.Consumers;
 import io.tidemark.cli.groups.kind.KnownGroup.Share;
@@ -12,24 +12,14 @@ import io.tidemark.cli.groups.kind.StreamsTopics;
 import io.tidemark.cli.show.ConsoleText;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Deletes a group, with its offsets. */
 @Command(name = "delete", aliases = "rm", description = "Deletes a group that has no members, with its offsets. Without --yes it deletes nothing "
         + "and says what would be lost.", footer = {"", "Example:", "  tidemark groups delete billing --yes"})
-final class DeleteGroupCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class DeleteGroupCommand extends ConnectingCommand {
     @Parameters(paramLabel = "NAME")
     private String name;
 

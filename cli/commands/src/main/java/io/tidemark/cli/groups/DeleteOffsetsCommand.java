@@ -2,33 +2,24 @@ package io.tidemark.cli.groups;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.ConsoleText;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Deletes some committed offsets of a group. */
 @Command(name = "delete-offsets", description = "Deletes the committed offsets of a group in some topics, which no member may read. Without --yes "
         + "it deletes nothing and says what would be lost.", footer = {"", "Example:",
             "  tidemark groups delete-offsets billing --topic orders --yes"})
-final class DeleteOffsetsCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class DeleteOffsetsCommand extends ConnectingCommand {
     @Mixin
     private GroupPartitionOptions partitionOptions;
 

@@ -2,7 +2,7 @@ package io.tidemark.cli.groups;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.MetadataFreshness;
 import io.tidemark.cli.groups.kind.KnownGroup;
 import io.tidemark.cli.groups.kind.KnownGroup.Consumers;
@@ -13,25 +13,15 @@ import io.tidemark.cli.show.JsonLines;
 import io.tidemark.common.port.SystemClock;
 import java.io.PrintWriter;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows a group's members, offsets and lag. */
 @Command(name = "describe", description = "Shows a group's state, its members with their partitions, and how far it is in each.", footer = {
     "", "Example:", "  tidemark groups describe billing"})
-final class DescribeGroupCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class DescribeGroupCommand extends ConnectingCommand {
     @Parameters(paramLabel = "NAME")
     private String name;
 

@@ -4,6 +4,7 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.AvailableOffsets;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.LogOffsets;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.groups.TimeLag.NextRecord;
 import io.tidemark.cli.groups.kind.KnownGroup;
 import io.tidemark.cli.show.ConsoleText;
@@ -12,7 +13,6 @@ import io.tidemark.cli.show.JsonLines.OmitNull;
 import io.tidemark.cli.show.PartitionJson;
 import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record DescribedGroup(ConsumerGroupDescription group,
         List<PartitionLag> partitions, @Nullable String unavailable) implements GroupView {
-    private static final Comparator<TopicPartition> BY_NAME = Comparator.comparing(TopicPartition::topic)
-            .thenComparingInt(TopicPartition::partition);
-
     public static DescribedGroup read(ClusterClient clusterClient, String name) throws CommandException {
         ConsumerGroupDescription group = Objects.requireNonNull(
                 clusterClient.await(clusterClient.admin().describeConsumerGroups(List.of(name)).all())
@@ -53,7 +50,7 @@ public record DescribedGroup(ConsumerGroupDescription group,
         if (group.groupState() == GroupState.DEAD && committed.isEmpty())
             throw KnownGroup.missing(group.groupId());
         Map<TopicPartition, MemberDescription> assignees = assignees(group);
-        TreeSet<TopicPartition> partitions = new TreeSet<>(BY_NAME);
+        TreeSet<TopicPartition> partitions = new TreeSet<>(TopicPartitions.BY_NAME);
         partitions.addAll(committed.keySet());
         partitions.addAll(assignees.keySet());
         AvailableOffsets ends = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED)

@@ -4,6 +4,7 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.AvailableOffsets;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.LogOffsets;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.groups.TimeLag.NextRecord;
 import io.tidemark.cli.groups.kind.RecordsInFlight;
 import io.tidemark.cli.groups.kind.ShareGroupOffsets;
@@ -13,7 +14,6 @@ import io.tidemark.cli.show.PartitionJson;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.status.SharePartitionStatus;
 import java.io.PrintWriter;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,8 +70,7 @@ record DescribedShareGroup(ShareGroupDescription group, List<SharedPartition> pa
         AvailableOffsets ends = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED)
                 .available(partitions, OffsetSpec.latest());
         return new DescribedShareGroup(group, partitions.stream()
-                .sorted(Comparator.comparing(TopicPartition::topic)
-                        .thenComparingInt(TopicPartition::partition))
+                .sorted(TopicPartitions.BY_NAME)
                 .map(each -> SharedPartition.of(each,
                         offsets.getOrDefault(each, Optional.empty()).orElse(null),
                         ends.offsets().get(each), inFlight.partitions().get(each)))

@@ -2,27 +2,17 @@ package io.tidemark.cli.groups;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Prints the committed offsets of a group in the form that {@code groups reset --file} reads. */
 @Command(name = "export", description = "Prints the committed offsets of a group, a JSON object a line, for 'groups reset --file'.", footer = {
     "", "Example:", "  tidemark groups export billing > billing.jsonl"})
-final class ExportOffsetsCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class ExportOffsetsCommand extends ConnectingCommand {
     @Parameters(paramLabel = "NAME")
     private String name;
 

@@ -2,7 +2,7 @@ package io.tidemark.cli.groups;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.MetadataFreshness;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
@@ -12,25 +12,15 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.GroupListing;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Lists groups. */
 @Command(name = "list", aliases = "ls", description = "Lists the groups and their states.", footer = {"",
     "Examples:",
     "  tidemark groups list", "  tidemark groups list --type share,streams"})
-final class ListGroupsCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class ListGroupsCommand extends ConnectingCommand {
     @Option(names = "--type", split = ",", paramLabel = "TYPE", description = "Only groups of these types: classic, consumer, share, streams.")
     private Set<Type> types = EnumSet.noneOf(Type.class);
 

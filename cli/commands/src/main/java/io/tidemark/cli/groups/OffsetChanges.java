@@ -1,11 +1,11 @@
 package io.tidemark.cli.groups;
 
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.PartitionJson;
 import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -21,8 +21,7 @@ record OffsetChanges(String group, List<TopicPartition> partitions,
         Map<TopicPartition, OffsetAndMetadata> after) {
     OffsetChanges {
         partitions = partitions.stream()
-                .sorted(Comparator.comparing(TopicPartition::topic)
-                        .thenComparingInt(TopicPartition::partition))
+                .sorted(TopicPartitions.BY_NAME)
                 .toList();
     }
 

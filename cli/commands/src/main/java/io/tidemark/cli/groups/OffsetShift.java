@@ -2,8 +2,8 @@ package io.tidemark.cli.groups;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.LogOffsets;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.show.ConsoleText;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,8 +41,7 @@ record OffsetShift(long by) {
         Map<TopicPartition, Long> reached = log.nearest(wanted);
         Map<TopicPartition, Move> moves = new LinkedHashMap<>();
         partitions.stream()
-                .sorted(Comparator.comparing(TopicPartition::topic)
-                        .thenComparingInt(TopicPartition::partition))
+                .sorted(TopicPartitions.BY_NAME)
                 .forEach(each -> moves.put(each,
                         new Move(Objects.requireNonNull(committed.get(each)).offset(),
                                 Objects.requireNonNull(wanted.get(each)),

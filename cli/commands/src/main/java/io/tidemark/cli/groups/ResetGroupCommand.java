@@ -2,7 +2,7 @@ package io.tidemark.cli.groups;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.Position;
 import io.tidemark.cli.show.ConsoleText;
@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -23,11 +22,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Sets the offsets of a group. */
 @Command(name = "reset", description = "Sets where a group goes on, with one of --to, --shift and --file. The group must have no members; one that "
@@ -36,13 +33,7 @@ import picocli.CommandLine.Spec;
             "  tidemark groups reset billing --topic orders --to 2h --dry-run",
             "  tidemark groups reset billing --all-topics --shift -100",
             "  tidemark groups reset billing --file billing.jsonl"})
-final class ResetGroupCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class ResetGroupCommand extends ConnectingCommand {
     @Mixin
     private GroupPartitionOptions partitionOptions;
 

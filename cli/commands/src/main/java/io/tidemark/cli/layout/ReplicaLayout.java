@@ -1,5 +1,6 @@
 package io.tidemark.cli.layout;
 
+import io.tidemark.cli.CommandException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -66,5 +67,21 @@ public final class ReplicaLayout {
     /** The partition with that name; null if there is none. */
     public @Nullable LayoutPartition partition(TopicPartition id) {
         return partitions.get(id);
+    }
+
+    /** Checks the brokers and topics that a command line names. */
+    public void requireKnown(Set<Integer> ids, Set<String> topics) throws CommandException {
+        for (int id : ids) {
+            if (!brokerIds().contains(id))
+                throw new CommandException(
+                        "There is no broker " + id + "; 'tidemark brokers list' shows which there are");
+        }
+        Set<String> known = partitions.keySet().stream().map(TopicPartition::topic)
+                .collect(Collectors.toSet());
+        for (String topic : topics) {
+            if (!known.contains(topic))
+                throw new CommandException(
+                        "There is no topic '" + topic + "'; 'tidemark topics list' shows which there are");
+        }
     }
 }

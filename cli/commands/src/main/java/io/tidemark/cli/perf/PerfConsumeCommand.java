@@ -3,7 +3,7 @@ package io.tidemark.cli.perf;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.perf.LoadGenerator.Load;
@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -28,26 +27,18 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Measures how fast records are read. */
 @Command(name = "consume", description = "Reads a topic from its start to its end, and shows the throughput and how long the consumer "
         + "waited for each part. Without TOPIC it first writes the records that it reads.", footer = {"",
             "Examples:", "  tidemark perf consume", "  tidemark perf consume orders --duration 30s"})
-final class PerfConsumeCommand implements Callable<Integer> {
+final class PerfConsumeCommand extends ConnectingCommand {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration MAX_FILL = Duration.ofMinutes(2);
     private static final long DEFAULT_NEW_RECORDS = 300_000;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Mixin
     private MeasuredTopic.Options topicOptions;

@@ -3,7 +3,7 @@ package io.tidemark.cli.perf;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.perf.LoadGenerator.Load;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
@@ -16,7 +16,6 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -26,17 +25,15 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Measures how long records take from a producer to a consumer. */
 @Command(name = "latency", description = "Sends records at a steady rate and reads them at the same time. Shows how long they take until "
         + "they are acknowledged by all replicas in sync, and until they are read.", footer = {"",
             "Examples:",
             "  tidemark perf latency", "  tidemark perf latency --rate 100 --duration 1m --json"})
-final class PerfLatencyCommand implements Callable<Integer> {
+final class PerfLatencyCommand extends ConnectingCommand {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
     private static final Pace DEFAULT_PACE = Pace.perSecond(500);
 
@@ -48,12 +45,6 @@ final class PerfLatencyCommand implements Callable<Integer> {
             ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
             false,
             ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Mixin
     private MeasuredTopic.Options topicOptions;

@@ -3,7 +3,7 @@ package io.tidemark.cli.perf;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.perf.LoadGenerator.Load;
 import io.tidemark.cli.perf.LoadGenerator.Source;
 import io.tidemark.cli.produce.ProduceCommand.Codec;
@@ -19,23 +19,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Measures how fast records are written. */
 @Command(name = "produce", description = "Writes records of random text as fast as the cluster takes them, or at a rate, "
         + "and shows the throughput and the time until a record is acknowledged.", footer = {"", "Examples:",
             "  tidemark perf produce", "  tidemark perf produce --rate 5000 --size 200 --duration 1m"})
-final class PerfProduceCommand implements Callable<Integer> {
+final class PerfProduceCommand extends ConnectingCommand {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_PRODUCERS = 16;
 
@@ -47,12 +44,6 @@ final class PerfProduceCommand implements Callable<Integer> {
             super(List.of("all", "1", "0"));
         }
     }
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Mixin
     private MeasuredTopic.Options topicOptions;

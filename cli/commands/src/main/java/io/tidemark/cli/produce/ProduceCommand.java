@@ -4,7 +4,7 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.produce.RecordSender.Failure;
 import io.tidemark.cli.record.MalformedLine;
@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -29,18 +28,16 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Writes lines of files or of stdin to a topic. */
 @Command(name = "produce", description = "Writes the lines of files, or of stdin, to a topic, a record each, and says how many were acknowledged "
         + "by all replicas in sync. Stops at the first line that is not written, with exit code 1.", footer = {
             "", "Examples:", "  echo hello | tidemark produce greetings",
             "  tidemark produce orders --key-separator : orders.txt"})
-public final class ProduceCommand implements Callable<Integer>, OptionHints {
+public final class ProduceCommand extends ConnectingCommand implements OptionHints {
     /** A batch's codec. */
     public enum Codec {
         NONE, GZIP, SNAPPY, LZ4, ZSTD
@@ -50,12 +47,6 @@ public final class ProduceCommand implements Callable<Integer>, OptionHints {
     public static final int MAX_LINE_BYTES = 16 << 20;
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Mixin
     TopicSynonym topicSynonym;

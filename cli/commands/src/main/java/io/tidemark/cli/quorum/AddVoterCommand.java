@@ -2,29 +2,19 @@ package io.tidemark.cli.quorum;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import java.nio.file.Path;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.AddRaftVoterOptions;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Gives a running controller a vote. */
 @Command(name = "add", description = "Gives a running controller a vote. Run it on the controller's machine, since only its files have its address "
         + "and its directory id before it votes.", footer = {"", "Example:",
             "  tidemark quorum add --config config/server.properties -b 127.0.0.1:9092"})
-final class AddVoterCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class AddVoterCommand extends ConnectingCommand {
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "The controller's own server.properties.")
     private Path file;
 

@@ -2,32 +2,22 @@ package io.tidemark.cli.quorum;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.quorum.QuorumState.Member;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Shows who leads the controllers, who votes, and how far each is. */
 @Command(name = "describe", description = "Shows which controller is active, who votes, how many may fail, and how far each node is behind.", footer = {
     "", "Example:", "  tidemark quorum describe"})
-final class DescribeQuorumCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class DescribeQuorumCommand extends ConnectingCommand {
     @Option(names = "--json", description = "One JSON object.")
     private boolean json;
 

@@ -2,26 +2,16 @@ package io.tidemark.cli.quorum;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.quorum.QuorumState.Member;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Takes the vote of a controller away, which may be running or lost. */
 @Command(name = "remove", description = "Takes the vote of a controller away. The controller may be running or lost. Refused if the other voters could "
         + "decide nothing without it.", footer = {"", "Example:", "  tidemark quorum remove 3"})
-final class RemoveVoterCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class RemoveVoterCommand extends ConnectingCommand {
     @Parameters(paramLabel = "N", description = "The controller's node.id.")
     private int id;
 

@@ -2,7 +2,7 @@ package io.tidemark.cli.quotas;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.JsonLines.Inline;
@@ -12,33 +12,23 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Lists quotas, or the clients that exceed theirs. */
 @Command(name = "list", aliases = "ls", description = {
     "Lists all quotas, or the clients that exceed theirs now.",
     "With --throttled it exits with 2 if a broker does not answer."}, footer = {"", "Examples:",
         "  tidemark quotas list", "  tidemark quotas list --throttled"})
-final class ListQuotasCommand implements Callable<Integer> {
+final class ListQuotasCommand extends ConnectingCommand {
     /** One quota. */
     private record Quota(ClientQuotaEntity entity, String key, double value) {
         String whose() {
             return QuotaEntities.describe(entity);
         }
     }
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Option(names = "--throttled", description = "The clients that are slowed down now, by each broker.")
     private boolean throttled;

@@ -2,29 +2,20 @@ package io.tidemark.cli.quotas;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Removes quotas of one entity. */
 @Command(name = "remove", description = "Removes quotas, so that the next less specific one applies, or none.", footer = {
     "", "Example:", "  tidemark quotas remove --user ann producer_byte_rate"})
-final class RemoveQuotasCommand implements Callable<Integer>, OptionHints {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class RemoveQuotasCommand extends ConnectingCommand implements OptionHints {
     @Mixin
     private QuotaEntityOptions entity;
 

@@ -2,18 +2,15 @@ package io.tidemark.cli.quotas;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** Sets quotas of one entity. */
@@ -23,13 +20,7 @@ import picocli.CommandLine.TypeConversionException;
             + "cluster), connection_creation_rate (of an address)."}, footer = {"", "Examples:",
                 "  tidemark quotas set --user ann producer_byte_rate=5MB consumer_byte_rate=20MB",
                 "  tidemark quotas set --user-defaults request_percentage=50 --dry-run"})
-final class SetQuotasCommand implements Callable<Integer>, OptionHints {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class SetQuotasCommand extends ConnectingCommand implements OptionHints {
     @Mixin
     private QuotaEntityOptions entity;
 

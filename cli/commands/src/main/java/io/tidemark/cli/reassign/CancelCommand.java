@@ -2,34 +2,24 @@ package io.tidemark.cli.reassign;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.PartitionJson;
 import java.io.PrintWriter;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Cancels reassignments, and removes the throttle. */
 @Command(name = "cancel", description = "Ends reassignments that are under way: their partitions go back to the replicas that they had. Also removes "
         + "the limit of --throttle.", footer = {"", "Example:", "  tidemark reassign cancel --topics orders"})
-final class CancelCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class CancelCommand extends ConnectingCommand {
     @Option(names = {"--topics",
         "--topic"}, split = ",", paramLabel = "NAME", description = "Only the partitions of these topics (default: all); others keep the limit.")
     private Set<String> topics = new TreeSet<>();
@@ -47,8 +37,7 @@ final class CancelCommand implements Callable<Integer> {
             Reassignments reassignments = new Reassignments(client);
             partitions = reassignments.all().keySet().stream()
                     .filter(each -> topics.isEmpty() || topics.contains(each.topic()))
-                    .sorted(Comparator.comparing(TopicPartition::topic)
-                            .thenComparingInt(TopicPartition::partition))
+                    .sorted(TopicPartitions.BY_NAME)
                     .toList();
             if (!isDryRun) {
                 reassignments.cancel(partitions);

@@ -1,5 +1,6 @@
 package io.tidemark.cli.reassign;
 
+import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.DataSize;
 import java.time.Duration;
@@ -29,7 +30,7 @@ record CopyStatus(int partitions, long bytesCopied, long bytesToGo, long bytesPe
         if (bytesPerSecond > 0)
             text.append(", ").append(DataSize.format(bytesPerSecond)).append("/s");
         if (bytesToGo > 0)
-            timeLeft.ifPresent(each -> text.append(", ").append(text(each)).append(" left"));
+            timeLeft.ifPresent(each -> text.append(", ").append(Durations.estimate(each)).append(" left"));
         return text + obstacle();
     }
 
@@ -47,12 +48,6 @@ record CopyStatus(int partitions, long bytesCopied, long bytesToGo, long bytesPe
     private String brokers() {
         return (absentBrokers.size() == 1 ? "broker " : "brokers ")
                 + absentBrokers.stream().map(String::valueOf).collect(Collectors.joining(", "));
-    }
-
-    private static String text(Duration time) {
-        if (time.toHours() > 0)
-            return time.toHours() + " h " + time.toMinutesPart() + " min";
-        return time.toMinutes() > 0 ? time.toMinutes() + " min" : time.toSeconds() + " s";
     }
 
     Record json() {

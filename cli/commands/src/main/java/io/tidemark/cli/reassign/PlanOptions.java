@@ -3,7 +3,6 @@ package io.tidemark.cli.reassign;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ConnectionOptions;
 import io.tidemark.cli.layout.LayoutBroker;
-import io.tidemark.cli.layout.LayoutPartition;
 import io.tidemark.cli.layout.PlanFile;
 import io.tidemark.cli.layout.PlanGoal;
 import io.tidemark.cli.layout.ReassignmentPlan;
@@ -11,7 +10,6 @@ import io.tidemark.cli.layout.ReplicaLayout;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -72,17 +70,6 @@ final class PlanOptions {
                 throw new CommandException("Broker %d is not %s; start it, or leave it out of --brokers"
                         .formatted(id, broker == null ? "registered" : "running"));
         }
-        for (int id : without) {
-            if (!layout.brokerIds().contains(id))
-                throw new CommandException(
-                        "There is no broker " + id + "; 'tidemark brokers list' shows which there are");
-        }
-        Set<String> known = layout.partitions().stream().map(LayoutPartition::id).map(each -> each.topic())
-                .collect(Collectors.toSet());
-        for (String topic : topics) {
-            if (!known.contains(topic))
-                throw new CommandException(
-                        "There is no topic '" + topic + "'; 'tidemark topics list' shows which there are");
-        }
+        layout.requireKnown(without, topics);
     }
 }

@@ -3,7 +3,7 @@ package io.tidemark.cli.reassign;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.layout.PlannedMove;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Progress;
@@ -11,25 +11,15 @@ import io.tidemark.common.port.SystemClock;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Shows how far the cluster's reassignments are until all have ended. */
 @Command(name = "watch", description = "Shows which partitions are being moved, how far they are, and how long it takes, until all have moved.", footer = {
     "", "Example:", "  tidemark reassign watch"})
-final class WatchCommand implements Callable<Integer> {
+final class WatchCommand extends ConnectingCommand {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Option(names = "--once", description = "Show the present state, and do not wait.")
     private boolean isOnce;

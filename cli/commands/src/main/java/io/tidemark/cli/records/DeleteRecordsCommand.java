@@ -2,7 +2,7 @@ package io.tidemark.cli.records;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.Position;
 import io.tidemark.cli.cluster.TopicPartitions;
@@ -13,7 +13,6 @@ import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.DeletedRecords;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaFuture;
@@ -23,24 +22,16 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Deletes a topic's records before a position. */
 @Command(name = "delete", aliases = "rm", description = "Deletes the oldest records of a topic, up to a position. Without --yes it deletes "
         + "nothing and says how many would go.", footer = {"", "Examples:",
             "  tidemark records delete orders --before 30d --dry-run",
             "  tidemark records delete orders --before 1500 --partition 0 --yes"})
-final class DeleteRecordsCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class DeleteRecordsCommand extends ConnectingCommand {
     @Mixin
     TopicSynonym topicSynonym;
 

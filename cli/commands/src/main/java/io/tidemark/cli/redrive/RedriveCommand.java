@@ -3,7 +3,7 @@ package io.tidemark.cli.redrive;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.Position;
 import io.tidemark.cli.cluster.ResourceSettings;
 import io.tidemark.cli.cluster.TopicPartitions;
@@ -23,7 +23,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.Producer;
@@ -36,19 +35,16 @@ import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Sends dead letters back to where they came from. */
 @Command(name = "redrive", description = "Sends the dead letters of a share group back to the topics they came from, each once. Without --yes it "
         + "sends nothing and shows what it would.", footer = {"", "Examples:",
             "  tidemark groups redrive packers --dry-run",
             "  tidemark groups redrive packers --topic orders --from 2h --yes"})
-public final class RedriveCommand implements Callable<Integer> {
+public final class RedriveCommand extends ConnectingCommand {
     private static final String LETTERS_TOPIC = "errors.deadletterqueue.topic.name";
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
@@ -76,12 +72,6 @@ public final class RedriveCommand implements Callable<Integer> {
     private static final Map<String, Object> PRODUCER = Map.of(ProducerConfig.ACKS_CONFIG, "all",
             ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true, ProducerConfig.MAX_REQUEST_SIZE_CONFIG,
             MAX_RECORD_BYTES, ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, TRANSACTION_TIMEOUT_MS);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Parameters(paramLabel = "GROUP")
     private String group;

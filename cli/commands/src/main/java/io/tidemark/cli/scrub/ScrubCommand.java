@@ -2,7 +2,7 @@ package io.tidemark.cli.scrub;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.common.port.Clock;
@@ -14,16 +14,12 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Lets running nodes search their logs for damage and repair it. */
 @Command(name = "scrub", description = {
@@ -31,18 +27,12 @@ import picocli.CommandLine.Spec;
     "Exits with 0 if nothing is damaged any more, with 1 if damage is left, and with 2 if a node did not read everything. "
             + "After Ctrl-C the nodes stop within a minute."}, footer = {"", "Example:",
                 "  tidemark log scrub --topic orders"})
-public final class ScrubCommand implements Callable<Integer> {
+public final class ScrubCommand extends ConnectingCommand {
     private static final int INTERVAL_MS = 300;
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** Awaited for a pause; never released. */
     private static final CountDownLatch NEVER = new CountDownLatch(1);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Option(names = {"-t",
         "--topic"}, paramLabel = "TOPIC", description = "Only the logs of this topic; may be repeated.")

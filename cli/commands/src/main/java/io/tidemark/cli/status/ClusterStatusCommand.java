@@ -2,7 +2,7 @@ package io.tidemark.cli.status;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.health.ClusterDiagnosis;
 import io.tidemark.cli.health.HealthFinding;
@@ -14,31 +14,21 @@ import io.tidemark.common.port.SystemClock;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Shows nodes, controllers and partitions, and what is wrong with them. */
 @Command(name = "status", description = "Shows nodes, controllers and partitions, and for each trouble its cause and remedy. "
         + "Exits with 0 if the cluster is well, with 1 if not.", footer = {"", "Example:",
             "  tidemark cluster status"})
-final class ClusterStatusCommand implements Callable<Integer> {
+final class ClusterStatusCommand extends ConnectingCommand {
     /** The pause between two readings of {@code --wait}. */
     private static final int INTERVAL_MS = 500;
 
     /** Awaited for a pause; never released. */
     private static final CountDownLatch NEVER = new CountDownLatch(1);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Option(names = "--json", description = "One JSON object.")
     private boolean json;

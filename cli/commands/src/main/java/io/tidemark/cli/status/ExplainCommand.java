@@ -2,34 +2,24 @@ package io.tidemark.cli.status;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.health.HealthFinding;
 import io.tidemark.cli.health.Subject;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Explains what is wrong with one thing. */
 @Command(name = "explain", description = "Says what is wrong with a topic, a partition, a group, a broker or the cluster: since when, why, "
         + "and what to do. Exits with 0 if it is well, with 1 if not.", footer = {"", "Examples:",
             "  tidemark explain partition orders-3", "  tidemark explain group billing"})
-public final class ExplainCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+public final class ExplainCommand extends ConnectingCommand {
     @Parameters(index = "0", paramLabel = "KIND", description = "topic, partition, group, broker or cluster.")
     private Subject.Kind kind;
 

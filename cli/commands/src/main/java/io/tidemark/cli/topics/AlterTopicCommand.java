@@ -3,14 +3,13 @@ package io.tidemark.cli.topics;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.Synonym;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.configs.ConfigChange;
 import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.CreatePartitionsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.common.acl.AclOperation;
@@ -18,11 +17,9 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * Changes a topic's number of partitions and its configs. The cluster takes them in two requests, so both are validated
@@ -32,13 +29,7 @@ import picocli.CommandLine.Spec;
         + "anything.", footer = {"", "Examples:",
             "  tidemark topics alter orders --config retention.ms=86400000 --delete-config segment.ms",
             "  tidemark topics alter orders --partitions 12 --dry-run"})
-final class AlterTopicCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class AlterTopicCommand extends ConnectingCommand {
     @Mixin
     TopicSynonym topicSynonym;
 

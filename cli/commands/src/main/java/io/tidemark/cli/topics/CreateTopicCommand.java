@@ -3,13 +3,12 @@ package io.tidemark.cli.topics;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.Synonym;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.show.ConsoleText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -17,22 +16,14 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Creates a topic. */
 @Command(name = "create", description = "Makes a topic. What is not said is as the cluster has it by default.", footer = {
     "", "Example:",
     "  tidemark topics create orders --partitions 6 --replicas 3 --config retention.ms=86400000"})
-final class CreateTopicCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class CreateTopicCommand extends ConnectingCommand {
     @Mixin
     TopicSynonym topicSynonym;
 

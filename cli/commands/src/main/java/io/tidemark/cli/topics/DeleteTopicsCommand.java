@@ -2,7 +2,7 @@ package io.tidemark.cli.topics;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.show.ConsoleText;
@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.IsolationLevel;
@@ -18,21 +17,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Deletes topics. Without {@code --yes} it only reports what would be lost, since a deletion cannot be undone. */
 @Command(name = "delete", aliases = "rm", description = "Deletes topics with all their records. Without --yes it deletes nothing and says what "
         + "would be lost.", footer = {"", "Example:", "  tidemark topics delete orders --yes"})
-final class DeleteTopicsCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class DeleteTopicsCommand extends ConnectingCommand {
     @Mixin
     TopicSynonym topicSynonym;
 

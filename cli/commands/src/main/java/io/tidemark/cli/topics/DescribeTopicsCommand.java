@@ -2,7 +2,7 @@ package io.tidemark.cli.topics;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.MetadataFreshness;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.show.JsonLines;
@@ -10,26 +10,17 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows topics with their partitions and settings. */
 @Command(name = "describe", description = "Shows where a topic's partitions are, which replicas are out of sync, and the settings "
         + "that differ from the default.", footer = {"", "Example:", "  tidemark topics describe orders"})
-final class DescribeTopicsCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class DescribeTopicsCommand extends ConnectingCommand {
     @Mixin
     TopicSynonym topicSynonym;
 

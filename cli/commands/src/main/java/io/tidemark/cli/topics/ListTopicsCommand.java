@@ -2,7 +2,7 @@ package io.tidemark.cli.topics;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.MetadataFreshness;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
@@ -11,25 +11,15 @@ import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.TopicCollection;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Lists topics with their under-replicated and leaderless partitions. */
 @Command(name = "list", aliases = "ls", description = "Lists the topics, and how many of their partitions lack a replica.", footer = {
     "", "Example:", "  tidemark topics list -b 127.0.0.1:9092"})
-final class ListTopicsCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class ListTopicsCommand extends ConnectingCommand {
     @Option(names = "--internal", description = "The cluster's own topics too.")
     private boolean internal;
 

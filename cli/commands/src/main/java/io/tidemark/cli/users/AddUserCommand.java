@@ -3,7 +3,7 @@ package io.tidemark.cli.users;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.PrivateFiles;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.PropertiesFile;
 import io.tidemark.cli.show.ConsoleText;
 import java.io.IOException;
@@ -14,28 +14,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Adds a user. */
 @Command(name = "add", description = "Adds a user who logs in with a password. Without ACLs the user may do nothing yet, where the cluster has an authorizer.", footer = {
     "", "Examples:", "  tidemark users add ann --generate",
     "  tidemark users add billing --password-file billing.password",
     "  tidemark users add billing --generate --write-config billing.properties"})
-final class AddUserCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class AddUserCommand extends ConnectingCommand {
     @Mixin
     private PasswordOptions passwordOptions;
 

@@ -2,32 +2,22 @@ package io.tidemark.cli.users;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Lists the users. */
 @Command(name = "list", aliases = "ls", description = "Lists the users who log in with a password.", footer = {
     "",
     "Example:", "  tidemark users list"})
-final class ListUsersCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class ListUsersCommand extends ConnectingCommand {
     @Option(names = "--json", description = "One JSON object a line, for each user.")
     private boolean json;
 

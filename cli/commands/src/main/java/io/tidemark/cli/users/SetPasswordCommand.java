@@ -2,29 +2,20 @@ package io.tidemark.cli.users;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.ConsoleText;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Changes a user's password. */
 @Command(name = "set-password", description = "Changes a user's password, for all mechanisms that the user has. Connections stay open; new ones need the new "
         + "password.", footer = {"", "Example:", "  tidemark users set-password ann"})
-final class SetPasswordCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+final class SetPasswordCommand extends ConnectingCommand {
     @Mixin
     private PasswordOptions passwordOptions;
 

@@ -2,26 +2,17 @@ package io.tidemark.deploy.tier;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.replication.tier.ObjectStore;
 import io.tidemark.replication.tier.StoreHealth;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** A command that works on the remote storage of a cluster, and goes on after a problem with one of its topics. */
-abstract class StoreCommand implements Callable<Integer> {
-    @Spec
-    CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+abstract class StoreCommand extends ConnectingCommand {
     @Mixin
     private StoreOptions storeOptions;
 

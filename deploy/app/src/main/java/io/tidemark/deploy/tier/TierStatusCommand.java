@@ -2,7 +2,7 @@ package io.tidemark.deploy.tier;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.NodeStatusResult;
 import io.tidemark.cli.health.Wording;
 import io.tidemark.cli.show.ConsoleText;
@@ -20,30 +20,20 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.Node;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows for each partition what its leader has in remote storage and on its disk. */
 @Command(name = "status", description = "Shows which offsets of each partition are in remote storage and on its leader's "
         + "disk, and how much waits for its upload. Exits with 2 if the store fails, segments are damaged, or a broker does not answer.", footer = {
             "", "Examples:", "  tidemark tier status", "  tidemark tier status orders --json"})
-final class TierStatusCommand implements Callable<Integer> {
+final class TierStatusCommand extends ConnectingCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private record Led(int leader, TieredPartition partition) {}
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "Only these topics.")
     List<String> topics = List.of();

@@ -3,6 +3,7 @@ package io.tidemark.cli.health.read;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.LogOffsets;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.groups.kind.KnownGroup;
 import io.tidemark.cli.groups.kind.KnownGroup.Consumers;
 import io.tidemark.cli.groups.kind.KnownGroup.Share;
@@ -12,7 +13,6 @@ import io.tidemark.cli.health.ObservedGroup;
 import io.tidemark.cli.health.ObservedGroup.OpenTransaction;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.common.port.Clock;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -40,8 +40,6 @@ public final class GroupReader {
 
     private static final long PAUSE_MS = 500;
     private static final CountDownLatch NEVER = new CountDownLatch(1);
-    private static final Comparator<TopicPartition> BY_NAME = Comparator.comparing(TopicPartition::topic)
-            .thenComparingInt(TopicPartition::partition);
 
     private record Sample(ConsumerGroupDescription group, Map<TopicPartition, Long> committed) {
         boolean isRebalancing() {
@@ -75,7 +73,7 @@ public final class GroupReader {
         Sample first = sample(groupId);
         if (first.group().groupState() == GroupState.DEAD && first.committed().isEmpty())
             throw KnownGroup.missing(groupId);
-        TreeSet<TopicPartition> partitions = new TreeSet<>(BY_NAME);
+        TreeSet<TopicPartition> partitions = new TreeSet<>(TopicPartitions.BY_NAME);
         partitions.addAll(first.committed().keySet());
         partitions.addAll(first.assignees().keySet());
         LogOffsets log = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED);

@@ -4,12 +4,12 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.ResourceSettings;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.groups.kind.RecordsInFlight;
 import io.tidemark.cli.groups.kind.ShareGroupOffsets;
 import io.tidemark.cli.health.ObservedShareGroup;
 import io.tidemark.cli.health.ObservedShareGroup.LetterTopic;
 import io.tidemark.cli.health.ObservedShareGroup.SharedPartition;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +53,7 @@ public final class ShareGroupReader {
         String deliveries = settings.get("share.delivery.count.limit");
         return new ObservedShareGroup(groupId, group.groupState().toString(), group.members().size(),
                 partitions.stream()
-                        .sorted(Comparator.comparing(TopicPartition::topic)
-                                .thenComparingInt(TopicPartition::partition))
+                        .sorted(TopicPartitions.BY_NAME)
                         .map(each -> new SharedPartition(each.topic(), each.partition(),
                                 offsets.getOrDefault(each, Optional.empty())
                                         .flatMap(SharePartitionOffsetInfo::lag).orElse(0L),

@@ -4,7 +4,7 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.acls.ResourceOperations;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
 import io.tidemark.cli.show.ConsoleText;
@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
@@ -30,24 +29,16 @@ import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The tool {@code kafka-acls.sh}. */
 @Command(name = "kafka-acls.sh", description = "Lists, adds and removes ACLs, with the options and the output of Kafka's tool.", footer = {
     "", "Example:", "  kafka-acls.sh --add --allow-principal User:ann --producer --topic orders"})
 @SuppressWarnings("UnusedVariable") // OptionRules reads options without a value by their names.
-public final class KafkaAcls implements Callable<Integer>, OptionHints {
+public final class KafkaAcls extends ConnectingCommand implements OptionHints {
     private static final String LIST = "--list";
     private static final String ADD = "--add";
     private static final String REMOVE = "--remove";
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Mixin
     private ResourceFilters resources;

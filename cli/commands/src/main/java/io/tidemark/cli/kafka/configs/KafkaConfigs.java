@@ -3,7 +3,7 @@ package io.tidemark.cli.kafka.configs;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.PropertiesFile;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
@@ -13,14 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The tool {@code kafka-configs.sh}. */
 @Command(name = "kafka-configs.sh", description = "Shows and changes the settings of topics, brokers and groups, the quotas of clients, and the SCRAM "
@@ -28,18 +25,12 @@ import picocli.CommandLine.Spec;
             "  kafka-configs.sh --describe --topic orders",
             "  kafka-configs.sh --alter --topic orders --add-config retention.ms=86400000"})
 @SuppressWarnings("UnusedVariable") // OptionRules reads options without a value by their names.
-public final class KafkaConfigs implements Callable<Integer>, OptionHints {
+public final class KafkaConfigs extends ConnectingCommand implements OptionHints {
     private static final String DESCRIBE = "--describe";
     private static final String ALTER = "--alter";
     private static final Map<String, Set<String>> ACTIONS_OF_OPTIONS = Map.of("--all", Set.of(DESCRIBE),
             "--add-config", Set.of(ALTER), "--add-config-file", Set.of(ALTER), "--delete-config",
             Set.of(ALTER));
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Mixin
     private EntityOptions entityOptions;

@@ -4,7 +4,7 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.Position;
 import io.tidemark.cli.consume.ConsumeLimits;
@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -38,18 +37,15 @@ import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The tool {@code kafka-console-consumer.sh}. */
 @Command(name = "kafka-console-consumer.sh", description = "Prints the records of a topic that come from now on, with the options and the output of Kafka's tool.", footer = {
     "", "Examples:",
     "  kafka-console-consumer.sh --bootstrap-server 127.0.0.1:9092 --topic orders --from-beginning",
     "  kafka-console-consumer.sh --topic orders --formatter-property print.key=true --max-messages 10"})
-public final class KafkaConsoleConsumer implements Callable<Integer>, OptionHints {
+public final class KafkaConsoleConsumer extends ConnectingCommand implements OptionHints {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
     private static final String DEFAULT_FORMATTER = "DefaultMessageFormatter";
     private static final int OUTPUT_BUFFER_BYTES = 1 << 16;
@@ -59,12 +55,6 @@ public final class KafkaConsoleConsumer implements Callable<Integer>, OptionHint
             16 << 20,
             ConsumerConfig.CLIENT_ID_CONFIG, "console-consumer", ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
             "latest");
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Option(names = "--topic", paramLabel = "T", description = "The topic.")
     private @Nullable String topic;

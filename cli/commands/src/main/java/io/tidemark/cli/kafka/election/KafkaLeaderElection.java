@@ -3,18 +3,17 @@ package io.tidemark.cli.kafka.election;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
 import io.tidemark.cli.show.ConsoleText;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.ElectionType;
@@ -22,28 +21,17 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The tool {@code kafka-leader-election.sh}. */
 @Command(name = "kafka-leader-election.sh", description = "Lets the preferred replica of partitions lead, or one that is not in sync, with the options and "
         + "the output of Kafka's tool.", footer = {"", "Example:",
             "  kafka-leader-election.sh --election-type preferred --all-topic-partitions"})
 @SuppressWarnings("UnusedVariable") // OptionRules reads options without a value by their names.
-public final class KafkaLeaderElection implements Callable<Integer>, OptionHints {
-    private static final Comparator<TopicPartition> ORDER = Comparator.comparing(TopicPartition::topic)
-            .thenComparingInt(TopicPartition::partition);
+public final class KafkaLeaderElection extends ConnectingCommand implements OptionHints {
     private static final String ALL = "--all-topic-partitions";
     private static final String TOPIC = "--topic";
     private static final String FILE = "--path-to-json-file";
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Option(names = "--election-type", paramLabel = "TYPE", required = true, description = "preferred: the first replica leads. unclean: a replica out of sync leads where there "
             + "is no leader, and records that it lacks are lost.")
@@ -71,7 +59,7 @@ public final class KafkaLeaderElection implements Callable<Integer>, OptionHints
     @Override
     public Integer call() throws CommandException {
         Set<TopicPartition> partitions = partitions();
-        Map<TopicPartition, Optional<Throwable>> outcomes = new TreeMap<>(ORDER);
+        Map<TopicPartition, Optional<Throwable>> outcomes = new TreeMap<>(TopicPartitions.BY_NAME);
         try (ClusterClient clusterClient = options.connect()) {
             outcomes.putAll(
                     clusterClient.await(clusterClient.admin().electLeaders(type, partitions).partitions()));

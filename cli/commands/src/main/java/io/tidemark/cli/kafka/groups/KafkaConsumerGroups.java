@@ -3,28 +3,24 @@ package io.tidemark.cli.kafka.groups;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.RemovedOptions;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The tool {@code kafka-consumer-groups.sh}. */
 @Command(name = "kafka-consumer-groups.sh", description = "Lists, describes, resets and deletes consumer groups, with the options and the output of Kafka's tool.", footer = {
     "", "Examples:",
     "  kafka-consumer-groups.sh --bootstrap-server 127.0.0.1:9092 --describe --group billing",
     "  kafka-consumer-groups.sh --reset-offsets --group billing --topic orders --to-earliest --execute"})
-public final class KafkaConsumerGroups implements Callable<Integer>, OptionHints {
+public final class KafkaConsumerGroups extends ConnectingCommand implements OptionHints {
     /** The options of which one says what to do. */
     private static final class Action {
         @Option(names = "--list", description = "List the groups; with --state or --type also these.")
@@ -42,12 +38,6 @@ public final class KafkaConsumerGroups implements Callable<Integer>, OptionHints
         @Option(names = "--delete", description = "Delete groups without members.")
         private boolean delete;
     }
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @ArgGroup(multiplicity = "1", heading = "What to do:%n")
     private Action action;

@@ -4,7 +4,7 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.RemovedOptions;
 import io.tidemark.cli.kafka.ToolProperties;
 import io.tidemark.cli.produce.ProduceCommand;
@@ -18,28 +18,19 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The tool {@code kafka-console-producer.sh}. */
 @Command(name = "kafka-console-producer.sh", description = "Writes the lines of stdin to a topic, with the options of Kafka's tool. Stops at the first line that is not written, with exit code 1.", footer = {
     "", "Examples:", "  kafka-console-producer.sh --bootstrap-server 127.0.0.1:9092 --topic orders",
     "  kafka-console-producer.sh --topic orders --reader-property parse.key=true --reader-property key.separator=:"})
-public final class KafkaConsoleProducer implements Callable<Integer>, OptionHints {
+public final class KafkaConsoleProducer extends ConnectingCommand implements OptionHints {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Mixin
     private ProducerSettings producerSettings;

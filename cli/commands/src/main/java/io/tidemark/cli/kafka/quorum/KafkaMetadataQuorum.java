@@ -2,27 +2,18 @@ package io.tidemark.cli.kafka.quorum;
 
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.RemovedOptions;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The tool {@code kafka-metadata-quorum.sh}; its options stand before the subcommand. */
 @Command(name = "kafka-metadata-quorum.sh", description = "Shows the controllers' quorum and changes its voters, with the options and the output of Kafka's "
         + "tool.", subcommands = {DescribeQuorum.class, AddController.class,
             RemoveController.class}, footer = {"",
                 "Example:", "  kafka-metadata-quorum.sh --bootstrap-server 127.0.0.1:9092 describe --status"})
-public final class KafkaMetadataQuorum implements Callable<Integer>, OptionHints {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
-
+public final class KafkaMetadataQuorum extends ConnectingCommand implements OptionHints {
     private KafkaMetadataQuorum() {}
 
     ClusterOptions options() {

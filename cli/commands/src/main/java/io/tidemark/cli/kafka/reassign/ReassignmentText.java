@@ -1,5 +1,6 @@
 package io.tidemark.cli.kafka.reassign;
 
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.JsonLines.Key;
@@ -8,7 +9,6 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -20,14 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The texts of Kafka's tool that scripts parse. */
 final class ReassignmentText {
-    private static final Comparator<TopicPartition> BY_NAME = Comparator.comparing(TopicPartition::topic)
-            .thenComparingInt(TopicPartition::partition);
-
     private ReassignmentText() {}
 
     /** Sorts by topic and partition. */
     static <V> SortedMap<TopicPartition, V> sorted(Map<TopicPartition, V> partitions) {
-        SortedMap<TopicPartition, V> sorted = new TreeMap<>(BY_NAME);
+        SortedMap<TopicPartition, V> sorted = new TreeMap<>(TopicPartitions.BY_NAME);
         sorted.putAll(partitions);
         return sorted;
     }

@@ -3,7 +3,7 @@ package io.tidemark.cli.kafka.topics;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
 import java.util.Arrays;
@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
@@ -28,17 +27,14 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The tool {@code kafka-topics.sh}. */
 @Command(name = "kafka-topics.sh", description = "Creates, lists, describes, changes and deletes topics, with the options and the output of "
         + "Kafka's tool.", footer = {"", "Example:",
             "  kafka-topics.sh --bootstrap-server 127.0.0.1:9092 --create --topic orders --partitions 6"})
 @SuppressWarnings("UnusedVariable") // OptionRules reads options without a value by their names.
-public final class KafkaTopics implements Callable<Integer>, OptionHints {
+public final class KafkaTopics extends ConnectingCommand implements OptionHints {
     private static final String CREATE = "--create";
     private static final String LIST = "--list";
     private static final String DESCRIBE = "--describe";
@@ -56,12 +52,6 @@ public final class KafkaTopics implements Callable<Integer>, OptionHints {
             Map.entry("--unavailable-partitions", Set.of(DESCRIBE)),
             Map.entry("--under-min-isr-partitions", Set.of(DESCRIBE)),
             Map.entry("--at-min-isr-partitions", Set.of(DESCRIBE)));
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Option(names = CREATE, description = "Create a topic.")
     private boolean create;

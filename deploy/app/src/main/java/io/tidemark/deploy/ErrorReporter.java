@@ -32,7 +32,7 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
         String name = command.getCommandSpec().qualifiedName();
         String sentence = error instanceof UnmatchedArgumentException unmatched ? describe(unmatched)
                 : withoutFullStop(oneLine(error));
-        print(command.getErr(), "%s: %s; '%s --help' shows what there is.".formatted(name, sentence, name),
+        print(command.getErr(), "%s: %s; see '%s --help'.".formatted(name, sentence, name),
                 error);
         return EXIT_BAD_ARGUMENT;
     }

@@ -29,7 +29,7 @@ final class AclSelection {
             Map.entry("--allow-principal", "use --user NAME"), Map.entry("--principal", "use --user NAME"),
             Map.entry("--deny-principal", "use --user NAME --deny"), Map.entry("--allow-host", "use --host"),
             Map.entry("--deny-host", "use --host"), Map.entry("--resource-pattern-type", "use --prefixed"),
-            Map.entry("--idempotent", "a producer needs no right for that any more"),
+            Map.entry("--idempotent", "producers no longer need this permission"),
             Map.entry("--add", "use 'tidemark acls add'"),
             Map.entry("--remove", "use 'tidemark acls remove'"),
             Map.entry("--list", "use 'tidemark acls list'"));
@@ -41,35 +41,36 @@ final class AclSelection {
     private ResourceSelection resources;
 
     @Option(names = {"-u",
-        "--user"}, paramLabel = "NAME", description = "Whom they are for; '*' for everybody. Repeatable.")
+        "--user"}, paramLabel = "NAME", description = "The principal; '*' for all users. Repeatable.")
     private List<String> users = List.of();
 
     @Option(names = {"-o",
         "--operation"}, paramLabel = "NAME", converter = ResourceOperations.class, completionCandidates = ResourceOperations.class, description = "Read, Write, Describe ...; All includes every other. Repeatable.")
     private List<AclOperation> operations = List.of();
 
-    @Option(names = "--producer", description = "All that a producer needs, with --topic and, for transactions, --transactional-id.")
+    @Option(names = "--producer", description = "The ACLs that a producer needs; use with --topic and, for transactions, "
+            + "--transactional-id.")
     private boolean isProducer;
 
-    @Option(names = "--consumer", description = "All that a consumer needs, with --topic and --group.")
+    @Option(names = "--consumer", description = "The ACLs that a consumer needs; use with --topic and --group.")
     private boolean isConsumer;
 
-    @Option(names = "--prefixed", description = "The names are how those of the resources begin.")
+    @Option(names = "--prefixed", description = "Treat the resource names as prefixes.")
     private boolean isPrefixed;
 
     @Option(names = "--host", paramLabel = "ADDRESS", description = "Only for connections from an address, or a range such as 10.0.0.0/8.")
     private @Nullable String host;
 
-    @Option(names = "--deny", description = "What is forbidden, whatever else is allowed.")
+    @Option(names = "--deny", description = "Deny instead of allow. A deny overrides any allow.")
     private boolean isDenied;
 
     /** Returns the ACLs to add. */
     List<AclBinding> toAdd() {
         List<ResourcePattern> patterns = patterns();
         if (users.isEmpty() || patterns.isEmpty())
-            throw usageError("Say for whom, as --user NAME, and for what, such as --topic NAME");
+            throw usageError("Specify a principal with --user NAME, and a resource such as --topic NAME");
         if (operations.isEmpty() && !isProducer && !isConsumer)
-            throw usageError("Say what is %s: --operation NAME, --producer or --consumer"
+            throw usageError("Specify what is %s: --operation NAME, --producer or --consumer"
                     .formatted(isDenied ? "forbidden" : "allowed"));
         List<AclBinding> acls = new ArrayList<>();
         for (String user : users)
@@ -84,7 +85,7 @@ final class AclSelection {
     /** Requires options that name the ACLs to remove. */
     void checkToRemove() {
         if (users.isEmpty() && patterns().isEmpty())
-            throw usageError("Say whose ACLs, as --user NAME, or for what, such as --topic NAME");
+            throw usageError("Specify a principal with --user NAME, or a resource such as --topic NAME");
     }
 
     /** Returns whether an existing ACL is one to remove: one that has everything that the options name. */
@@ -133,10 +134,10 @@ final class AclSelection {
         Set<AclOperation> supported = ResourceOperations.of(type);
         String name = AclNames.of(type);
         if (all.isEmpty())
-            throw usageError("Such a client needs no right to a " + name);
+            throw usageError("This client role needs no permission on a " + name);
         for (AclOperation each : all)
             if (each != AclOperation.ALL && !supported.contains(each))
-            throw usageError("%s is no operation on a %s; these are: %s".formatted(
+            throw usageError("%s is not a valid operation on a %s; valid operations: %s".formatted(
                     AclNames.of(each),
                     name,
                     supported.stream().map(AclNames::of).collect(Collectors.joining(", "))));

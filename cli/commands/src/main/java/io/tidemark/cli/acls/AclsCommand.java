@@ -7,7 +7,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The parent of the commands about ACLs. */
-@Command(name = "acls", description = "Shows and changes who may do what.", subcommands = {
+@Command(name = "acls", description = "Lists, adds and removes ACLs.", subcommands = {
     ListAclsCommand.class,
     AddAclsCommand.class, RemoveAclsCommand.class}, footer = {"", "Example:",
         "  tidemark acls add --user ann --consumer --topic orders --group billing"})
@@ -18,6 +18,6 @@ public final class AclsCommand implements Callable<Integer> {
     /** Called without a subcommand, which is an error. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Say which: list, add or remove");
+        throw new ParameterException(spec.commandLine(), "Specify a subcommand: list, add or remove");
     }
 }

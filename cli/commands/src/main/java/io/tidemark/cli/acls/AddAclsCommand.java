@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Adds ACLs. */
-@Command(name = "add", description = "Allows or forbids users to do something.", footer = {"", "Examples:",
+@Command(name = "add", description = "Adds ACLs that allow or deny operations.", footer = {"", "Examples:",
     "  tidemark acls add --user ann --producer --topic orders",
     "  tidemark acls add --user ann --consumer --topic orders --group billing",
     "  tidemark acls add --user bob --operation Read --topic team1. --prefixed --dry-run"})

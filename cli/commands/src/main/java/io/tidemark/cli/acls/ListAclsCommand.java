@@ -23,18 +23,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Lists ACLs. */
-@Command(name = "list", aliases = "ls", description = "Lists the ACLs: all, or those that count for a user or a resource, also by the beginning of its "
-        + "name.", footer = {"", "Examples:", "  tidemark acls list", "  tidemark acls list --topic orders",
-            "  tidemark acls list --user ann --json"})
+@Command(name = "list", aliases = "ls", description = "Lists all ACLs, or those that apply to a user or a resource, including prefixed ones.", footer = {
+    "", "Examples:", "  tidemark acls list", "  tidemark acls list --topic orders",
+    "  tidemark acls list --user ann --json"})
 final class ListAclsCommand extends ConnectingCommand implements OptionHints {
     @Mixin
     private ResourceSelection resources;
 
     @Option(names = {"-u",
-        "--user"}, paramLabel = "NAME", description = "Those for a user, and those for everybody.")
+        "--user"}, paramLabel = "NAME", description = "Only the ACLs of this user and of all users.")
     private @Nullable String user;
 
-    @Option(names = "--json", description = "One JSON object a line, for each ACL.")
+    @Option(names = "--json", description = "One JSON object per line for each ACL.")
     private boolean json;
 
     @Override

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 
 /** Removes ACLs. */
 @Command(name = "remove", aliases = {"rm",
-    "delete"}, description = "Removes the ACLs that have everything that the options name.", footer = {"",
+    "delete"}, description = "Removes the ACLs that match all given options.", footer = {"",
         "Examples:", "  tidemark acls remove --user ann --topic orders --operation Write",
         "  tidemark acls remove --user ann --dry-run"})
 final class RemoveAclsCommand extends ConnectingCommand implements OptionHints {

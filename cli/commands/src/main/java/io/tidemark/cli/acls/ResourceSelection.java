@@ -11,10 +11,10 @@ import picocli.CommandLine.Option;
 /** The options that say which resources ACLs are for. */
 final class ResourceSelection {
     @Option(names = {"-t",
-        "--topic"}, paramLabel = "NAME", description = "A topic; '*' for all. Repeatable, as the next ones.")
+        "--topic"}, paramLabel = "NAME", description = "A topic; '*' for all. Repeatable, like the other resources.")
     private List<String> topics = List.of();
 
-    @Option(names = {"-g", "--group"}, paramLabel = "NAME", description = "A group of consumers.")
+    @Option(names = {"-g", "--group"}, paramLabel = "NAME", description = "A consumer group.")
     private List<String> groups = List.of();
 
     @Option(names = "--transactional-id", paramLabel = "ID", description = "The transactional id of a producer.")

@@ -21,8 +21,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Spreads what the brokers hold and do evenly over them. */
-@Command(name = "balance", description = "Spreads replicas, bytes, load and leaders evenly over the running brokers, and says why each partition moves. "
-        + "Copying gives way to clients.", footer = {"", "Examples:", "  tidemark balance --dry-run",
+@Command(name = "balance", description = "Balances replicas, bytes, load and leaders across the running brokers, and shows why "
+        + "each partition moves. Copying slows down when client latency rises.", footer = {"", "Examples:",
+            "  tidemark balance --dry-run",
             "  tidemark balance --drain 3 --yes"})
 public final class BalanceCommand extends ConnectingCommand {
     /** The highest rate without {@code --throttle}, in bytes per second and broker. */
@@ -34,13 +35,13 @@ public final class BalanceCommand extends ConnectingCommand {
     @Mixin
     private MoveOptions moves;
 
-    @Option(names = "--drain", split = ",", paramLabel = "N", description = "Leave nothing on these brokers, which may be running or lost.")
+    @Option(names = "--drain", split = ",", paramLabel = "N", description = "Move all replicas off these brokers, which may be running or down.")
     private Set<Integer> drained = new TreeSet<>();
 
     @Option(names = "--except-topics", split = ",", paramLabel = "NAME", description = "Do not move these topics.")
     private Set<String> fixed = new TreeSet<>();
 
-    @Option(names = "--yes", description = "Yes, carry the plan out.")
+    @Option(names = "--yes", description = "Execute the plan.")
     private boolean isSure;
 
     @Override
@@ -71,7 +72,7 @@ public final class BalanceCommand extends ConnectingCommand {
     private void printNextSteps() {
         for (int each : drained)
             spec.commandLine().getOut().println(
-                    "Broker %d holds nothing now; once it is stopped, 'tidemark brokers unregister %d' removes it"
+                    "Broker %d has no replicas now; once it is stopped, 'tidemark brokers unregister %d' removes it"
                             .formatted(each, each));
     }
 
@@ -89,6 +90,6 @@ public final class BalanceCommand extends ConnectingCommand {
         else
             view.print(out);
         out.flush();
-        return "Nothing moves yet: this would move " + view.summary() + "; --yes does it";
+        return "Nothing was moved: this would move " + view.summary() + "; add --yes to confirm";
     }
 }

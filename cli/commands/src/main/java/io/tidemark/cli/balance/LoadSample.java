@@ -44,7 +44,7 @@ record LoadSample(Map<Integer, BrokerStorage> storage, Map<TopicPartition, Long>
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandException("It was stopped before its end", e);
+            throw new CommandException("Interrupted before completion", e);
         }
     }
 

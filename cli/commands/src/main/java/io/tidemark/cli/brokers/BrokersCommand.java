@@ -9,7 +9,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The parent of the commands about brokers. */
-@Command(name = "brokers", description = "Shows brokers, and moves what they hold before they are replaced or removed.", subcommands = {
+@Command(name = "brokers", description = "Lists, drains, replaces and unregisters brokers.", subcommands = {
     ListBrokersCommand.class, DescribeBrokerCommand.class, DrainBrokerCommand.class,
     ReplaceBrokerCommand.class,
     UnregisterBrokerCommand.class}, footer = {"", "Example:", "  tidemark brokers list"})
@@ -21,14 +21,14 @@ public final class BrokersCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         throw new ParameterException(spec.commandLine(),
-                "Say which: list, describe, drain, replace or unregister");
+                "Specify a subcommand: list, describe, drain, replace or unregister");
     }
 
     /** The broker with that id, which is registered or holds replicas. */
     static BrokerSummary find(ObservedLayout observed, int id) throws CommandException {
         return BrokerSummary.of(observed).stream().filter(each -> each.id() == id).findFirst()
                 .orElseThrow(() -> new CommandException(
-                        "There is no broker " + id + "; 'tidemark brokers list' shows which there are"));
+                        "There is no broker " + id + "; 'tidemark brokers list' lists them"));
     }
 
     /** What to do with a broker that holds nothing any more. */
@@ -39,7 +39,7 @@ public final class BrokersCommand implements Callable<Integer> {
             case FENCED -> "To remove broker %d, run 'tidemark brokers unregister %d'".formatted(broker.id(),
                     broker.id());
             case UNREGISTERED ->
-                "Broker " + broker.id() + " is no longer registered, and nothing else is to do";
+                "Broker " + broker.id() + " is already unregistered";
         };
     }
 }

@@ -13,8 +13,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Moves everything that a broker holds to the others, which share it evenly. */
-@Command(name = "drain", description = "Moves all replicas and leaders of a broker to the others, and waits until they have moved. The broker "
-        + "may be running or lost.", footer = {"", "Example:", "  tidemark brokers drain 3 --throttle 50MB"})
+@Command(name = "drain", description = "Moves all replicas and leaders of a broker to the others, and waits for completion. "
+        + "The broker may be running or down.", footer = {"", "Example:",
+            "  tidemark brokers drain 3 --throttle 50MB"})
 final class DrainBrokerCommand extends ConnectingCommand {
     @Mixin
     private MoveOptions moves;

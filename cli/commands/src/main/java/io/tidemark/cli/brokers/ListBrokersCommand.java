@@ -15,10 +15,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Lists the brokers with what they hold. */
-@Command(name = "list", aliases = "ls", description = "Lists the brokers, what they hold, and how much disk space is free.", footer = {
+@Command(name = "list", aliases = "ls", description = "Lists the brokers with their replicas and free disk space.", footer = {
     "", "Example:", "  tidemark brokers list"})
 final class ListBrokersCommand extends ConnectingCommand {
-    @Option(names = "--json", description = "One JSON object a line, for each broker.")
+    @Option(names = "--json", description = "One JSON object per line for each broker.")
     private boolean json;
 
     @Override

@@ -13,17 +13,18 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Gives everything that one broker holds to another. */
-@Command(name = "replace", description = "Moves all replicas of a broker to another one, in the same places, and waits until they have moved. The "
-        + "old broker may be running or lost; the new one is running.", footer = {"", "Example:",
+@Command(name = "replace", description = "Moves all replicas of a broker to another one, in the same positions, and waits for "
+        + "completion. The old broker may be running or down; the new one must be running.", footer = {"",
+            "Example:",
             "  tidemark brokers replace 3 4"})
 final class ReplaceBrokerCommand extends ConnectingCommand {
     @Mixin
     private MoveOptions moves;
 
-    @Parameters(index = "0", paramLabel = "OLD", description = "The node.id of the broker that is to hold nothing.")
+    @Parameters(index = "0", paramLabel = "OLD", description = "The node.id of the broker to replace.")
     private int old;
 
-    @Parameters(index = "1", paramLabel = "NEW", description = "The node.id of the broker that takes its place.")
+    @Parameters(index = "1", paramLabel = "NEW", description = "The node.id of the replacement.")
     private int replacement;
 
     @Override

@@ -10,13 +10,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Removes a broker that is stopped and holds nothing from the cluster. */
-@Command(name = "unregister", description = "Makes the cluster forget a broker that is stopped and holds no replicas.", footer = {
+@Command(name = "unregister", description = "Unregisters a broker that is stopped and has no replicas.", footer = {
     "", "Example:", "  tidemark brokers unregister 3"})
 final class UnregisterBrokerCommand extends ConnectingCommand {
     @Parameters(paramLabel = "N", description = "The broker's node.id.")
     private int id;
 
-    @Option(names = "--dry-run", description = "Check whether it would be done; change nothing.")
+    @Option(names = "--dry-run", description = "Validate only; change nothing.")
     private boolean isDryRun;
 
     @Override

@@ -34,12 +34,13 @@ final class ClientErrors {
         String reason = reason(cause);
         return switch (cause) {
             case TimeoutException _ -> "The cluster at " + servers + " did not answer in time (" + reason
-                    + "); its nodes may be starting, or want the security settings of a --command-config";
+                    + "); its nodes may be starting, or require security settings from --command-config";
             case AuthenticationException _ ->
-                "The cluster at " + servers + " does not know who asks (" + reason
-                        + "); --command-config FILE has the credentials";
-            case UnsupportedVersionException _ -> "The cluster at " + servers + " cannot do that: " + reason;
-            case GroupIdNotFoundException _ -> reason + "; 'tidemark groups list' shows what there is";
+                "The cluster at " + servers + " failed to authenticate the client (" + reason
+                        + "); pass the credentials with --command-config FILE";
+            case UnsupportedVersionException _ ->
+                "The cluster at " + servers + " does not support this operation: " + reason;
+            case GroupIdNotFoundException _ -> reason + "; 'tidemark groups list' lists them";
             case GroupNotEmptyException _ -> hasMembers();
             case UnknownMemberIdException _ -> hasMembers();
             default -> reason;
@@ -48,7 +49,7 @@ final class ClientErrors {
 
     /** Only members may commit the offsets of a group that has any; Kafka reports that others are not members. */
     private static String hasMembers() {
-        return "The group has members; stop them first";
+        return "The group has active members; stop them first";
     }
 
     /** Joins the messages of the causes: the outermost says what failed, the innermost why. */

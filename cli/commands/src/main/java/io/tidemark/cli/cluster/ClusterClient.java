@@ -153,7 +153,7 @@ public final class ClusterClient implements AutoCloseable {
             throw failure(e.getCause() == null ? e : e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandException("It was stopped before its end", e);
+            throw new CommandException("Interrupted before completion", e);
         }
     }
 
@@ -202,7 +202,7 @@ public final class ClusterClient implements AutoCloseable {
         } catch (CommandException e) {
             if (e.getCause() instanceof UnknownTopicOrPartitionException)
                 throw new CommandException(
-                        "There is no topic '" + name + "'; 'tidemark topics create " + name + "' makes it",
+                        "There is no topic '" + name + "'; 'tidemark topics create " + name + "' creates it",
                         e.getCause());
             throw e;
         }

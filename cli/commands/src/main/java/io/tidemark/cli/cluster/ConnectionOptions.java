@@ -14,7 +14,7 @@ public class ConnectionOptions {
     private static final String DEFAULT_BOOTSTRAP = "127.0.0.1:9092";
 
     @Option(names = {"-b",
-        "--bootstrap-server"}, paramLabel = "HOST:PORT[,..]", description = "Nodes to ask first (default: $"
+        "--bootstrap-server"}, paramLabel = "HOST:PORT[,..]", description = "The bootstrap servers (default: $"
                 + BOOTSTRAP_VARIABLE + ", else " + DEFAULT_BOOTSTRAP + ").")
     private @Nullable String bootstrapServers;
 

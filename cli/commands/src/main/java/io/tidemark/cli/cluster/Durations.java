@@ -13,7 +13,7 @@ public final class Durations implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
         if (!isDuration(text))
-            throw new TypeConversionException("'" + text + "' is no duration such as 500ms, 30s or 5m");
+            throw new TypeConversionException("'" + text + "' is not a duration such as 500ms, 30s or 5m");
         return parse(text);
     }
 

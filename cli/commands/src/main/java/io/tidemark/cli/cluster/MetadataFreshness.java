@@ -28,7 +28,7 @@ public final class MetadataFreshness {
     /** The bound on the nodes that are asked one after the other, until one answers. */
     private static final int MAX_NODES = 3;
 
-    private static final String REMEDY = "'tidemark cluster status' says what is missing";
+    private static final String REMEDY = "'tidemark cluster status' shows the cause";
 
     private final FutureTask<Optional<NodeStatusResponse>> check;
 
@@ -93,7 +93,7 @@ public final class MetadataFreshness {
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandException("It was stopped before its end", e);
+            throw new CommandException("Interrupted before completion", e);
         }
     }
 }

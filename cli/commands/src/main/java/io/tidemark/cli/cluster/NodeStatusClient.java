@@ -51,8 +51,8 @@ public final class NodeStatusClient {
             Duration timeout)
             throws CommandException {
         if (nodes.size() > MAX_NODES)
-            throw new CommandException("The status of " + nodes.size() + " nodes is wanted, and at most "
-                    + MAX_NODES + " can be asked at once");
+            throw new CommandException("Requested the status of " + nodes.size() + " nodes, but at most "
+                    + MAX_NODES + " can be queried at once");
         BoundedPool pool = new BoundedPool("node-status", MAX_CONNECTIONS, MAX_NODES,
                 (sentence, cause) -> new IllegalStateException(sentence, cause));
         Map<Node, CompletableFuture<NodeStatusResult>> pending = new LinkedHashMap<>();
@@ -68,7 +68,7 @@ public final class NodeStatusClient {
             pool.close(0);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandException("It was stopped before its end", e);
+            throw new CommandException("Interrupted before completion", e);
         }
         for (NodeStatusResult each : results.values())
             requireRight(each);
@@ -87,7 +87,7 @@ public final class NodeStatusClient {
         } catch (TimeoutException e) {
             return new NotAnswered(Reason.TIMED_OUT, "its host name was not resolved in time");
         } catch (ExecutionException e) {
-            throw new CommandException("The nodes cannot be asked for their status: " + e.getCause(), e);
+            throw new CommandException("Failed to query the status of the nodes: " + e.getCause(), e);
         }
     }
 }

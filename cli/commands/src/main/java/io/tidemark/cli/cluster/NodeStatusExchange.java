@@ -155,7 +155,7 @@ final class NodeStatusExchange {
         return switch (state.state()) {
             case NOT_CONNECTED -> new Ended(Reason.REFUSED, "it accepts no connections");
             default -> new Ended(Reason.DISCONNECTED,
-                    "it closed the connection; its listener may want other security settings");
+                    "it closed the connection; its listener may require other security settings");
         };
     }
 }

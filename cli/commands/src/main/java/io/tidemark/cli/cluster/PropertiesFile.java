@@ -24,7 +24,7 @@ public final class PropertiesFile {
                     PropertiesDecoder.decode(ByteBuffer.wrap(Files.readAllBytes(file)))));
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandException("'" + ConsoleText.sanitize(file.toString())
-                    + "' cannot be read as a file of properties (" + e.getClass().getSimpleName() + ")", e);
+                    + "' is not a readable properties file (" + e.getClass().getSimpleName() + ")", e);
         }
         Map<String, String> values = new TreeMap<>();
         properties.stringPropertyNames().forEach(key -> values.put(key, properties.getProperty(key)));

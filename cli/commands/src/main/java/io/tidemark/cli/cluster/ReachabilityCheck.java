@@ -28,8 +28,8 @@ final class ReachabilityCheck {
                 reason = String.valueOf(e.getMessage());
             }
         }
-        throw new CommandException("Nobody answers at " + servers + " (" + reason
-                + "); start a node there, or say with --bootstrap-server where one is");
+        throw new CommandException("No broker is reachable at " + servers + " (" + reason
+                + "); start a node there, or specify another with --bootstrap-server");
     }
 
     static List<InetSocketAddress> addresses(String servers) throws CommandException {
@@ -38,7 +38,8 @@ final class ReachabilityCheck {
                     ClientDnsLookup.USE_ALL_DNS_IPS);
         } catch (ConfigException e) {
             throw new CommandException("'" + servers
-                    + "' names no server; --bootstrap-server takes HOST:PORT, several with commas", e);
+                    + "' is not a server address; --bootstrap-server takes a comma-separated list of "
+                    + "HOST:PORT", e);
         }
     }
 }

@@ -61,7 +61,7 @@ final class RequestedRight {
                 : ofError.isEmpty() ? new TreeSet<>(names.get()) : ofError;
         AclOperation needed = ofError.isEmpty() || ofClient == null ? operation : ofClient;
         if (needed == null || resources.isEmpty())
-            return principal + " lacks a right: " + message;
+            return principal + " lacks a permission: " + message;
         // A producer that may write to no topic is refused as a whole.
         AclOperation missing = needed == AclOperation.WRITE && type == ResourceType.CLUSTER
                 ? AclOperation.IDEMPOTENT_WRITE

@@ -7,7 +7,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Prints the script that completes this program's command lines. */
-@Command(name = "completion", description = "Prints a script by which the shell completes commands, options and values, and the names of "
+@Command(name = "completion", description = "Prints a shell completion script for commands, options, values, and the names of "
         + "topics, groups and brokers.", footer = {"", "Examples:", "  eval \"$(tidemark completion bash)\"",
             "  tidemark completion zsh > \"${fpath[1]}/_tidemark\""})
 public final class CompletionCommand implements Callable<Integer> {

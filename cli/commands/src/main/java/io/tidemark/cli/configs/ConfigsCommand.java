@@ -17,6 +17,7 @@ public final class ConfigsCommand implements Callable<Integer> {
     /** Called without a subcommand, which is an error. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Say which: list, describe, set or unset");
+        throw new ParameterException(spec.commandLine(),
+                "Specify a subcommand: list, describe, set or unset");
     }
 }

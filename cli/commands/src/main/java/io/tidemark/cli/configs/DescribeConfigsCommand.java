@@ -21,8 +21,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows configs of one resource. */
-@Command(name = "describe", description = "Shows settings with their source and default, and whether a change needs a restart: those that "
-        + "differ from the default, or those that are named, with what they mean.", footer = {"", "Examples:",
+@Command(name = "describe", description = "Shows configs with their source and default, and whether a change requires a restart: "
+        + "those that differ from the default, or the named ones with their documentation.", footer = {"",
+            "Examples:",
             "  tidemark configs describe --broker 1",
             "  tidemark configs describe --topic orders retention.ms"})
 final class DescribeConfigsCommand extends ConnectingCommand implements OptionHints {
@@ -32,10 +33,10 @@ final class DescribeConfigsCommand extends ConnectingCommand implements OptionHi
     @Parameters(paramLabel = "KEY", arity = "0..*")
     List<String> keys = List.of();
 
-    @Option(names = "--all", description = "The settings that have their default value, too.")
+    @Option(names = "--all", description = "Include settings that have their default value.")
     private boolean all;
 
-    @Option(names = "--json", description = "One JSON object a line, for each setting.")
+    @Option(names = "--json", description = "One JSON object per line for each setting.")
     private boolean json;
 
     @Override

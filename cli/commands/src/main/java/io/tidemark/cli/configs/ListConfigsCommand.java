@@ -18,8 +18,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Lists all configs that were set at run time. */
-@Command(name = "list", aliases = "ls", description = "Lists all settings that were made while the cluster ran: of topics, brokers, groups and "
-        + "client metrics.", footer = {"", "Example:", "  tidemark configs list"})
+@Command(name = "list", aliases = "ls", description = "Lists all dynamic configs of topics, brokers, groups and client metrics.", footer = {
+    "", "Example:", "  tidemark configs list"})
 final class ListConfigsCommand extends ConnectingCommand {
     /** The most resources that are read with one request. */
     private static final int BATCH = 500;
@@ -27,7 +27,7 @@ final class ListConfigsCommand extends ConnectingCommand {
     private static final Set<ConfigResource.Type> TYPES = Set.of(ConfigResource.Type.TOPIC,
             ConfigResource.Type.BROKER, ConfigResource.Type.GROUP, ConfigResource.Type.CLIENT_METRICS);
 
-    @Option(names = "--json", description = "One JSON object a line, for each setting.")
+    @Option(names = "--json", description = "One JSON object per line for each setting.")
     private boolean json;
 
     private record Setting(ConfigResource resource, ConfigEntry entry) {}

@@ -48,7 +48,7 @@ final class ResourceConfigs {
                 .map(Node::idString).sorted().toList();
         if (!alive.contains(broker))
             throw new CommandException(
-                    "Broker " + broker + " is not running, and only it knows its settings; there are "
+                    "Broker " + broker + " is not running, so its settings are unavailable; running brokers: "
                             + String.join(", ", alive));
     }
 

@@ -24,7 +24,7 @@ final class ResourceOptions {
         private @Nullable Integer broker;
 
         @Option(names = {"--all-brokers",
-            "--broker-defaults"}, description = "All brokers that have no value of their own.")
+            "--broker-defaults"}, description = "The default for all brokers.")
         boolean isAllBrokers;
 
         @Option(names = "--loggers", paramLabel = "ID", description = "The log levels of one broker, until it restarts.")
@@ -33,7 +33,7 @@ final class ResourceOptions {
         @Option(names = "--group", paramLabel = "NAME", description = "A group.")
         private @Nullable String group;
 
-        @Option(names = "--client-metrics", paramLabel = "NAME", description = "A subscription to metrics of clients.")
+        @Option(names = "--client-metrics", paramLabel = "NAME", description = "A client metrics subscription.")
         private @Nullable String clientMetrics;
 
         ConfigResource toConfigResource() {

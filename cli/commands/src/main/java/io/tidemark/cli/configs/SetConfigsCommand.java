@@ -18,7 +18,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Sets configs of one resource. */
-@Command(name = "set", description = "Changes settings while the cluster runs: all that are named, or none if one of them is refused.", footer = {
+@Command(name = "set", description = "Changes dynamic configs. If one is rejected, none is changed.", footer = {
     "", "Examples:", "  tidemark configs set --topic orders retention.ms=86400000",
     "  tidemark configs set --all-brokers log.cleaner.threads=2 --dry-run"})
 final class SetConfigsCommand extends ConnectingCommand implements OptionHints {
@@ -29,7 +29,7 @@ final class SetConfigsCommand extends ConnectingCommand implements OptionHints {
     Map<String, String> values = Map.of();
 
     @Option(names = {"--file",
-        "--add-config-file"}, paramLabel = "FILE", description = "Settings from a properties file, such as secrets that the shell should not remember.")
+        "--add-config-file"}, paramLabel = "FILE", description = "Read settings from a properties file, which keeps secrets out of the shell history.")
     private @Nullable Path file;
 
     @Option(names = "--dry-run", description = "Check the values, but change nothing.")
@@ -42,7 +42,7 @@ final class SetConfigsCommand extends ConnectingCommand implements OptionHints {
             all.putAll(PropertiesFile.read(file));
         all.putAll(values);
         if (all.isEmpty())
-            throw new ParameterException(spec.commandLine(), "Say what to set, as KEY=VALUE");
+            throw new ParameterException(spec.commandLine(), "Specify what to set, as KEY=VALUE");
         ConfigResource chosen = resource.toConfigResource();
         if (chosen.type() == ConfigResource.Type.BROKER_LOGGER)
             all.replaceAll((_, level) -> level.toUpperCase(Locale.ROOT));

@@ -11,8 +11,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Removes configs of one resource. */
-@Command(name = "unset", description = "Removes settings, so that the value of the next level applies: of all brokers, of their files, "
-        + "or the default.", footer = {"", "Example:",
+@Command(name = "unset", description = "Removes dynamic configs, so that the next level applies: the cluster-wide default, "
+        + "the broker's file, or the built-in default.", footer = {"", "Example:",
             "  tidemark configs unset --topic orders retention.ms"})
 final class UnsetConfigsCommand extends ConnectingCommand implements OptionHints {
     @Mixin

@@ -32,8 +32,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Prints a topic's records. */
-@Command(name = "consume", description = "Prints a topic's records, the value of each on a line, and then waits for more until "
-        + "Ctrl-C. With --group it goes on where the group has ended, and commits what it has printed.", footer = {
+@Command(name = "consume", description = "Prints the records of a topic, one value per line, and waits for more until Ctrl-C. "
+        + "With --group it resumes at the committed offsets, and commits what it has printed.", footer = {
             "", "Examples:", "  tidemark consume orders --until-end",
             "  tidemark consume orders --group billing --json"})
 public final class ConsumeCommand extends ConnectingCommand implements OptionHints {
@@ -64,22 +64,22 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
             + "by their timestamps. What compaction or an aborted transaction removed is not counted.")
     private @Nullable Integer last;
 
-    @Option(names = "--partition", paramLabel = "N", description = "Read this partition alone.")
+    @Option(names = "--partition", paramLabel = "N", description = "Read only this partition.")
     private @Nullable Integer partition;
 
-    @Option(names = "--max", paramLabel = "N", description = "End after N records.")
+    @Option(names = "--max", paramLabel = "N", description = "Stop after N records.")
     private long max = Long.MAX_VALUE;
 
-    @Option(names = "--until-end", description = "End where the partitions ended when it began.")
+    @Option(names = "--until-end", description = "Stop at the end offsets that the partitions had at the start.")
     private boolean untilEnd;
 
-    @Option(names = "--timeout", paramLabel = "TIME", converter = Durations.class, description = "End when no record came for this long, such as 30s.")
+    @Option(names = "--timeout", paramLabel = "TIME", converter = Durations.class, description = "Stop when no record has arrived for this long, such as 30s.")
     private Duration timeout = ConsumeLimits.FOREVER;
 
     @Option(names = "--keys", description = "Print the key and a tab before each value.")
     private boolean keys;
 
-    @Option(names = "--json", description = "One JSON object a line: partition, offset, timestamp, key, value, headers.")
+    @Option(names = "--json", description = "One JSON object per line: partition, offset, timestamp, key, value, headers.")
     private boolean json;
 
     @Option(names = "--isolation", paramLabel = "LEVEL", defaultValue = "READ_UNCOMMITTED", description = "read_uncommitted or read_committed: whether "
@@ -119,8 +119,8 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
     /** Hints for options of kcat, rpk and Kafka's console consumer. */
     @Override
     public Map<String, String> optionHints() {
-        String format = "--keys and --json choose the format, and jq makes any other of --json";
-        String client = "write it into a file, for --command-config";
+        String format = "use --keys or --json, and jq for other formats";
+        String client = "put it in a file for --command-config";
         return Map.of("-f", format, "--format", format, "--formatter", format, "--property", format,
                 "--formatter-property", format, "-K", "--keys prints the key and a tab before the value",
                 "--consumer-property", client, "-X", client, "-G", "use --group", "--include",
@@ -130,18 +130,19 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
     private void checkOptions() {
         if (group != null && partition != null)
             throw usageError(
-                    "The members of a group share all partitions; --partition is for reading without one");
+                    "--partition cannot be used with --group, which assigns the partitions");
         if (group != null && !(from instanceof End))
             throw usageError(
-                    "With --group, --from is earliest or latest; 'tidemark groups reset' moves a group");
+                    "With --group, --from must be earliest or latest; use 'tidemark groups reset' to "
+                            + "change a group's offsets");
         if (json && keys)
-            throw usageError("--json has the keys, and needs no --keys");
+            throw usageError("--keys cannot be used with --json, which includes the keys");
         if (last != null && (group != null || isGiven("--from")))
-            throw usageError("--last says where to begin, and goes without --from and --group");
+            throw usageError("--last cannot be used with --from or --group");
         if (last != null && last < 1)
-            throw usageError("--last is 1 or more");
+            throw usageError("--last must be at least 1");
         if (max < 1)
-            throw usageError("--max is 1 or more");
+            throw usageError("--max must be at least 1");
     }
 
     private boolean isGiven(String option) {

@@ -129,9 +129,10 @@ final class LastRecords {
             if (hasEnded || !records.isEmpty())
                 lastProgressNanos = clock.monotonicNanos();
             else if (clock.monotonicNanos() - lastProgressNanos > STALLED.toNanos())
-                throw new CommandException("Nothing came from " + open.keySet().iterator().next() + " for "
-                        + STALLED.toSeconds()
-                        + " s; 'tidemark topics describe' shows whether it has a leader");
+                throw new CommandException(
+                        "Received no records from " + open.keySet().iterator().next() + " for "
+                                + STALLED.toSeconds()
+                                + " s; 'tidemark topics describe' shows whether it has a leader");
         }
     }
 

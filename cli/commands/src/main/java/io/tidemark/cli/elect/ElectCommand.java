@@ -17,6 +17,6 @@ public final class ElectCommand implements Callable<Integer> {
     /** Called without a subcommand, which is an error. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Say which: preferred or unclean");
+        throw new ParameterException(spec.commandLine(), "Specify a subcommand: preferred or unclean");
     }
 }

@@ -18,17 +18,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Lets the preferred replicas lead. */
-@Command(name = "preferred", description = "Lets the first replica of each partition lead it again, so that the load is spread as planned. "
-        + "No record is lost.", footer = {"", "Examples:", "  tidemark elect preferred",
+@Command(name = "preferred", description = "Elects the preferred (first) replica of each partition as its leader. No record is "
+        + "lost.", footer = {"", "Examples:", "  tidemark elect preferred",
             "  tidemark elect preferred --topic orders --partition 0"})
 final class ElectPreferredCommand extends ConnectingCommand {
     @Mixin
     private PartitionOptions partitions;
 
-    @Option(names = "--dry-run", description = "Show who would lead, but elect nobody.")
+    @Option(names = "--dry-run", description = "Show the new leaders, but run no election.")
     private boolean dryRun;
 
-    @Option(names = "--json", description = "One JSON object a line, for each partition that needs an election.")
+    @Option(names = "--json", description = "One JSON object per line for each partition that needs an election.")
     private boolean json;
 
     @Override
@@ -69,7 +69,7 @@ final class ElectPreferredCommand extends ConnectingCommand {
         }
         table.print(out, "");
         if (outcomes.isEmpty())
-            out.println("The preferred replicas lead already");
+            out.println("All partitions already have their preferred leader");
     }
 
     private void printJson(List<Outcome> outcomes) {

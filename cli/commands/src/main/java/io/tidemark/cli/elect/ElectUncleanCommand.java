@@ -20,27 +20,28 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 /** Lets replicas lead that may lack records. */
-@Command(name = "unclean", description = "Lets a replica that was out of sync lead a partition without a leader. Records that only the lost "
-        + "replicas have are gone for good, even if these come back. Without --yes it elects nobody.", footer = {
+@Command(name = "unclean", description = "Elects an out-of-sync replica for partitions without a leader. Records that only the "
+        + "unavailable replicas have are lost permanently, even if those replicas return. "
+        + "Requires --yes.", footer = {
             "", "Examples:", "  tidemark elect unclean --topic orders --dry-run",
             "  tidemark elect unclean --topic orders --partition 0 --yes"})
 final class ElectUncleanCommand extends ConnectingCommand {
     @Mixin
     private PartitionOptions partitions;
 
-    @Option(names = "--dry-run", description = "Show which partitions have no leader, but elect nobody.")
+    @Option(names = "--dry-run", description = "Show the partitions without a leader, but run no election.")
     private boolean dryRun;
 
-    @Option(names = "--yes", description = "Yes, what the lost replicas alone have is to be gone for good.")
+    @Option(names = "--yes", description = "Confirm the permanent loss of records that only the unavailable replicas have.")
     private boolean isSure;
 
-    @Option(names = "--json", description = "One JSON object a line, for each partition without a leader.")
+    @Option(names = "--json", description = "One JSON object per line for each partition without a leader.")
     private boolean json;
 
     @Override
     public Integer call() throws CommandException {
         if (partitions.topic == null)
-            throw new ParameterException(spec.commandLine(), "Say for which topic, with --topic");
+            throw new ParameterException(spec.commandLine(), "Specify a topic with --topic");
         try (ClusterClient clusterClient = options.connect()) {
             List<Candidate> candidates = partitions.read(clusterClient, spec.commandLine()).stream()
                     .filter(each -> !each.hasLeader()).toList();
@@ -49,8 +50,8 @@ final class ElectUncleanCommand extends ConnectingCommand {
                 return 0;
             if (!isSure)
                 throw new CommandException(
-                        "Nobody is elected yet: if one of the brokers that have all records can "
-                                + "come back, start it instead; --yes gives up what only they have");
+                        "No leader was elected: if a broker that has all records can be started, start it "
+                                + "instead; add --yes to accept the loss of records that only those brokers have");
             conclude(Election.run(clusterClient, ElectionType.UNCLEAN, candidates));
         }
         return 0;

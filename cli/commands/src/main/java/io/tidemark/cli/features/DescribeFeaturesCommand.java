@@ -13,10 +13,10 @@ import picocli.CommandLine.Option;
 
 /** Shows the levels of features. */
 @Command(name = "describe", aliases = {"list",
-    "ls"}, description = "Shows each feature's level, and the levels that the node supports which is asked.", footer = {
+    "ls"}, description = "Shows the level of each feature, and the levels that the queried node supports.", footer = {
         "", "Example:", "  tidemark features describe"})
 final class DescribeFeaturesCommand extends ConnectingCommand {
-    @Option(names = "--json", description = "One JSON object a line, for each feature.")
+    @Option(names = "--json", description = "One JSON object per line for each feature.")
     private boolean json;
 
     @Override

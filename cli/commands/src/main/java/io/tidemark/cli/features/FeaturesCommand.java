@@ -17,6 +17,7 @@ public final class FeaturesCommand implements Callable<Integer> {
     /** Called without a subcommand, which is an error. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Say which: describe, upgrade or downgrade");
+        throw new ParameterException(spec.commandLine(),
+                "Specify a subcommand: describe, upgrade or downgrade");
     }
 }

@@ -10,8 +10,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Raises the levels of features. */
-@Command(name = "upgrade", description = "Raises features to a level, or all of them to the highest that the node supports which is asked. "
-        + "The cluster refuses a level that one of its nodes does not support.", footer = {"", "Examples:",
+@Command(name = "upgrade", description = "Upgrades features to a level, or all of them to the highest that the queried node "
+        + "supports. The cluster rejects a level that any node does not support.", footer = {"", "Examples:",
             "  tidemark features upgrade --dry-run",
             "  tidemark features upgrade transaction.version=2"})
 final class UpgradeFeaturesCommand extends ConnectingCommand {
@@ -27,7 +27,7 @@ final class UpgradeFeaturesCommand extends ConnectingCommand {
             FeatureLevels features = FeatureLevels.read(clusterClient);
             Map<String, Integer> wanted = levels.isEmpty() ? features.possibleUpgrades() : levels;
             if (wanted.isEmpty())
-                spec.commandLine().getOut().println("All features have their highest level already");
+                spec.commandLine().getOut().println("All features are already at their highest level");
             else
                 features.update(clusterClient, wanted, UpgradeType.UPGRADE, dryRun,
                         spec.commandLine().getOut());

@@ -17,16 +17,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Deletes a group, with its offsets. */
-@Command(name = "delete", aliases = "rm", description = "Deletes a group that has no members, with its offsets. Without --yes it deletes nothing "
-        + "and says what would be lost.", footer = {"", "Example:", "  tidemark groups delete billing --yes"})
+@Command(name = "delete", aliases = "rm", description = "Deletes an empty group and its offsets. Without --yes it only shows what would be "
+        + "deleted.", footer = {"", "Example:", "  tidemark groups delete billing --yes"})
 final class DeleteGroupCommand extends ConnectingCommand {
     @Parameters(paramLabel = "NAME")
     private String name;
 
-    @Option(names = "--yes", description = "Yes, it is to be gone for good.")
+    @Option(names = "--yes", description = "Confirm the permanent deletion.")
     private boolean isSure;
 
-    @Option(names = "--dry-run", description = "Change nothing, only show what would be.")
+    @Option(names = "--dry-run", description = "Show what would change, but change nothing.")
     private boolean dryRun;
 
     @Override
@@ -36,12 +36,12 @@ final class DeleteGroupCommand extends ConnectingCommand {
             KnownGroup group = KnownGroup.read(clusterClient, name);
             topicsLeft = internalTopics(clusterClient, group);
             if (dryRun || !isSure) {
-                String loss = "'%s' would be gone for good, with its offsets in %s".formatted(name,
+                String loss = "'%s' would be deleted permanently, with its offsets in %s".formatted(name,
                         ConsoleText.count(partitions(clusterClient, group), "partition"));
                 if (!dryRun)
-                    throw new CommandException("Nothing is deleted yet: " + loss + "; --yes does it");
+                    throw new CommandException("Nothing was deleted: " + loss + "; add --yes to confirm");
                 if (group.members() > 0)
-                    throw new CommandException("The group has members; stop them first");
+                    throw new CommandException("The group has active members; stop them first");
                 spec.commandLine().getOut().println(ConsoleText.sanitize(loss));
                 printLeft(topicsLeft);
                 return 0;

@@ -16,8 +16,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Deletes some committed offsets of a group. */
-@Command(name = "delete-offsets", description = "Deletes the committed offsets of a group in some topics, which no member may read. Without --yes "
-        + "it deletes nothing and says what would be lost.", footer = {"", "Example:",
+@Command(name = "delete-offsets", description = "Deletes the committed offsets of a group for topics that no member subscribes to. "
+        + "Without --yes it only shows what would be deleted.", footer = {"", "Example:",
             "  tidemark groups delete-offsets billing --topic orders --yes"})
 final class DeleteOffsetsCommand extends ConnectingCommand {
     @Mixin
@@ -26,13 +26,13 @@ final class DeleteOffsetsCommand extends ConnectingCommand {
     @Parameters(paramLabel = "NAME")
     private String name;
 
-    @Option(names = "--yes", description = "Yes, they are to be gone for good.")
+    @Option(names = "--yes", description = "Confirm the permanent deletion.")
     private boolean isSure;
 
-    @Option(names = "--dry-run", description = "Change nothing, only show what would be.")
+    @Option(names = "--dry-run", description = "Show what would change, but change nothing.")
     private boolean dryRun;
 
-    @Option(names = "--json", description = "One JSON object a line, for each partition.")
+    @Option(names = "--json", description = "One JSON object per line for each partition.")
     private boolean json;
 
     @Override
@@ -40,7 +40,7 @@ final class DeleteOffsetsCommand extends ConnectingCommand {
         partitionOptions.check();
         if (!partitionOptions.isGiven())
             throw new ParameterException(spec.commandLine(),
-                    "Say in which topics, with --topic or --all-topics");
+                    "Specify --topic or --all-topics");
         OffsetChanges changes;
         try (ClusterClient clusterClient = options.connect()) {
             StoredOffsets stored = StoredOffsets.of(clusterClient, name);
@@ -54,7 +54,7 @@ final class DeleteOffsetsCommand extends ConnectingCommand {
             stored.requireDeletable(partitions, before.keySet());
             if (!isSure && !dryRun)
                 throw new CommandException(
-                        "Nothing is deleted yet: the offsets of '%s' in %s would be gone for good; --yes does it"
+                        "Nothing was deleted: the offsets of '%s' in %s would be deleted permanently; add --yes to confirm"
                                 .formatted(name, ConsoleText.count(partitions.size(), "partition")));
             if (!dryRun)
                 stored.delete(partitions);

@@ -19,13 +19,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows a group's members, offsets and lag. */
-@Command(name = "describe", description = "Shows a group's state, its members with their partitions, and how far it is in each.", footer = {
+@Command(name = "describe", description = "Shows the state, members, assignments, offsets and lag of a group.", footer = {
     "", "Example:", "  tidemark groups describe billing"})
 final class DescribeGroupCommand extends ConnectingCommand {
     @Parameters(paramLabel = "NAME")
     private String name;
 
-    @Option(names = "--time-lag", description = "Also how old the next record is in each partition, for which it reads one.")
+    @Option(names = "--time-lag", description = "Also show the age of the next record in each partition, which reads one record from "
+            + "each.")
     private boolean timeLag;
 
     @Option(names = "--json", description = "One JSON object.")

@@ -10,8 +10,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Prints the committed offsets of a group in the form that {@code groups reset --file} reads. */
-@Command(name = "export", description = "Prints the committed offsets of a group, a JSON object a line, for 'groups reset --file'.", footer = {
-    "", "Example:", "  tidemark groups export billing > billing.jsonl"})
+@Command(name = "export", description = "Prints the committed offsets of a group, a JSON object per line, for 'groups reset "
+        + "--file'.", footer = {
+            "", "Example:", "  tidemark groups export billing > billing.jsonl"})
 final class ExportOffsetsCommand extends ConnectingCommand {
     @Parameters(paramLabel = "NAME")
     private String name;
@@ -24,7 +25,7 @@ final class ExportOffsetsCommand extends ConnectingCommand {
         }
         if (committed.isEmpty())
             throw new CommandException(
-                    "The group '" + name + "' has no offsets; 'tidemark groups list' shows what there is");
+                    "The group '" + name + "' has no offsets; 'tidemark groups list' lists them");
         OffsetLines.write(committed, spec.commandLine().getOut());
         return 0;
     }

@@ -37,11 +37,11 @@ final class GroupPartitionOptions {
     void check() {
         if (isAll && !topics.isEmpty())
             throw new ParameterException(spec.commandLine(),
-                    "--all-topics has every topic, and needs no --topic");
+                    "--topic cannot be used with --all-topics");
         for (String topic : topics) {
             if (!TOPIC.matcher(topic).matches())
                 throw new ParameterException(spec.commandLine(),
-                        "'" + topic + "' is no topic with partitions such as orders:0,2");
+                        "'" + topic + "' is not a topic with partitions such as orders:0,2");
         }
     }
 

@@ -8,7 +8,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The parent of the commands about groups. */
-@Command(name = "groups", description = "Shows groups and their lag, moves and deletes them: those of consumers, share groups and streams groups.", subcommands = {
+@Command(name = "groups", description = "Lists, describes, resets and deletes consumer groups, share groups and streams groups.", subcommands = {
     ListGroupsCommand.class, DescribeGroupCommand.class, ResetGroupCommand.class,
     ExportOffsetsCommand.class, DeleteOffsetsCommand.class, DeleteGroupCommand.class,
     RedriveCommand.class}, footer = {"",
@@ -21,6 +21,6 @@ public final class GroupsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         throw new ParameterException(spec.commandLine(),
-                "Say which: list, describe, reset, export, delete-offsets, delete or redrive");
+                "Specify a subcommand: list, describe, reset, export, delete-offsets, delete or redrive");
     }
 }

@@ -24,7 +24,7 @@ final class ListGroupsCommand extends ConnectingCommand {
     @Option(names = "--type", split = ",", paramLabel = "TYPE", description = "Only groups of these types: classic, consumer, share, streams.")
     private Set<Type> types = EnumSet.noneOf(Type.class);
 
-    @Option(names = "--json", description = "One JSON object a line, for each group.")
+    @Option(names = "--json", description = "One JSON object per line for each group.")
     private boolean json;
 
     /** The types of groups that can be chosen, with the names that the cluster has for them. */

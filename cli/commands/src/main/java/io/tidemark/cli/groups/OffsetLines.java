@@ -52,14 +52,14 @@ final class OffsetLines {
             }
             return offsets;
         } catch (IOException e) {
-            throw new CommandException("The offsets of " + file + " cannot be read (" + reason(e)
+            throw new CommandException("Failed to read the offsets of " + file + " (" + reason(e)
                     + "); 'tidemark groups export' writes such a file", e);
         }
     }
 
     private static String reason(IOException e) {
         return e instanceof com.fasterxml.jackson.core.JsonProcessingException malformed
-                ? "no JSON in line " + malformed.getLocation().getLineNr()
+                ? "invalid JSON in line " + malformed.getLocation().getLineNr()
                 : e.getClass() == IOException.class ? String.valueOf(e.getMessage())
                         : e.getClass().getSimpleName();
     }
@@ -70,7 +70,7 @@ final class OffsetLines {
         int partition = -1;
         long offset = -1;
         if (json.currentToken() != JsonToken.START_OBJECT)
-            throw new IOException("line " + line + " is no JSON object");
+            throw new IOException("line " + line + " is not a JSON object");
         while (json.nextToken() != JsonToken.END_OBJECT) {
             String name = json.currentName();
             json.nextToken();

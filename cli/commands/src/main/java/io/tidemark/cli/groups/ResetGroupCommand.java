@@ -27,8 +27,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Sets the offsets of a group. */
-@Command(name = "reset", description = "Sets where a group goes on, with one of --to, --shift and --file. The group must have no members; one that "
-        + "does not exist is created, unless its name resembles that of another group.", footer = {"",
+@Command(name = "reset", description = "Resets the offsets of a group, with one of --to, --shift and --file. The group must "
+        + "have no members. A missing group is created, unless its name resembles that of "
+        + "another group.", footer = {"",
             "Examples:",
             "  tidemark groups reset billing --topic orders --to 2h --dry-run",
             "  tidemark groups reset billing --all-topics --shift -100",
@@ -53,10 +54,10 @@ final class ResetGroupCommand extends ConnectingCommand {
     @Option(names = "--create", description = "Create the group if it does not exist, even if another one has a similar name.")
     private boolean isCreating;
 
-    @Option(names = "--dry-run", description = "Change nothing, only show what would be.")
+    @Option(names = "--dry-run", description = "Show what would change, but change nothing.")
     private boolean dryRun;
 
-    @Option(names = "--json", description = "One JSON object a line, for each partition.")
+    @Option(names = "--json", description = "One JSON object per line for each partition.")
     private boolean json;
 
     @Override
@@ -98,10 +99,10 @@ final class ResetGroupCommand extends ConnectingCommand {
         partitionOptions.check();
         if (Stream.of(to, shift, file).filter(Objects::nonNull).count() != 1)
             throw new ParameterException(spec.commandLine(),
-                    "Say where to, with one of --to, --shift and --file");
+                    "Specify one of --to, --shift and --file");
         if (file == null && !partitionOptions.isGiven())
             throw new ParameterException(spec.commandLine(),
-                    "Say in which topics, with --topic or --all-topics");
+                    "Specify --topic or --all-topics");
     }
 
     private List<TopicPartition> partitions(ClusterClient clusterClient,
@@ -114,7 +115,7 @@ final class ResetGroupCommand extends ConnectingCommand {
                 : selected.stream().filter(saved::containsKey).toList();
         if (partitions.isEmpty())
             throw new CommandException(file == null
-                    ? "The group '" + name + "' has no offsets yet; --topic says where it is to have some"
+                    ? "The group '" + name + "' has no offsets yet; specify the topics with --topic"
                     : file + " has no offset of the selected partitions");
         return partitions;
     }

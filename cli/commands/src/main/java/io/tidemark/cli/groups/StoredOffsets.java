@@ -31,7 +31,7 @@ record StoredOffsets(ClusterClient clusterClient, String group, boolean exists, 
     /** Fails if the group has members, since only they may change its offsets. */
     void requireNoMembers() throws CommandException {
         if (members > 0)
-            throw new CommandException("The group has members; stop them first");
+            throw new CommandException("The group has active members; stop them first");
     }
 
     /** Returns the offsets; none for a group that does not exist. */

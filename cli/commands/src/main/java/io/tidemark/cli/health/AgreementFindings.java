@@ -45,8 +45,8 @@ final class AgreementFindings {
         return List.of(new HealthFinding("clocksDisagree", Severity.DEGRADED, Subject.CLUSTER, null,
                 "The clock of node %d is %s ahead of that of node %d.".formatted(fast.nodeId(),
                         Wording.duration(differenceMs), slow.nodeId()),
-                "Time stamps of records, retention by time and lookups by time go wrong.",
-                "Let NTP or chrony set the clocks of all nodes.")
+                "Record timestamps, time-based retention and lookups by time are unreliable.",
+                "Synchronize the clocks of all nodes with NTP or chrony.")
                 .about(List.of(fast.nodeId(), slow.nodeId())));
     }
 
@@ -62,7 +62,7 @@ final class AgreementFindings {
                 .limit(PartitionNames.MAX_EXAMPLES).collect(Collectors.joining(", "));
         return List.of(new HealthFinding("versionsDiffer", Severity.NOTICE, Subject.CLUSTER, null,
                 "The nodes run different versions: " + each + ".", "This is normal during an upgrade.",
-                "Upgrade the others when it is their turn."));
+                "Continue the upgrade with the other nodes."));
     }
 
     private static String version(ObservedNode node) {

@@ -47,7 +47,8 @@ public final class ApplicationDiagnosis {
                 "Application " + application.groupId() + " processes nothing.",
                 "The brokers have not created its internal "
                         + Wording.named("topic", application.missingInternal()) + ".",
-                "Its log says why; the client needs the right Create on the cluster or on these topics.");
+                "Check its log; the client needs the Create permission on the cluster or on these "
+                        + "topics.");
     }
 
     private HealthFinding unfitTopics() {

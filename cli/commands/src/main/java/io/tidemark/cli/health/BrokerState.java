@@ -46,7 +46,7 @@ public record BrokerState(int id, BrokerCondition condition, @Nullable Long sinc
     static String remedy(BrokerCondition condition, String named) {
         return switch (condition) {
             case SERVING -> "";
-            case NOT_READY -> "Wait until " + named + " can serve; the log says what is going on.";
+            case NOT_READY -> "Wait until " + named + " can serve; the log shows the progress.";
             case SHUTTING_DOWN, STOPPED ->
                 "Start " + named + " again when the work there is done; the replicas catch up by themselves.";
             case DOWN -> "Start " + named

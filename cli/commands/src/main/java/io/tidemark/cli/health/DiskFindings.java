@@ -55,7 +55,8 @@ final class DiskFindings {
                 "The log directory " + directory.path() + " of broker " + broker + " has failed: "
                         + failure + (failure.endsWith(".") ? "" : "."),
                 "The replicas in it are out of service.", "Repair the disk and restart broker " + broker
-                        + ", or remove the directory from its log.dirs and restart it: its replicas are then copied anew.")
+                        + ", or remove the directory from its log.dirs and restart it: its replicas are then "
+                        + "replicated again.")
                 .about(List.of(broker));
     }
 

@@ -48,7 +48,7 @@ public final class GroupDiagnosis {
     static HealthFinding noMembers(String groupId, long lag) {
         return new HealthFinding("groupWithoutMembers", lag > 0 ? Severity.DEGRADED : Severity.NOTICE,
                 new Subject(Subject.Kind.GROUP, groupId), null,
-                "Group " + groupId + " has no members, so nobody reads for it.",
+                "Group " + groupId + " has no active members.",
                 lag > 0 ? Wording.waiting(lag) + "." : "It has read everything.",
                 "Start its consumers; if they run, look for errors in their logs, and compare their group.id.");
     }

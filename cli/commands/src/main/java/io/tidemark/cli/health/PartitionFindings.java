@@ -108,7 +108,7 @@ final class PartitionFindings {
             case WRITES_WAIT -> first.partition().isr().stream().map(brokers::get)
                     .filter(each -> each.condition() != BrokerCondition.SERVING)
                     .map(each -> "Replica " + each.id() + " still counts as in sync, but " + each.clause()
-                            + ", and without a majority of the controllers nobody can take it out.");
+                            + ", and it cannot be removed from the ISR without a majority of the controllers.");
             case BELOW_MIN_ISR, AT_MIN_ISR, UNDER_REPLICATED, IN_SYNC -> Stream.of();
         };
         return Stream.concat(general, longest(alike).stream().map(PartitionFindings::sentence))
@@ -214,7 +214,7 @@ final class PartitionFindings {
                 .allMatch(each -> each.partition().topic().equals(first.partition().topic()));
         String which = isOneTopic ? first.partition().topic() : "TOPIC";
         String partition = alike.size() == 1 ? " --partition " + first.partition().partition() : "";
-        return "Only if those records are lost for good: 'tidemark elect unclean --topic %s%s --yes' lets %s lead, and acknowledged records that it lacks are gone."
+        return "Only if those records are lost permanently: 'tidemark elect unclean --topic %s%s --yes' lets %s lead, and acknowledged records that it lacks are gone."
                 .formatted(which, partition, Wording.named("replica", others));
     }
 }

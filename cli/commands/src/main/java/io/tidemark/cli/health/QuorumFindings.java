@@ -18,7 +18,8 @@ final class QuorumFindings {
                     ? List.of(new HealthFinding("controllersUnknown", Severity.DEGRADED, Subject.CLUSTER,
                             null,
                             "The state of the controllers is unknown: " + reason + ".", "",
-                            "Ask again in a few seconds; a vote may be under way, or the machines are overloaded."))
+                            "Retry in a few seconds; an election may be in progress, or the machines are "
+                                    + "overloaded."))
                     : List.of();
         };
     }
@@ -51,7 +52,7 @@ final class QuorumFindings {
         if (down.isEmpty() || lost.voters().isEmpty() || needed < 1)
             return "Start the controllers that are down, and check the network between them; more than half of them must run.";
         return down.size() == needed ? "Start " + Wording.named("node", down) + " again."
-                : "Start " + needed + " of them again, better all.";
+                : "Start " + needed + " of them again, preferably all.";
     }
 
     private static List<HealthFinding> silentVoters(Led led, BrokerStates brokers) {

@@ -9,7 +9,7 @@ public final class WellFacts {
     private WellFacts() {}
 
     public static String cluster(ObservedCluster cluster) {
-        return "The cluster is well: %s%s, and all replicas of %s are in sync.".formatted(
+        return "The cluster is healthy: %s%s, and all replicas of %s are in sync.".formatted(
                 ConsoleText.count(cluster.nodes().size(), "broker"),
                 cluster.nodes().size() == 1 ? " serves" : " serve" + controllers(cluster.quorum()),
                 ConsoleText.count(cluster.partitions().size(), "partition"));
@@ -23,13 +23,14 @@ public final class WellFacts {
     }
 
     public static String topic(String topic, ObservedCluster cluster) {
-        return "Topic %s is well: each of its %s has a leader, and all replicas are in sync.".formatted(topic,
+        return "Topic %s is healthy: each of its %s has a leader, and all replicas are in sync.".formatted(
+                topic,
                 ConsoleText.count(cluster.partitions().size(), "partition"));
     }
 
     public static String partition(ObservedPartition partition, ObservedCluster cluster) {
         Integer required = cluster.minInsyncReplicas().get(partition.topic());
-        return "%s is well: broker %d leads it, and all its replicas (%s) are in sync%s.".formatted(
+        return "%s is healthy: broker %d leads it, and all its replicas (%s) are in sync%s.".formatted(
                 partition.name(), partition.leader(), Wording.list(partition.replicas()),
                 required == null ? "" : "; acks=all requires " + required);
     }
@@ -40,19 +41,19 @@ public final class WellFacts {
         String uptime = cluster.nodes().stream().filter(each -> each.id() == id).map(ObservedNode::status)
                 .filter(each -> each != null).map(NodeStatusResponse::getUptimeMs)
                 .map(each -> " has served for " + Wording.duration(each)).findFirst().orElse(" serves");
-        return "Broker %d is well: it%s, leads %s, and all of its %s are in sync.".formatted(id, uptime,
+        return "Broker %d is healthy: it%s, leads %s, and all of its %s are in sync.".formatted(id, uptime,
                 ConsoleText.count(leads, "partition"), ConsoleText.count(replicas, "replica"));
     }
 
     public static String group(ObservedShareGroup group) {
-        return "Group %s is well: it is %s with %s, and %s.".formatted(group.groupId(), group.state(),
+        return "Group %s is healthy: it is %s with %s, and %s.".formatted(group.groupId(), group.state(),
                 ConsoleText.count(group.members(), "member"), group.lag() == 0 ? "is done with all records"
                         : Wording.waiting(group.lag()) + " or " + (group.lag() == 1 ? "is" : "are")
                                 + " with members");
     }
 
     public static String group(ObservedGroup group) {
-        return "Group %s is well: it is %s with %s, and %s.".formatted(group.groupId(), group.state(),
+        return "Group %s is healthy: it is %s with %s, and %s.".formatted(group.groupId(), group.state(),
                 ConsoleText.count(group.members(), "member"),
                 group.lag() == 0 ? "has read everything"
                         : "makes progress; " + Wording.waiting(group.lag()));

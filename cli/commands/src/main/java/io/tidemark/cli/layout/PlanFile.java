@@ -40,7 +40,7 @@ public final class PlanFile {
         try (Writer writer = Files.newBufferedWriter(file)) {
             write(writer, plan);
         } catch (IOException e) {
-            throw new CommandException("The plan cannot be written to " + file + " (" + reason(e) + ")", e);
+            throw new CommandException("Failed to write the plan to " + file + " (" + reason(e) + ")", e);
         }
     }
 
@@ -64,12 +64,13 @@ public final class PlanFile {
     public static Map<TopicPartition, List<Integer>> read(Path file) throws CommandException {
         try {
             if (Files.size(file) > MAX_BYTES)
-                throw new CommandException(file + " is larger than " + MAX_BYTES + " bytes, and no plan");
+                throw new CommandException(
+                        file + " is larger than " + MAX_BYTES + " bytes, the limit for a plan");
             return parse(Files.readAllBytes(file));
         } catch (JsonProcessingException e) {
-            throw new CommandException(file + " is no plan: " + e.getOriginalMessage(), e);
+            throw new CommandException(file + " is not a valid plan: " + e.getOriginalMessage(), e);
         } catch (IOException e) {
-            throw new CommandException("The plan " + file + " cannot be read (" + reason(e) + ")", e);
+            throw new CommandException("Failed to read the plan " + file + " (" + reason(e) + ")", e);
         }
     }
 
@@ -96,14 +97,14 @@ public final class PlanFile {
     static Map<TopicPartition, List<Integer>> parse(byte[] text) throws IOException, CommandException {
         Map<TopicPartition, List<Integer>> replicas = new LinkedHashMap<>();
         try (JsonParser json = FACTORY.createParser(text)) {
-            require(json.nextToken() == JsonToken.START_OBJECT, "it is no JSON object");
+            require(json.nextToken() == JsonToken.START_OBJECT, "it is not a JSON object");
             while (json.nextToken() != JsonToken.END_OBJECT) {
                 String field = json.currentName();
                 JsonToken token = json.nextToken();
                 switch (field) {
                     case "version" -> require(json.getIntValue() == VERSION, "its version is not " + VERSION);
                     case "partitions" -> {
-                        require(token == JsonToken.START_ARRAY, "its partitions are no array");
+                        require(token == JsonToken.START_ARRAY, "its partitions are not an array");
                         while (json.nextToken() != JsonToken.END_ARRAY)
                             parsePartition(json, replicas);
                     }
@@ -117,7 +118,7 @@ public final class PlanFile {
 
     private static void parsePartition(JsonParser json, Map<TopicPartition, List<Integer>> replicas)
             throws IOException, CommandException {
-        require(json.currentToken() == JsonToken.START_OBJECT, "a partition is no object");
+        require(json.currentToken() == JsonToken.START_OBJECT, "a partition is not an object");
         String topic = null;
         Integer partition = null;
         List<Integer> brokers = List.of();
@@ -133,16 +134,17 @@ public final class PlanFile {
             }
         }
         if (topic == null || partition == null)
-            throw new CommandException("The file is no plan: a partition lacks its topic or its number");
+            throw new CommandException(
+                    "The file is not a valid plan: a partition lacks its topic or its number");
         require(!brokers.isEmpty(), topic + "-" + partition + " has no replicas");
         require(new HashSet<>(brokers).size() == brokers.size(),
                 topic + "-" + partition + " names a broker twice");
         require(replicas.put(new TopicPartition(topic, partition), brokers) == null,
-                topic + "-" + partition + " is there twice");
+                topic + "-" + partition + " is listed twice");
     }
 
     private static List<Integer> parseBrokers(JsonParser json) throws IOException, CommandException {
-        require(json.currentToken() == JsonToken.START_ARRAY, "the replicas of a partition are no array");
+        require(json.currentToken() == JsonToken.START_ARRAY, "the replicas of a partition are not an array");
         List<Integer> brokers = new ArrayList<>();
         while (json.nextToken() != JsonToken.END_ARRAY)
             brokers.add(json.getIntValue());
@@ -150,7 +152,7 @@ public final class PlanFile {
     }
 
     private static void requireAnyDirectory(JsonParser json) throws IOException, CommandException {
-        require(json.currentToken() == JsonToken.START_ARRAY, "log_dirs is no array");
+        require(json.currentToken() == JsonToken.START_ARRAY, "log_dirs is not an array");
         while (json.nextToken() != JsonToken.END_ARRAY)
             require("any".equals(json.getText()),
                     "its log_dirs choose directories, which this command does not; write \"any\" there");
@@ -158,6 +160,6 @@ public final class PlanFile {
 
     private static void require(boolean isMet, String otherwise) throws CommandException {
         if (!isMet)
-            throw new CommandException("The file is no plan: " + otherwise);
+            throw new CommandException("The file is not a valid plan: " + otherwise);
     }
 }

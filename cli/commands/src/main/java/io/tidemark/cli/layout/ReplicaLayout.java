@@ -74,14 +74,14 @@ public final class ReplicaLayout {
         for (int id : ids) {
             if (!brokerIds().contains(id))
                 throw new CommandException(
-                        "There is no broker " + id + "; 'tidemark brokers list' shows which there are");
+                        "There is no broker " + id + "; 'tidemark brokers list' lists them");
         }
         Set<String> known = partitions.keySet().stream().map(TopicPartition::topic)
                 .collect(Collectors.toSet());
         for (String topic : topics) {
             if (!known.contains(topic))
                 throw new CommandException(
-                        "There is no topic '" + topic + "'; 'tidemark topics list' shows which there are");
+                        "There is no topic '" + topic + "'; 'tidemark topics list' lists them");
         }
     }
 }

@@ -17,10 +17,10 @@ final class LoadOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(names = "--records", paramLabel = "N", description = "End after N records.")
+    @Option(names = "--records", paramLabel = "N", description = "Stop after N records.")
     private @Nullable Long records;
 
-    @Option(names = "--duration", paramLabel = "TIME", converter = Durations.class, description = "End after this time (default: 10s, without --records).")
+    @Option(names = "--duration", paramLabel = "TIME", converter = Durations.class, description = "Stop after this time (default: 10s, without --records).")
     private @Nullable Duration duration;
 
     @Option(names = "--warm-up", paramLabel = "TIME", defaultValue = "2s", converter = Durations.class, description = "First send for this time without measuring (default: 2s).")
@@ -32,9 +32,9 @@ final class LoadOptions {
     /** Checks the options. */
     void check() {
         if (records != null && records < 1)
-            throw new ParameterException(spec.commandLine(), "--records is 1 or more");
+            throw new ParameterException(spec.commandLine(), "--records must be at least 1");
         if (rate != null && rate < 1)
-            throw new ParameterException(spec.commandLine(), "--rate is 1 or more");
+            throw new ParameterException(spec.commandLine(), "--rate must be at least 1");
     }
 
     /** The load that is measured, of all producers together. */

@@ -20,13 +20,13 @@ import picocli.CommandLine.Parameters;
 final class MeasuredTopic implements AutoCloseable {
     /** The options that choose the topic. */
     static final class Options {
-        @Parameters(arity = "0..1", paramLabel = "TOPIC", description = "An existing topic (default: one that is made for this and deleted at the end).")
+        @Parameters(arity = "0..1", paramLabel = "TOPIC", description = "An existing topic (default: a temporary one).")
         private @Nullable String name;
 
-        @Option(names = "--partitions", paramLabel = "N", defaultValue = "6", description = "How many partitions the new topic has (default: 6).")
+        @Option(names = "--partitions", paramLabel = "N", defaultValue = "6", description = "The number of partitions of the temporary topic (default: 6).")
         private int partitions;
 
-        @Option(names = "--replicas", paramLabel = "N", description = "How many copies the new topic has (default: the cluster's).")
+        @Option(names = "--replicas", paramLabel = "N", description = "The replication factor of the temporary topic (default: the cluster's).")
         private @Nullable Short replicas;
 
         boolean isNew() {

@@ -7,7 +7,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The parent of the commands that measure a cluster. */
-@Command(name = "perf", description = "Measures how fast the cluster is from here.", subcommands = {
+@Command(name = "perf", description = "Measures the throughput and latency of the cluster from this machine.", subcommands = {
     PerfProduceCommand.class, PerfConsumeCommand.class, PerfLatencyCommand.class}, footer = {"", "Example:",
         "  tidemark perf produce --duration 30s"})
 public final class PerfCommand implements Callable<Integer> {
@@ -17,6 +17,6 @@ public final class PerfCommand implements Callable<Integer> {
     /** Called without a subcommand, which is an error. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Say which: produce, consume or latency");
+        throw new ParameterException(spec.commandLine(), "Specify a subcommand: produce, consume or latency");
     }
 }

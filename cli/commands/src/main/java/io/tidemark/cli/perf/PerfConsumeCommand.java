@@ -43,10 +43,10 @@ final class PerfConsumeCommand extends ConnectingCommand {
     @Mixin
     private MeasuredTopic.Options topicOptions;
 
-    @Option(names = "--records", paramLabel = "N", description = "End after N records (default: all, and 300000 in a new topic).")
+    @Option(names = "--records", paramLabel = "N", description = "Stop after N records (default: all, and 300000 in a new topic).")
     private @Nullable Long records;
 
-    @Option(names = "--duration", paramLabel = "TIME", defaultValue = "10s", converter = Durations.class, description = "End after this time (default: 10s).")
+    @Option(names = "--duration", paramLabel = "TIME", defaultValue = "10s", converter = Durations.class, description = "Stop after this time (default: 10s).")
     private Duration duration;
 
     @Option(names = "--size", paramLabel = "BYTES", defaultValue = "1000", description = "The size of each value in a new topic (default: 1000).")
@@ -62,9 +62,9 @@ final class PerfConsumeCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         if (records != null && records < 1)
-            throw new ParameterException(spec.commandLine(), "--records is 1 or more");
+            throw new ParameterException(spec.commandLine(), "--records must be at least 1");
         if (size < 1)
-            throw new ParameterException(spec.commandLine(), "--size is 1 or more");
+            throw new ParameterException(spec.commandLine(), "--size must be at least 1");
         EarlyEnd end = new EarlyEnd();
         try (GracefulShutdown _ = new GracefulShutdown(end::request, STOP_TIMEOUT);
                 ClusterClient clusterClient = options.connect();

@@ -94,11 +94,12 @@ final class PerfProduceCommand extends ConnectingCommand {
     private void check() {
         load.check();
         if (size < 1)
-            throw new ParameterException(spec.commandLine(), "--size is 1 or more");
+            throw new ParameterException(spec.commandLine(), "--size must be at least 1");
         if (producers < 1 || producers > MAX_PRODUCERS)
-            throw new ParameterException(spec.commandLine(), "--producers is from 1 to " + MAX_PRODUCERS);
+            throw new ParameterException(spec.commandLine(),
+                    "--producers must be from 1 to " + MAX_PRODUCERS);
         if (!new Acks().contains(acks))
-            throw new ParameterException(spec.commandLine(), "--acks is all, 1 or 0");
+            throw new ParameterException(spec.commandLine(), "--acks must be all, 1 or 0");
     }
 
     private Map<String, Object> producerConfig() {

@@ -71,7 +71,7 @@ final class DelayReport {
         if (reason.equals(reported))
             return Optional.empty();
         reported = reason;
-        return Optional.of("%s for %s without an acknowledgement; the command goes on waiting. %s".formatted(
+        return Optional.of("%s for %s without an acknowledgement; still waiting. %s".formatted(
                 ConsoleText.count(waiting, "record") + (waiting == 1 ? " has waited" : " have waited"),
                 Wording.duration(delayMs), text));
     }

@@ -52,10 +52,10 @@ final class InputLines implements Closeable {
                 continue;
             String problem = !Files.exists(file) ? "there is no such file"
                     : Files.isDirectory(file) ? "it is a directory"
-                            : Files.isReadable(file) ? "" : "this user has no permission to";
+                            : Files.isReadable(file) ? "" : "permission denied";
             if (!problem.isEmpty())
                 throw new CommandException(
-                        "'" + name(file) + "' cannot be read: " + problem + "; nothing was written");
+                        "Failed to read '" + name(file) + "': " + problem + "; nothing was written");
         }
         if (files.indexOf(STDIN) != files.lastIndexOf(STDIN))
             throw new CommandException("'-' is stdin, which can be read only once; nothing was written");

@@ -60,13 +60,13 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
     @Parameters(index = "1..*", paramLabel = "FILE", description = "What to read instead of stdin, in this order; - is stdin.")
     List<Path> files = List.of();
 
-    @Option(names = "--key-separator", paramLabel = "SEP", description = "What stands between a line's key and its value; \\t is a tab.")
+    @Option(names = "--key-separator", paramLabel = "SEP", description = "The separator between the key and the value of a line; \\t is a tab.")
     private @Nullable String keySeparator;
 
     @Option(names = "--header", paramLabel = "KEY=VALUE", description = "A header of each record; may be repeated.")
     private Map<String, String> headers = Map.of();
 
-    @Option(names = "--partition", paramLabel = "N", description = "Where all records go (default: by their keys).")
+    @Option(names = "--partition", paramLabel = "N", description = "The partition for all records (default: chosen by key).")
     private @Nullable Integer partition;
 
     @Option(names = "--compression", paramLabel = "CODEC", description = "none, gzip, snappy, lz4 or zstd (default: none).")
@@ -103,8 +103,8 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
     @Override
     public Map<String, String> optionHints() {
         String format = "--key-separator, --header and --json say what a line is";
-        String client = "write it into a file, for --command-config";
-        String acks = "a record is acknowledged by all replicas in sync, always";
+        String client = "put it in a file for --command-config";
+        String acks = "records are always written with acks=all";
         return Map.of("--property", format, "--reader-property", format, "-f", format, "--format", format,
                 "-k", format, "--producer-property", client, "-X", client, "--acks", acks,
                 "--request-required-acks", acks);
@@ -113,13 +113,13 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
     private LineFormat format() {
         if (json && keySeparator != null)
             throw new ParameterException(spec.commandLine(),
-                    "With --json the key is a field, and needs no --key-separator");
+                    "--key-separator cannot be used with --json, where the key is a field");
         if (partition != null && partition < 0)
-            throw new ParameterException(spec.commandLine(), "--partition is 0 or more");
+            throw new ParameterException(spec.commandLine(), "--partition must be at least 0");
         if (keySeparator == null)
             return json ? new LineFormat.Json() : new LineFormat.Value();
         if (keySeparator.isEmpty())
-            throw new ParameterException(spec.commandLine(), "--key-separator is at least one character");
+            throw new ParameterException(spec.commandLine(), "--key-separator must not be empty");
         return new LineFormat.KeyAndValue(keySeparator.replace("\\t", "\t"));
     }
 

@@ -11,14 +11,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Gives a running controller a vote. */
-@Command(name = "add", description = "Gives a running controller a vote. Run it on the controller's machine, since only its files have its address "
-        + "and its directory id before it votes.", footer = {"", "Example:",
+@Command(name = "add", description = "Adds a running controller to the voters. Run it on the controller's machine, since "
+        + "its address and directory id are read from its files.", footer = {"", "Example:",
             "  tidemark quorum add --config config/server.properties -b 127.0.0.1:9092"})
 final class AddVoterCommand extends ConnectingCommand {
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "The controller's own server.properties.")
     private Path file;
 
-    @Option(names = "--dry-run", description = "Check whether it can be added, and say what that means; change nothing.")
+    @Option(names = "--dry-run", description = "Validate and show the effect on the quorum; change nothing.")
     private boolean isDryRun;
 
     @Override
@@ -30,8 +30,8 @@ final class AddVoterCommand extends ConnectingCommand {
             QuorumState quorum = QuorumCommand.read(client);
             if (quorum.voter(id).isPresent())
                 throw new CommandException(
-                        "Controller " + id + " is a voter already; 'tidemark quorum remove " + id
-                                + "' takes its vote away");
+                        "Controller " + id + " is already a voter; 'tidemark quorum remove " + id
+                                + "' removes it");
             voters = quorum.voters().size() + 1;
             if (!isDryRun)
                 client.await(

@@ -38,8 +38,9 @@ record ControllerFile(Voter voter, String listener, Uuid directoryId, Optional<S
             throw new CommandException(String.valueOf(e.getMessage()), e);
         }
         if (!config.roles().contains(Role.CONTROLLER))
-            throw new CommandException("Node " + config.nodeId() + " is no controller; add 'controller' to "
-                    + "process.roles in " + file + ", and start it again");
+            throw new CommandException(
+                    "Node " + config.nodeId() + " is not a controller; add 'controller' to process.roles in "
+                            + file + ", and start it again");
         Properties meta = readMeta(config.metadataLogDir().resolve(META_PROPERTIES), config.nodeId());
         Listener listener = config.listeners().ofControllers().getFirst();
         return new ControllerFile(config.asVoter(), listener.name(), directoryId(meta, config),

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Shows who leads the controllers, who votes, and how far each is. */
-@Command(name = "describe", description = "Shows which controller is active, who votes, how many may fail, and how far each node is behind.", footer = {
+@Command(name = "describe", description = "Shows the active controller, the voters, how many may fail, and the lag of each node.", footer = {
     "", "Example:", "  tidemark quorum describe"})
 final class DescribeQuorumCommand extends ConnectingCommand {
     @Option(names = "--json", description = "One JSON object.")

@@ -10,7 +10,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The parent of the commands about the controllers. */
-@Command(name = "quorum", description = "Shows, adds and removes the controllers that vote.", subcommands = {
+@Command(name = "quorum", description = "Shows the controller quorum, and adds and removes voters.", subcommands = {
     DescribeQuorumCommand.class, AddVoterCommand.class, RemoveVoterCommand.class}, footer = {"", "Example:",
         "  tidemark quorum describe"})
 public final class QuorumCommand implements Callable<Integer> {
@@ -20,7 +20,7 @@ public final class QuorumCommand implements Callable<Integer> {
     /** Called without a subcommand, which is an error. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Say which: describe, add or remove");
+        throw new ParameterException(spec.commandLine(), "Specify a subcommand: describe, add or remove");
     }
 
     /** Reads the state from the active controller. */

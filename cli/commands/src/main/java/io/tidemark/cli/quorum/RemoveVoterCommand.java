@@ -9,13 +9,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Takes the vote of a controller away, which may be running or lost. */
-@Command(name = "remove", description = "Takes the vote of a controller away. The controller may be running or lost. Refused if the other voters could "
-        + "decide nothing without it.", footer = {"", "Example:", "  tidemark quorum remove 3"})
+@Command(name = "remove", description = "Removes a controller from the voters. It may be running or down. Rejected if the "
+        + "remaining voters would have no majority.", footer = {"", "Example:", "  tidemark quorum remove 3"})
 final class RemoveVoterCommand extends ConnectingCommand {
     @Parameters(paramLabel = "N", description = "The controller's node.id.")
     private int id;
 
-    @Option(names = "--dry-run", description = "Check whether it can be removed, and say what that means; change nothing.")
+    @Option(names = "--dry-run", description = "Validate and show the effect on the quorum; change nothing.")
     private boolean isDryRun;
 
     @Override
@@ -24,7 +24,7 @@ final class RemoveVoterCommand extends ConnectingCommand {
         try (ClusterClient client = options.connect()) {
             QuorumState quorum = QuorumCommand.read(client);
             Member voter = quorum.voter(id).orElseThrow(() -> new CommandException(
-                    "Controller " + id + " has no vote; 'tidemark quorum describe' shows who has"));
+                    "Controller " + id + " is not a voter; 'tidemark quorum describe' lists the voters"));
             quorum.requireMajorityWithout(voter);
             voters = quorum.voters().size() - 1;
             if (!isDryRun)

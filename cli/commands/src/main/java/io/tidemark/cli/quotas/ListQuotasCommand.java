@@ -30,10 +30,10 @@ final class ListQuotasCommand extends ConnectingCommand {
         }
     }
 
-    @Option(names = "--throttled", description = "The clients that are slowed down now, by each broker.")
+    @Option(names = "--throttled", description = "Show the clients that each broker is throttling now.")
     private boolean throttled;
 
-    @Option(names = "--json", description = "One JSON object a line, for each quota or client.")
+    @Option(names = "--json", description = "One JSON object per line for each quota or client.")
     private boolean json;
 
     @Override

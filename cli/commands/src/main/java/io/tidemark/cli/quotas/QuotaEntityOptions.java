@@ -65,7 +65,7 @@ final class QuotaEntityOptions {
             parts.put(ClientQuotaEntity.IP, address.name);
         if (parts.isEmpty())
             throw new ParameterException(spec.commandLine(),
-                    "Say whose quotas, with --user, --client or --ip, or their defaults");
+                    "Specify an entity with --user, --client or --ip, or their defaults");
         if (address != null && parts.size() > 1)
             throw new ParameterException(spec.commandLine(),
                     "A quota is for an address, or for a user and a client id");

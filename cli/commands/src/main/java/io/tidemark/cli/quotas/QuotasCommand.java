@@ -7,7 +7,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The parent of the commands about quotas. */
-@Command(name = "quotas", description = "Shows and changes what clients may use, and shows who exceeds it.", subcommands = {
+@Command(name = "quotas", description = "Lists, sets and removes client quotas, and shows throttled clients.", subcommands = {
     ListQuotasCommand.class, SetQuotasCommand.class, RemoveQuotasCommand.class}, footer = {"", "Example:",
         "  tidemark quotas set --user ann producer_byte_rate=5MB"})
 public final class QuotasCommand implements Callable<Integer> {
@@ -17,6 +17,6 @@ public final class QuotasCommand implements Callable<Integer> {
     /** Called without a subcommand, which is an error. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Say which: list, set or remove");
+        throw new ParameterException(spec.commandLine(), "Specify a subcommand: list, set or remove");
     }
 }

@@ -15,7 +15,8 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Sets quotas of one entity. */
 @Command(name = "set", description = {
-    "Limits what clients may use of each broker. Who exceeds it is slowed down, and nothing fails.",
+    "Sets client quotas, which apply per broker. Clients that exceed them are throttled; "
+            + "no request fails.",
     "Quotas: producer_byte_rate, consumer_byte_rate, request_percentage, controller_mutation_rate (of the whole "
             + "cluster), connection_creation_rate (of an address)."}, footer = {"", "Examples:",
                 "  tidemark quotas set --user ann producer_byte_rate=5MB consumer_byte_rate=20MB",

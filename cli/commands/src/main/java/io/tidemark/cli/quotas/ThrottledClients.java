@@ -59,7 +59,7 @@ record ThrottledClients(Map<Integer, List<ThrottledClient>> clients, List<String
 
     private static String unknown(Node node) {
         return "Broker " + node.id()
-                + " does not say which clients it slows down: it is Apache Kafka, or an older Tidemark";
+                + " does not report throttled clients: it is Apache Kafka, or an older Tidemark";
     }
 
     void print(PrintWriter out) {

@@ -17,8 +17,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Cancels reassignments, and removes the throttle. */
-@Command(name = "cancel", description = "Ends reassignments that are under way: their partitions go back to the replicas that they had. Also removes "
-        + "the limit of --throttle.", footer = {"", "Example:", "  tidemark reassign cancel --topics orders"})
+@Command(name = "cancel", description = "Cancels reassignments in progress: their partitions return to their old replicas. "
+        + "Also removes the throttle.", footer = {"", "Example:",
+            "  tidemark reassign cancel --topics orders"})
 final class CancelCommand extends ConnectingCommand {
     @Option(names = {"--topics",
         "--topic"}, split = ",", paramLabel = "NAME", description = "Only the partitions of these topics (default: all); others keep the limit.")
@@ -27,7 +28,7 @@ final class CancelCommand extends ConnectingCommand {
     @Option(names = "--dry-run", description = "Show what would be cancelled; change nothing.")
     private boolean isDryRun;
 
-    @Option(names = "--json", description = "One JSON object a line, for each partition.")
+    @Option(names = "--json", description = "One JSON object per line for each partition.")
     private boolean json;
 
     @Override

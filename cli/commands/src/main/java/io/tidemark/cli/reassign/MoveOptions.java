@@ -14,28 +14,28 @@ public final class MoveOptions {
     /** The same for large partitions, of which each adds to the records that a follower gets at once. */
     private static final int CONSIDERATE_AT_ONCE = 4;
 
-    @Option(names = "--throttle", paramLabel = "SIZE", converter = DataSize.class, description = "The most that each broker sends and receives for it in a second, such as 50MB.")
+    @Option(names = "--throttle", paramLabel = "SIZE", converter = DataSize.class, description = "The replication throttle of each broker per second, such as 50MB.")
     private @Nullable Long throttle;
 
     @Option(names = "--at-once", paramLabel = "N", description = "How many partitions are copied at the same time (default: "
             + DEFAULT_AT_ONCE + ").")
     private @Nullable Integer atOnce;
 
-    @Option(names = "--detach", description = "Start everything at once, and do not wait for its end.")
+    @Option(names = "--detach", description = "Start all moves at once, and do not wait for completion.")
     private boolean isDetached;
 
     @Option(names = "--dry-run", description = "Show what would move; change nothing.")
     private boolean isDryRun;
 
-    @Option(names = "--json", description = "One JSON object a line: each partition that moves, then the outcome.")
+    @Option(names = "--json", description = "One JSON object per line: each partition that moves, then the outcome.")
     private boolean isJson;
 
     /** Checks the values. */
     public void check(CommandLine commandLine) {
         if (atOnce != null && atOnce < 1)
-            throw new ParameterException(commandLine, "--at-once is 1 or more");
+            throw new ParameterException(commandLine, "--at-once must be at least 1");
         if (throttle != null && throttle < 1)
-            throw new ParameterException(commandLine, "--throttle is 1 byte a second or more");
+            throw new ParameterException(commandLine, "--throttle must be at least 1 byte per second");
     }
 
     /** The limit of each broker in bytes per second; null for none. */

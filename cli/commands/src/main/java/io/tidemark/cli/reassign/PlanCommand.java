@@ -34,7 +34,7 @@ final class PlanCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "FILE", description = "Write the plan to a file, for 'tidemark reassign run --plan' or Kafka's kafka-reassign-partitions.")
     private @Nullable Path file;
 
-    @Option(names = "--json", description = "One JSON object a line: each partition that moves, then each broker.")
+    @Option(names = "--json", description = "One JSON object per line: each partition that moves, then each broker.")
     private boolean json;
 
     @Override

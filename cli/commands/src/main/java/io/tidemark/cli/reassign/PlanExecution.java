@@ -163,7 +163,7 @@ public final class PlanExecution {
     private boolean detach(ReassignmentPlan plan, PlanView report) throws CommandException {
         reassignments.start(plan.moves());
         return finish("Started: " + report.summary() + "; 'tidemark reassign watch" + throttleOption()
-                + "' shows how far it is", plan.moves().size(), 0);
+                + "' shows the progress", plan.moves().size(), 0);
     }
 
     private String throttleOption() {
@@ -191,7 +191,7 @@ public final class PlanExecution {
         }
         int cancelled = progress.cancelled().size();
         return finish(cancelled == 0 ? "Done: all partitions have their new replicas"
-                : ConsoleText.count(cancelled, "partition") + " did not move, since somebody cancelled that",
+                : ConsoleText.count(cancelled, "partition") + " did not move: the reassignment was cancelled",
                 plan.moves().size(), cancelled);
     }
 
@@ -201,7 +201,7 @@ public final class PlanExecution {
         try {
             throttle.remove(topics);
         } catch (CommandException e) {
-            throw new CommandException("All partitions have moved, but the limit for copying remains: "
+            throw new CommandException("All partitions have moved, but the throttle remains: "
                     + e.getMessage() + "; 'tidemark reassign watch --remove-throttle' removes it", e);
         }
     }
@@ -227,7 +227,7 @@ public final class PlanExecution {
                 if (!(e.getCause() instanceof RetriableException)
                         || clock.monotonicNanos() - answeredNanos > PATIENCE_NANOS)
                     throw e;
-                shown.update("The cluster does not answer, and is asked again: " + e.getMessage());
+                shown.update("The cluster does not respond, retrying: " + e.getMessage());
             }
             if (!progress.isEnded())
                 pause(stop);
@@ -277,7 +277,7 @@ public final class PlanExecution {
             throw new CommandException(
                     "%s cannot be copied without a leader; start the broker that has the records, "
                             .formatted(String.join(", ", status.leaderless()))
-                            + "or, if they are lost for good, see 'tidemark elect unclean --help'");
+                            + "or, if they are lost permanently, see 'tidemark elect unclean --help'");
     }
 
     /** Waits for the next observation, or until the command is to stop. */
@@ -287,7 +287,7 @@ public final class PlanExecution {
                 return;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandException("It was stopped before its end", e);
+            throw new CommandException("Interrupted before completion", e);
         }
     }
 

@@ -37,10 +37,10 @@ final class PlanOptions {
     /** Checks what needs no cluster. */
     void check(CommandLine commandLine, @Nullable Path file) {
         if (replicas != null && replicas < 1)
-            throw new ParameterException(commandLine, "--replicas is 1 or more");
+            throw new ParameterException(commandLine, "--replicas must be at least 1");
         if (file != null && !(topics.isEmpty() && brokers.isEmpty() && without.isEmpty() && replicas == null))
             throw new ParameterException(commandLine,
-                    "A plan from a file already says what moves, and takes none of the other options for that");
+                    "--plan cannot be used with --topics, --brokers, --without or --replicas");
     }
 
     /** Makes a plan for a layout: from a file, if there is one, else from the other options. */

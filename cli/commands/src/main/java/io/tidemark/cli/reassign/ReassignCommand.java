@@ -17,6 +17,6 @@ public final class ReassignCommand implements Callable<Integer> {
     /** Called without a subcommand, which is an error. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Say which: plan, run, watch or cancel");
+        throw new ParameterException(spec.commandLine(), "Specify a subcommand: plan, run, watch or cancel");
     }
 }

@@ -16,18 +16,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Shows how far the cluster's reassignments are until all have ended. */
-@Command(name = "watch", description = "Shows which partitions are being moved, how far they are, and how long it takes, until all have moved.", footer = {
+@Command(name = "watch", description = "Shows the progress of reassignments until all are complete.", footer = {
     "", "Example:", "  tidemark reassign watch"})
 final class WatchCommand extends ConnectingCommand {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
-    @Option(names = "--once", description = "Show the present state, and do not wait.")
+    @Option(names = "--once", description = "Show the current state, and do not wait.")
     private boolean isOnce;
 
     @Option(names = "--remove-throttle", description = "Remove the limit of --throttle at the end.")
     private boolean removeThrottle;
 
-    @Option(names = "--json", description = "One JSON object a line, each time the state was measured.")
+    @Option(names = "--json", description = "One JSON object per line, each time the state was measured.")
     private boolean json;
 
     private final CountDownLatch stop = new CountDownLatch(1);

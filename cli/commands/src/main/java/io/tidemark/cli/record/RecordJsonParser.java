@@ -46,9 +46,9 @@ public final class RecordJsonParser {
             throw new MalformedLine("ends within its JSON object: write each object on a line of its own, "
                     + "as 'jq -c .' does");
         } catch (JsonProcessingException e) {
-            throw new MalformedLine("is no JSON: " + e.getOriginalMessage());
+            throw new MalformedLine("is not valid JSON: " + e.getOriginalMessage());
         } catch (IOException | IllegalArgumentException e) {
-            throw new MalformedLine("is no record: " + e.getMessage());
+            throw new MalformedLine("is not a valid record: " + e.getMessage());
         }
     }
 
@@ -58,14 +58,14 @@ public final class RecordJsonParser {
             throw new MalformedLine("begins a JSON array: write each of its objects on a line of its own, "
                     + "as 'jq -c .[]' does");
         if (first != JsonToken.START_OBJECT)
-            throw new MalformedLine("is no JSON object");
+            throw new MalformedLine("is not a JSON object");
         while (json.nextToken() != JsonToken.END_OBJECT) {
             String name = json.currentName();
             JsonToken token = json.nextToken();
             readField(name, token);
         }
         if (json.nextToken() != null)
-            throw new MalformedLine("has something behind its JSON object");
+            throw new MalformedLine("has trailing content after its JSON object");
     }
 
     private void readField(String name, JsonToken token) throws IOException, MalformedLine {
@@ -112,7 +112,7 @@ public final class RecordJsonParser {
             else if (field != null && field.startsWith("value"))
                 content = bytes(field);
             else
-                throw new MalformedLine("has a header with something else than a name and a value");
+                throw new MalformedLine("has a header with fields other than name and value");
         }
         if (name == null)
             throw new MalformedLine("has a header without a name");

@@ -27,8 +27,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Deletes a topic's records before a position. */
-@Command(name = "delete", aliases = "rm", description = "Deletes the oldest records of a topic, up to a position. Without --yes it deletes "
-        + "nothing and says how many would go.", footer = {"", "Examples:",
+@Command(name = "delete", aliases = "rm", description = "Deletes the records of a topic before a position. Without --yes it only shows how "
+        + "many would be deleted.", footer = {"", "Examples:",
             "  tidemark records delete orders --before 30d --dry-run",
             "  tidemark records delete orders --before 1500 --partition 0 --yes"})
 final class DeleteRecordsCommand extends ConnectingCommand {
@@ -47,13 +47,13 @@ final class DeleteRecordsCommand extends ConnectingCommand {
         "--partition"}, paramLabel = "N", split = ",", description = "Only this partition; may be repeated.")
     private List<Integer> chosen = List.of();
 
-    @Option(names = "--dry-run", description = "Show what would go, but delete nothing.")
+    @Option(names = "--dry-run", description = "Show what would be deleted, but delete nothing.")
     private boolean dryRun;
 
-    @Option(names = "--yes", description = "Yes, they are to be gone for good.")
+    @Option(names = "--yes", description = "Confirm the permanent deletion.")
     private boolean isSure;
 
-    @Option(names = "--json", description = "One JSON object a line, for each partition.")
+    @Option(names = "--json", description = "One JSON object per line for each partition.")
     private boolean json;
 
     @Override
@@ -70,7 +70,7 @@ final class DeleteRecordsCommand extends ConnectingCommand {
                     offsets.notBeyondEnd(before, partitions));
             if (!dryRun && !isSure)
                 throw new CommandException(
-                        "Nothing is deleted yet: %s of '%s' would be gone for good; --yes does it"
+                        "Nothing was deleted: %s of '%s' would be deleted permanently; add --yes to confirm"
                                 .formatted(total(deletions), topic));
             if (!dryRun)
                 delete(clusterClient, deletions);
@@ -83,7 +83,7 @@ final class DeleteRecordsCommand extends ConnectingCommand {
     private void checkPolicy(ClusterClient clusterClient) throws CommandException {
         if (clusterClient.topic(topic, AclOperation.DELETE).isInternal())
             throw new CommandException(
-                    "'" + topic + "' is the cluster's own, which deletes its records itself");
+                    "'" + topic + "' is an internal topic, whose records the cluster deletes itself");
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         boolean isOnlyCompacted = clusterClient
                 .await(clusterClient.admin().describeConfigs(List.of(resource)).all()).values().stream()
@@ -113,7 +113,7 @@ final class DeleteRecordsCommand extends ConnectingCommand {
             }
         }
         if (failure != null)
-            throw new CommandException("The records are gone in %d of %s; %s".formatted(done,
+            throw new CommandException("Deleted the records in %d of %s; %s".formatted(done,
                     ConsoleText.count(results.size(), "partition"), failure.getMessage()), failure);
     }
 

@@ -16,6 +16,6 @@ public final class RecordsCommand implements Callable<Integer> {
     /** Called without a subcommand, which is an error. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Say what to do: delete");
+        throw new ParameterException(spec.commandLine(), "Specify a subcommand: delete");
     }
 }

@@ -40,7 +40,7 @@ record DeadLetter(ConsumerRecord<byte[], byte[]> record, RecordPlace place, Reco
     static DeadLetter parse(ConsumerRecord<byte[], byte[]> record) throws MalformedLetter {
         String topic = text(record, TOPIC);
         if (!TOPIC_NAME.matcher(topic).matches())
-            throw new MalformedLetter("its header " + TOPIC + " is no name of a topic");
+            throw new MalformedLetter("its header " + TOPIC + " is not a topic name");
         TopicPartition origin = new TopicPartition(topic,
                 (int) number(record, PARTITION, Integer.MAX_VALUE));
         return new DeadLetter(record,
@@ -72,7 +72,7 @@ record DeadLetter(ConsumerRecord<byte[], byte[]> record, RecordPlace place, Reco
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(header.value())).toString();
         } catch (CharacterCodingException e) {
-            throw new MalformedLetter("its header " + name + " is no text");
+            throw new MalformedLetter("its header " + name + " is not text");
         }
     }
 
@@ -80,7 +80,7 @@ record DeadLetter(ConsumerRecord<byte[], byte[]> record, RecordPlace place, Reco
             throws MalformedLetter {
         String text = text(record, name);
         if (!NUMBER.matcher(text).matches())
-            throw new MalformedLetter("its header " + name + " is no number");
+            throw new MalformedLetter("its header " + name + " is not a number");
         try {
             long number = Long.parseLong(text);
             if (number <= max)

@@ -40,8 +40,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Sends dead letters back to where they came from. */
-@Command(name = "redrive", description = "Sends the dead letters of a share group back to the topics they came from, each once. Without --yes it "
-        + "sends nothing and shows what it would.", footer = {"", "Examples:",
+@Command(name = "redrive", description = "Sends the dead letters of a share group back to their source topics, each once. "
+        + "Without --yes it only shows what would be sent.", footer = {"", "Examples:",
             "  tidemark groups redrive packers --dry-run",
             "  tidemark groups redrive packers --topic orders --from 2h --yes"})
 public final class RedriveCommand extends ConnectingCommand {
@@ -92,26 +92,26 @@ public final class RedriveCommand extends ConnectingCommand {
     @Option(names = "--key", paramLabel = "KEY", description = "Only records with this key.")
     private @Nullable String key;
 
-    @Option(names = "--max", paramLabel = "N", description = "End after N records.")
+    @Option(names = "--max", paramLabel = "N", description = "Stop after N records.")
     private long max = Long.MAX_VALUE;
 
     @Option(names = "--dead-letter-topic", paramLabel = "TOPIC", description = "Where the dead letters are (default: the group's "
             + LETTERS_TOPIC + ").")
     private @Nullable String lettersTopic;
 
-    @Option(names = "--yes", description = "Yes, send them.")
+    @Option(names = "--yes", description = "Confirm sending them.")
     private boolean isSure;
 
-    @Option(names = "--dry-run", description = "Send nothing, only show what would be.")
+    @Option(names = "--dry-run", description = "Show what would be sent, but send nothing.")
     private boolean dryRun;
 
-    @Option(names = "--json", description = "One JSON object a line, for each dead letter.")
+    @Option(names = "--json", description = "One JSON object per line for each dead letter.")
     private boolean json;
 
     @Override
     public Integer call() throws CommandException {
         if (max < 1)
-            throw new ParameterException(spec.commandLine(), "--max is 1 or more");
+            throw new ParameterException(spec.commandLine(), "--max must be at least 1");
         PrintWriter out = spec.commandLine().getOut();
         Clock clock = SystemClock.INSTANCE;
         RedriveReport report;
@@ -131,8 +131,8 @@ public final class RedriveCommand extends ConnectingCommand {
 
     private int result(RedriveReport report) throws CommandException {
         if (!isSure && !dryRun && report.sent() > 0)
-            throw new CommandException("Nothing is sent yet: this would send "
-                    + ConsoleText.count(report.sent(), "record") + "; --yes does it");
+            throw new CommandException("Nothing was sent: this would send "
+                    + ConsoleText.count(report.sent(), "record") + "; add --yes to confirm");
         if (!dryRun && report.skipped() > 0)
             throw new CommandException(
                     ConsoleText.count(report.skipped(), "dead letter") + " could not be sent back");

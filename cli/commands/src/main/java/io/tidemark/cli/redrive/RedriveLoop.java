@@ -66,7 +66,7 @@ final class RedriveLoop {
     }
 
     static CommandException stalled(TopicPartition partition, Duration time) {
-        return new CommandException("Nothing came from " + partition + " for " + time.toSeconds()
+        return new CommandException("Received no records from " + partition + " for " + time.toSeconds()
                 + " s; 'tidemark topics describe' shows whether it has a leader");
     }
 

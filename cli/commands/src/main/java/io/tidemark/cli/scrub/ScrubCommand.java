@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
 
 /** Lets running nodes search their logs for damage and repair it. */
 @Command(name = "scrub", description = {
-    "Lets running nodes read all closed segments of their logs at once, and repair damage from other replicas.",
+    "Makes running nodes verify all closed segments of their logs now, and repair damage "
+            + "from other replicas.",
     "Exits with 0 if nothing is damaged any more, with 1 if damage is left, and with 2 if a node did not read everything. "
             + "After Ctrl-C the nodes stop within a minute."}, footer = {"", "Example:",
                 "  tidemark log scrub --topic orders"})

@@ -16,7 +16,7 @@ public final class DataSize implements ITypeConverter<Long> {
     public Long convert(String text) {
         Matcher parts = FORM.matcher(text.strip());
         if (!parts.matches())
-            throw new TypeConversionException("'" + text + "' is no size such as 800000, 50MB or 1GiB");
+            throw new TypeConversionException("'" + text + "' is not a size such as 800000, 50MB or 1GiB");
         double size = Double.parseDouble(parts.group(1));
         if (parts.group(2) != null)
             size *= Math.pow(parts.group(3).isEmpty() ? 1_000 : 1_024,

@@ -20,8 +20,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Shows nodes, controllers and partitions, and what is wrong with them. */
-@Command(name = "status", description = "Shows nodes, controllers and partitions, and for each trouble its cause and remedy. "
-        + "Exits with 0 if the cluster is well, with 1 if not.", footer = {"", "Example:",
+@Command(name = "status", description = "Shows nodes, controllers and partitions, and the cause and remedy of each problem. "
+        + "Exits with 0 if the cluster is healthy, with 1 if not.", footer = {"", "Example:",
             "  tidemark cluster status"})
 final class ClusterStatusCommand extends ConnectingCommand {
     /** The pause between two readings of {@code --wait}. */
@@ -33,7 +33,7 @@ final class ClusterStatusCommand extends ConnectingCommand {
     @Option(names = "--json", description = "One JSON object.")
     private boolean json;
 
-    @Option(names = "--wait", paramLabel = "TIME", converter = Durations.class, description = "Wait up to this long, such as 60s, until the cluster is well.")
+    @Option(names = "--wait", paramLabel = "TIME", converter = Durations.class, description = "Wait up to this long, such as 60s, until the cluster is healthy.")
     private Duration patience = Duration.ZERO;
 
     @Override

@@ -16,8 +16,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Explains what is wrong with one thing. */
-@Command(name = "explain", description = "Says what is wrong with a topic, a partition, a group, a broker or the cluster: since when, why, "
-        + "and what to do. Exits with 0 if it is well, with 1 if not.", footer = {"", "Examples:",
+@Command(name = "explain", description = "Diagnoses a topic, a partition, a group, a broker or the cluster: what is wrong, "
+        + "since when, why, and what to do. Exits with 0 if it is healthy, with 1 if not.", footer = {"",
+            "Examples:",
             "  tidemark explain partition orders-3", "  tidemark explain group billing"})
 public final class ExplainCommand extends ConnectingCommand {
     @Parameters(index = "0", paramLabel = "KIND", description = "topic, partition, group, broker or cluster.")
@@ -34,7 +35,7 @@ public final class ExplainCommand extends ConnectingCommand {
         if ((name == null) != (kind == Subject.Kind.CLUSTER))
             throw new ParameterException(spec.commandLine(), kind == Subject.Kind.CLUSTER
                     ? "There is one cluster; it takes no name"
-                    : "Say which " + kind + ", such as 'explain " + kind + " "
+                    : "Specify the " + kind + ", such as 'explain " + kind + " "
                             + (kind == Subject.Kind.BROKER ? "2'" : "NAME'"));
         Explanation explanation;
         try (ClusterClient clusterClient = options.connect()) {

@@ -62,7 +62,7 @@ final class Explainer {
     private Explanation broker(String name) throws CommandException {
         if (!BROKER.matcher(name).matches())
             throw new CommandException(
-                    "'" + name + "' is no broker id; 'tidemark cluster status' lists them");
+                    "'" + name + "' is not a broker id; 'tidemark cluster status' lists them");
         int id = Integer.parseInt(name);
         ObservedCluster cluster = new ClusterReader(clusterClient).readAll();
         List<HealthFinding> findings = ClusterDiagnosis.of(cluster).findingsAbout(id);
@@ -81,14 +81,14 @@ final class Explainer {
     private static void requireTopic(String name, ObservedCluster cluster) throws CommandException {
         if (cluster.partitions().isEmpty())
             throw new CommandException(
-                    "There is no topic '" + name + "'; 'tidemark topics list' shows what there is");
+                    "There is no topic '" + name + "'; 'tidemark topics list' lists them");
     }
 
     private Explanation partition(String name) throws CommandException {
         Matcher parts = PARTITION.matcher(name);
         if (!parts.matches())
             throw new CommandException(
-                    "'" + name + "' is no partition; write topic and number as in 'orders-3'");
+                    "'" + name + "' is not a partition; write topic and number as in 'orders-3'");
         String topic = parts.group(1);
         int number = Integer.parseInt(parts.group(2));
         ObservedCluster cluster = new ClusterReader(clusterClient).read(Set.of(topic));

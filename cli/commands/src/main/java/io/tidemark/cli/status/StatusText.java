@@ -37,8 +37,8 @@ record StatusText(ObservedCluster cluster, ClusterDiagnosis diagnosis, List<Heal
         FindingOutput.print(findings, out);
         cluster.unread().forEach(each -> out.println("unknown   " + ConsoleText.sanitize(each)));
         boolean isWell = HealthFinding.isWell(findings);
-        out.println(isWell ? Colour.GOOD.paint("The cluster is well.")
-                : Colour.BAD.paint("The cluster is not well."));
+        out.println(isWell ? Colour.GOOD.paint("The cluster is healthy.")
+                : Colour.BAD.paint("The cluster is not healthy."));
     }
 
     private void printNodes(PrintWriter out) {

@@ -36,7 +36,7 @@ final class AlterTopicCommand extends ConnectingCommand {
     @Parameters(paramLabel = "NAME")
     private String name;
 
-    @Option(names = "--partitions", paramLabel = "N", description = "How many partitions it has afterwards; only more are possible.")
+    @Option(names = "--partitions", paramLabel = "N", description = "The new number of partitions, which can only increase.")
     private @Nullable Integer partitions;
 
     @Option(names = "--config", paramLabel = "KEY=VALUE", description = "A setting to change; may be repeated.")
@@ -58,7 +58,7 @@ final class AlterTopicCommand extends ConnectingCommand {
                 deletedConfigs);
         if (partitions == null && change.isEmpty())
             throw new ParameterException(spec.commandLine(),
-                    "Say what to change, with --partitions, --config or --delete-config");
+                    "Specify what to change, with --partitions, --config or --delete-config");
         for (String key : deletedConfigs) {
             if (configs.containsKey(key))
                 throw new ParameterException(spec.commandLine(),
@@ -84,7 +84,8 @@ final class AlterTopicCommand extends ConnectingCommand {
     private void checkPartitions(int before) throws CommandException {
         if (partitions != null && partitions < before)
             throw new CommandException("'" + name + "' has " + before
-                    + " partitions, and cannot have fewer; a new topic can, and a copy of the records");
+                    + " partitions, and the number cannot decrease; create a new topic and copy the records "
+                    + "instead");
     }
 
     private void alter(ClusterClient clusterClient, ConfigChange change, boolean hasMorePartitions)

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Creates a topic. */
-@Command(name = "create", description = "Makes a topic. What is not said is as the cluster has it by default.", footer = {
+@Command(name = "create", description = "Creates a topic. Omitted options take the cluster's defaults.", footer = {
     "", "Example:",
     "  tidemark topics create orders --partitions 6 --replicas 3 --config retention.ms=86400000"})
 final class CreateTopicCommand extends ConnectingCommand {
@@ -30,19 +30,19 @@ final class CreateTopicCommand extends ConnectingCommand {
     @Parameters(paramLabel = "NAME")
     private String name;
 
-    @Option(names = "--partitions", paramLabel = "N", description = "How many partitions it has.")
+    @Option(names = "--partitions", paramLabel = "N", description = "The number of partitions.")
     private @Nullable Integer partitions;
 
-    @Option(names = "--replicas", paramLabel = "N", description = "How many nodes have a copy of each partition.")
+    @Option(names = "--replicas", paramLabel = "N", description = "The replication factor.")
     private @Nullable Short replicas;
 
     @Option(names = "--config", paramLabel = "KEY=VALUE", description = "A setting of the topic; may be repeated.")
     private Map<String, String> configs = Map.of();
 
-    @Option(names = "--if-not-exists", description = "Succeed if the topic is there already, whatever it is like.")
+    @Option(names = "--if-not-exists", description = "Succeed if the topic already exists, whatever its settings.")
     private boolean ifNotExists;
 
-    @Option(names = "--dry-run", description = "Check everything, but make nothing.")
+    @Option(names = "--dry-run", description = "Validate only; create nothing.")
     private boolean dryRun;
 
     @Option(names = {"-r",
@@ -78,7 +78,7 @@ final class CreateTopicCommand extends ConnectingCommand {
                     ConsoleText.count(clusterClient.await(created.replicationFactor(name)), "replica"));
         } catch (CommandException e) {
             if (ifNotExists && e.getCause() instanceof TopicExistsException)
-                return "'" + ConsoleText.sanitize(name) + "' is there already";
+                return "'" + ConsoleText.sanitize(name) + "' already exists";
             throw e;
         }
     }

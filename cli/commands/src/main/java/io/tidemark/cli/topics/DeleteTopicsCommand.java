@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Deletes topics. Without {@code --yes} it only reports what would be lost, since a deletion cannot be undone. */
-@Command(name = "delete", aliases = "rm", description = "Deletes topics with all their records. Without --yes it deletes nothing and says what "
-        + "would be lost.", footer = {"", "Example:", "  tidemark topics delete orders --yes"})
+@Command(name = "delete", aliases = "rm", description = "Deletes topics with all their records. Without --yes it only shows what would be "
+        + "deleted.", footer = {"", "Example:", "  tidemark topics delete orders --yes"})
 final class DeleteTopicsCommand extends ConnectingCommand {
     @Mixin
     TopicSynonym topicSynonym;
@@ -30,7 +30,7 @@ final class DeleteTopicsCommand extends ConnectingCommand {
     @Parameters(paramLabel = "NAME", arity = "1..*")
     private List<String> names;
 
-    @Option(names = "--yes", description = "Yes, they are to be gone for good.")
+    @Option(names = "--yes", description = "Confirm the permanent deletion.")
     private boolean isSure;
 
     @Override
@@ -41,7 +41,7 @@ final class DeleteTopicsCommand extends ConnectingCommand {
                 partitions.addAll(partitions(clusterClient.topic(name, AclOperation.DELETE)));
             if (!isSure)
                 throw new CommandException(
-                        "Nothing is deleted yet: '%s' would be gone for good, with %s; --yes does it"
+                        "Nothing was deleted: '%s' would be deleted permanently, with %s; add --yes to confirm"
                                 .formatted(String.join("', '", names),
                                         records(clusterClient, partitions)));
             clusterClient.await(clusterClient.admin().deleteTopics(names).all());

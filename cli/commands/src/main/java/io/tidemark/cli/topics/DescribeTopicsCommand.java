@@ -27,7 +27,7 @@ final class DescribeTopicsCommand extends ConnectingCommand {
     @Parameters(paramLabel = "NAME", arity = "1..*")
     private List<String> names;
 
-    @Option(names = "--json", description = "One JSON object a line, for each topic.")
+    @Option(names = "--json", description = "One JSON object per line for each topic.")
     private boolean json;
 
     @Override

@@ -17,13 +17,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Lists topics with their under-replicated and leaderless partitions. */
-@Command(name = "list", aliases = "ls", description = "Lists the topics, and how many of their partitions lack a replica.", footer = {
+@Command(name = "list", aliases = "ls", description = "Lists the topics with their numbers of under-replicated partitions.", footer = {
     "", "Example:", "  tidemark topics list -b 127.0.0.1:9092"})
 final class ListTopicsCommand extends ConnectingCommand {
-    @Option(names = "--internal", description = "The cluster's own topics too.")
+    @Option(names = "--internal", description = "Include internal topics.")
     private boolean internal;
 
-    @Option(names = "--json", description = "One JSON object a line, for each topic.")
+    @Option(names = "--json", description = "One JSON object per line for each topic.")
     private boolean json;
 
     @Override

@@ -7,7 +7,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The parent of the commands about topics. */
-@Command(name = "topics", description = "Makes, shows, changes and deletes topics.", subcommands = {
+@Command(name = "topics", description = "Creates, lists, describes, alters and deletes topics.", subcommands = {
     CreateTopicCommand.class,
     ListTopicsCommand.class, DescribeTopicsCommand.class, AlterTopicCommand.class,
     DeleteTopicsCommand.class}, footer = {"",
@@ -21,6 +21,6 @@ public final class TopicsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         throw new ParameterException(spec.commandLine(),
-                "Say which: create, list, describe, alter or delete");
+                "Specify a subcommand: create, list, describe, alter or delete");
     }
 }

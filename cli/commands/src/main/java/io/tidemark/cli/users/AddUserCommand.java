@@ -22,10 +22,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Adds a user. */
-@Command(name = "add", description = "Adds a user who logs in with a password. Without ACLs the user may do nothing yet, where the cluster has an authorizer.", footer = {
-    "", "Examples:", "  tidemark users add ann --generate",
-    "  tidemark users add billing --password-file billing.password",
-    "  tidemark users add billing --generate --write-config billing.properties"})
+@Command(name = "add", description = "Adds a user who logs in with a password. If the cluster has an authorizer, the user "
+        + "also needs ACLs.", footer = {
+            "", "Examples:", "  tidemark users add ann --generate",
+            "  tidemark users add billing --password-file billing.password",
+            "  tidemark users add billing --generate --write-config billing.properties"})
 final class AddUserCommand extends ConnectingCommand {
     @Mixin
     private PasswordOptions passwordOptions;
@@ -113,7 +114,7 @@ final class AddUserCommand extends ConnectingCommand {
         try {
             PrivateFiles.write(file, config.toText());
         } catch (IOException e) {
-            throw new CommandException(file + " cannot be written: " + e, e);
+            throw new CommandException("Failed to write " + file + ": " + e, e);
         }
     }
 }

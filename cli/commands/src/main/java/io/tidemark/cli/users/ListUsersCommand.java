@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
     "",
     "Example:", "  tidemark users list"})
 final class ListUsersCommand extends ConnectingCommand {
-    @Option(names = "--json", description = "One JSON object a line, for each user.")
+    @Option(names = "--json", description = "One JSON object per line for each user.")
     private boolean json;
 
     @Override

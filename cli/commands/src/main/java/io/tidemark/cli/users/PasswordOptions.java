@@ -48,7 +48,7 @@ final class PasswordOptions {
                 : Files.newBufferedReader(file)) {
             return firstLine(reader);
         } catch (IOException e) {
-            throw new CommandException("The password cannot be read: " + e, e);
+            throw new CommandException("Failed to read the password: " + e, e);
         }
     }
 

@@ -49,7 +49,7 @@ record UserCredentials(ClusterClient clusterClient) {
         List<ScramMechanism> mechanisms = mechanisms(user);
         if (mechanisms.isEmpty())
             throw new CommandException(
-                    "There is no user '" + user + "'; 'tidemark users list' shows who there is");
+                    "There is no user '" + user + "'; 'tidemark users list' lists the users");
         return mechanisms;
     }
 

@@ -17,6 +17,7 @@ public final class UsersCommand implements Callable<Integer> {
     /** Called without a subcommand, which is an error. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Say which: list, add, set-password or remove");
+        throw new ParameterException(spec.commandLine(),
+                "Specify a subcommand: list, add, set-password or remove");
     }
 }

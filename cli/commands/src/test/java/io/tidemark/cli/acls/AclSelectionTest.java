@@ -55,9 +55,10 @@ class AclSelectionTest {
     void whatNoResourceHasIsRefused() {
         assertThatThrownBy(() -> added("--user ann --operation Write --group billing"))
                 .isInstanceOf(ParameterException.class)
-                .hasMessageContaining("Write is no operation on a Group");
+                .hasMessageContaining("Write is not a valid operation on a Group");
         assertThatThrownBy(() -> added("--user ann --producer --group billing"))
-                .isInstanceOf(ParameterException.class).hasMessageContaining("needs no right to a Group");
+                .isInstanceOf(ParameterException.class)
+                .hasMessageContaining("needs no permission on a Group");
         assertThatThrownBy(() -> added("--user ann --operation Paint --topic orders"))
                 .isInstanceOf(ParameterException.class).hasMessageContaining("There is no operation 'Paint'");
         assertThatThrownBy(() -> added("--user ann --topic orders")).isInstanceOf(ParameterException.class);

@@ -42,9 +42,9 @@ class OffsetLinesTest {
         assertThatThrownBy(() -> read(good + "{\"topic\":\"a\"}")).isInstanceOf(CommandException.class)
                 .hasMessageContaining("line 2 has no topic, partition and offset");
         assertThatThrownBy(() -> read(good + good + "a,0,1")).isInstanceOf(CommandException.class)
-                .hasMessageContaining("no JSON in line 3");
+                .hasMessageContaining("invalid JSON in line 3");
         assertThatThrownBy(() -> read(good + "[1]")).isInstanceOf(CommandException.class)
-                .hasMessageContaining("line 2 is no JSON object");
+                .hasMessageContaining("line 2 is not a JSON object");
         assertThatThrownBy(() -> OffsetLines.read(folder.resolve("none")))
                 .isInstanceOf(CommandException.class)
                 .hasMessageContaining("NoSuchFileException");

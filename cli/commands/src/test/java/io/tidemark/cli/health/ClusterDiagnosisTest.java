@@ -26,7 +26,7 @@ class ClusterDiagnosisTest {
         assertThat(ClusterDiagnosis.of(cluster).findings()).isEmpty();
         assertThat(ClusterDiagnosis.of(cluster).partitionCounts()).isEmpty();
         assertThat(WellFacts.cluster(cluster)).isEqualTo(
-                "The cluster is well: 3 brokers serve, 3 of 3 controllers are in contact, and all replicas of 6 partitions are in sync.");
+                "The cluster is healthy: 3 brokers serve, 3 of 3 controllers are in contact, and all replicas of 6 partitions are in sync.");
     }
 
     @Test
@@ -101,7 +101,7 @@ class ClusterDiagnosisTest {
         assertThat(findings.getFirst().text()).isEqualTo(
                 "No majority of the controllers has answered for 40 s: no leader can be replaced and nothing can be "
                         + "changed, and what is shown here is the state of 40 s ago. Nodes 2 and 3 do not answer (the "
-                        + "controllers are 1, 2 and 3). Start 1 of them again, better all.");
+                        + "controllers are 1, 2 and 3). Start 1 of them again, preferably all.");
         assertThat(findings.getLast().text())
                 .contains("1 with a leader that does not answer, 1 with acks=all writes that wait");
     }

@@ -32,7 +32,7 @@ class GroupDiagnosisTest {
         assertThat(diagnose(0, false, progress(4, 0, 10, false, null))).singleElement()
                 .matches(each -> each.severity() == Severity.DEGRADED)
                 .matches(each -> each.text()
-                        .contains("has no members, so nobody reads for it. 6 records wait."));
+                        .contains("has no active members. 6 records wait."));
         assertThat(diagnose(0, false, progress(10, 0, 10, false, null))).singleElement()
                 .matches(each -> each.severity() == Severity.NOTICE);
     }

@@ -34,7 +34,7 @@ class ShareGroupDiagnosisTest {
     void recordsWaitForAMember() {
         assertThat(diagnose(0, null, partition(false, held(0)))).singleElement()
                 .matches(each -> each.severity() == Severity.DEGRADED)
-                .matches(each -> each.text().contains("nobody reads for it. 12 records wait."));
+                .matches(each -> each.text().contains("has no active members. 12 records wait."));
         assertThat(diagnose(1, null, partition(false, held(0)))).singleElement()
                 .matches(each -> each.severity() == Severity.NOTICE).matches(each -> each.text()
                         .startsWith("No member of group billing reads orders-3, though 12 records wait."));

@@ -42,7 +42,8 @@ class PlanFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"[] | it is no JSON object", "{'version':2} | its version is not 1",
+    @CsvSource(delimiter = '|', value = {"[] | it is not a JSON object",
+        "{'version':2} | its version is not 1",
         "{'version':1} | it names no partition",
         "{'partitions':[{'partition':0,'replicas':[1]}]} | lacks its topic",
         "{'partitions':[{'topic':'a','partition':0,'replicas':[1,1]}]} | a-0 names a broker twice",

@@ -31,7 +31,7 @@ class DelayReportTest {
         assertThat(report.update(5, 0)).isEmpty();
         pass(DelayReport.PATIENCE_MS);
         assertThat(report.update(5, 0)).hasValue(
-                "5 records have waited for 3 s without an acknowledgement; the command goes on waiting. It is noLeader.");
+                "5 records have waited for 3 s without an acknowledgement; still waiting. It is noLeader.");
         pass(1_000);
         assertThat(report.update(5, 0)).isEmpty();
         outages = List.of(outage("noMajority"));

@@ -68,7 +68,7 @@ class InputLinesTest {
         Path good = file("good", "x", StandardCharsets.UTF_8);
         assertThatThrownBy(() -> lines(good, directory.resolve("missing")).check())
                 .isInstanceOf(CommandException.class)
-                .hasMessageContaining("missing' cannot be read: there is no");
+                .hasMessageContaining("missing': there is no");
         assertThatThrownBy(() -> lines(good, directory).check()).hasMessageContaining("it is a directory");
         assertThatThrownBy(() -> lines(InputLines.STDIN, InputLines.STDIN).check())
                 .hasMessageContaining("only once");

@@ -50,6 +50,7 @@ class ThrottledClientsTest {
     void aBrokerThatDoesNotKnowIsNamed() {
         ThrottledClients found = ThrottledClients
                 .of(Map.of(node(1), answer(NodeStatusResponse.newBuilder())));
-        assertThat(text(err -> assertThat(found.report(err)).isEqualTo(2))).contains("Broker 1 does not say");
+        assertThat(text(err -> assertThat(found.report(err)).isEqualTo(2)))
+                .contains("Broker 1 does not report");
     }
 }

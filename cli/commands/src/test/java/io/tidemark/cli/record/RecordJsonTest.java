@@ -64,8 +64,8 @@ class RecordJsonTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '\0', value = {"{\"vaule\":1} | has a field 'vaule'",
         "[1] | begins a JSON array", "{\"key\": | ends within its JSON object",
-        "{} {} | has something behind its JSON object",
-        "{\"partition\":\"a\"} | is no JSON", "{\"partition\":-1} | is no record",
+        "{} {} | has trailing content after its JSON object",
+        "{\"partition\":\"a\"} | is not valid JSON", "{\"partition\":-1} | is not a valid record",
         "{\"headers\":3} | has headers that are neither",
         "{\"headers\":[{\"value\":\"x\"}]} | has a header without a name",
         "{\"headers\":[1]} | has a header"})

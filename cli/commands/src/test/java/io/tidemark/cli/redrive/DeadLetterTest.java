@@ -27,12 +27,12 @@ class DeadLetterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"topic,'',is no name of a topic", "topic,../etc,is no name of a topic",
-        "partition,-1,is no number", "partition,1e3,is no number",
+    @CsvSource({"topic,'',is not a topic name", "topic,../etc,is not a topic name",
+        "partition,-1,is not a number", "partition,1e3,is not a number",
         "partition,2147483648,is too large a number",
-        "offset,'',is no number", "offset,0x10,is no number", "offset,' 7',is no number",
-        "offset,9999999999999999999,is too large a number", "offset,٣,is no number",
-        "delivery.count,many,is no number"})
+        "offset,'',is not a number", "offset,0x10,is not a number", "offset,' 7',is not a number",
+        "offset,9999999999999999999,is too large a number", "offset,٣,is not a number",
+        "delivery.count,many,is not a number"})
     void aWrongHeaderIsNamedAndNotGuessed(String name, String value, String problem) {
         Map<String, String> headers = LetterFixture.headers(12, "poison");
         headers.put(DeadLetter.HEADERS + name, value);
@@ -62,7 +62,7 @@ class DeadLetterTest {
         ConsumerRecord<byte[], byte[]> record = withHeaders(headers);
         record.headers().add("__dlq.errors.group", new byte[] {(byte) 0xc3, 0x28});
         assertThatThrownBy(() -> DeadLetter.parse(record))
-                .hasMessage("its header __dlq.errors.group is no text");
+                .hasMessage("its header __dlq.errors.group is not text");
     }
 
     @Test

@@ -81,6 +81,6 @@ class OriginalRecordsTest {
         silent.updateEndOffsets(Map.of(LetterFixture.ORDERS, 5L));
         assertThatThrownBy(() -> new OriginalRecords(silent, clock).read(places(LetterFixture.ORDERS, 3)))
                 .isInstanceOf(CommandException.class)
-                .hasMessageStartingWith("Nothing came from orders-1 for 30 s");
+                .hasMessageStartingWith("Received no records from orders-1 for 30 s");
     }
 }

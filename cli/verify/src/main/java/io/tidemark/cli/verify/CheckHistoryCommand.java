@@ -13,9 +13,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Checks a history that was kept. */
-@Command(name = "check", description = "Checks the history of an earlier run again. Needs no cluster. Exits with 1 if a promise was broken.", footer = {
-    "", "Examples:", "  tidemark verify --history run-1",
-    "  tidemark verify check run-1 --report run-1.html"})
+@Command(name = "check", description = "Checks the history of an earlier run again. Needs no cluster. Exits with 1 if a "
+        + "guarantee was violated.", footer = {
+            "", "Examples:", "  tidemark verify --history run-1",
+            "  tidemark verify check run-1 --report run-1.html"})
 final class CheckHistoryCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

@@ -38,7 +38,7 @@ final class ClientCommand implements Callable<Integer> {
     @Option(names = "--workload", required = true, paramLabel = "NAME", description = "One of ${COMPLETION-CANDIDATES}.")
     private ClientWorkload workload;
 
-    @Option(names = "--topics", split = ",", paramLabel = "NAME[,..]", description = "The topics to write and read; the workload topics makes its own.")
+    @Option(names = "--topics", split = ",", paramLabel = "NAME[,..]", description = "The topics to write and read; the workload 'topics' creates its own.")
     private List<String> topics = List.of();
 
     @Option(names = "--clients", paramLabel = "N", defaultValue = "1", description = "How many clients run at a time (default: 1).")
@@ -53,11 +53,10 @@ final class ClientCommand implements Callable<Integer> {
     @Option(names = "--acks", paramLabel = "N", defaultValue = "-1", description = "-1, 0 or 1, for the workload plain (default: -1).")
     private int acks;
 
-    @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "Decides what is random (default: 1).")
+    @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "The random seed (default: 1).")
     private long seed;
 
-    @Option(names = "--prefix", paramLabel = "NAME", defaultValue = "verify", description = "With what the names of all groups, transactional ids and new topics begin "
-            + "(default: verify).")
+    @Option(names = "--prefix", paramLabel = "NAME", defaultValue = "verify", description = "The prefix of all groups, transactional ids and new topics (default: verify).")
     private String prefix;
 
     @Option(names = "--name", paramLabel = "NAME", defaultValue = "client", description = "The process's name; one that replaces it has the same name and so the same "
@@ -71,7 +70,7 @@ final class ClientCommand implements Callable<Integer> {
     public Integer call() throws CommandException {
         if (clients < 1 || clients > MAX_CLIENTS || (rate != null && rate <= 0) || size < 1 || groups < 1)
             throw new ParameterException(spec.commandLine(),
-                    "--clients is 1 to " + MAX_CLIENTS + "; --rate, --size and --groups are above 0");
+                    "--clients must be 1 to " + MAX_CLIENTS + "; --rate, --size and --groups are above 0");
         if (topics.isEmpty() && workload != ClientWorkload.TOPICS)
             throw new ParameterException(spec.commandLine(), "--topics is missing");
         WorkloadPlan plan = new WorkloadPlan(topics, prefix, name,

@@ -42,8 +42,10 @@ final class ClientProcess implements AutoCloseable {
             try {
                 return new ClientProcess(this, new HistoryWriter(history), err);
             } catch (IOException e) {
-                throw new CommandException("The history '" + ConsoleText.sanitize(history.toString())
-                        + "' cannot be made (" + e.getClass().getSimpleName() + ")", e);
+                throw new CommandException(
+                        "Failed to create the history '" + ConsoleText.sanitize(history.toString())
+                                + "' (" + e.getClass().getSimpleName() + ")",
+                        e);
             }
         }
     }
@@ -72,7 +74,7 @@ final class ClientProcess implements AutoCloseable {
                 // What the input says does not matter.
             }
         } catch (IOException e) {
-            log("Stdin cannot be read: " + e.getMessage());
+            log("Failed to read stdin: " + e.getMessage());
         }
         stop.request();
     }
@@ -108,7 +110,7 @@ final class ClientProcess implements AutoCloseable {
         try {
             history.close();
         } catch (IOException e) {
-            throw new CommandException("The history cannot be written (" + e.getMessage() + ")", e);
+            throw new CommandException("Failed to write the history (" + e.getMessage() + ")", e);
         } finally {
             shutdown.close();
         }

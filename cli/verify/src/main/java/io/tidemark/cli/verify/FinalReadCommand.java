@@ -38,7 +38,7 @@ final class FinalReadCommand implements Callable<Integer> {
     @Option(names = "--isolation", split = ",", defaultValue = "read_committed", paramLabel = "LEVEL[,..]", description = "read_committed, read_uncommitted, or one after the other (default: read_committed).")
     private List<IsolationLevel> isolation;
 
-    @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "2m", converter = Durations.class, description = "When to give up (default: 2m).")
+    @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "2m", converter = Durations.class, description = "The timeout (default: 2m).")
     private Duration timeout;
 
     @Override

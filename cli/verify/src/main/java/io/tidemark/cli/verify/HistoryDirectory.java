@@ -35,7 +35,7 @@ final class HistoryDirectory implements AutoCloseable {
                     ? new HistoryDirectory(Files.createTempDirectory("tidemark-verify-"), true, err)
                     : new HistoryDirectory(Files.createDirectories(directory), false, err);
         } catch (IOException e) {
-            throw new CommandException("The directory for the history cannot be made (" + e + ")", e);
+            throw new CommandException("Failed to create the history directory (" + e + ")", e);
         }
     }
 
@@ -47,8 +47,10 @@ final class HistoryDirectory implements AutoCloseable {
         try {
             return new HistoryWriter(file);
         } catch (IOException e) {
-            throw new CommandException("The history '%s' cannot be made, or is there already (%s)".formatted(
-                    ConsoleText.sanitize(file.toString()), e.getClass().getSimpleName()), e);
+            throw new CommandException(
+                    "Failed to create the history '%s', which must not exist yet (%s)".formatted(
+                            ConsoleText.sanitize(file.toString()), e.getClass().getSimpleName()),
+                    e);
         }
     }
 
@@ -66,7 +68,7 @@ final class HistoryDirectory implements AutoCloseable {
             Files.deleteIfExists(file);
             Files.delete(directory);
         } catch (IOException e) {
-            err.println("The history could not be deleted: " + e);
+            err.println("Failed to delete the history: " + e);
         }
     }
 }

@@ -32,7 +32,7 @@ final class ReportOption {
             ReportPage.write(to, "tidemark verify",
                     List.of(ReportedRun.read(history, result, system, facts, command, List.of())));
         } catch (IOException e) {
-            throw new CommandException("The report '%s' cannot be written (%s)"
+            throw new CommandException("Failed to write the report '%s' (%s)"
                     .formatted(ConsoleText.sanitize(to.toString()), e.getClass().getSimpleName()), e);
         }
     }

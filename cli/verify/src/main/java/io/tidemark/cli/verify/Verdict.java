@@ -55,11 +55,11 @@ record Verdict(CheckResult result, Map<OperationId, String> summaries) {
         }
         if (!result.withoutFinalRead().isEmpty())
             out.println(
-                    "Nobody has read these partitions to their ends, so that records may be missing there: "
+                    "These partitions were not read to the end, so records may be missing there: "
                             + ConsoleText.sanitize(String.join(", ", result.withoutFinalRead())));
         out.println(isGood()
-                ? "The cluster has kept its promises: nothing is lost, doubled, changed or out of order."
-                : "The cluster has broken its promises %s."
+                ? "No anomalies: no record was lost, duplicated, changed or reordered."
+                : "The cluster violated its guarantees %s."
                         .formatted(ConsoleText.count(result.faults(), "time")));
         out.flush();
     }

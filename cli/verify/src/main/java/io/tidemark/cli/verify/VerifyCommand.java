@@ -31,8 +31,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Verifies that a cluster keeps its promises to clients, on topics of its own. */
-@Command(name = "verify", description = "Sends, reads and commits with all kinds of clients for a while, on topics of its own, and checks "
-        + "everything that they did. Exits with 0 if no record was lost, doubled, changed or out of order.", subcommands = {
+@Command(name = "verify", description = "Runs producers, consumers and transactions on temporary topics, and checks their "
+        + "history. Exits with 0 if no record was lost, duplicated, changed or reordered.", subcommands = {
             CheckHistoryCommand.class, ClientCommand.class, FinalReadCommand.class}, footer = {"",
                 "Examples:", "  tidemark verify",
                 "  tidemark verify --duration 10m --rate 1000 --history run-1"})
@@ -58,13 +58,13 @@ public final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--rate", paramLabel = "N", defaultValue = "200", description = "Records per second, of all producers together (default: 200).")
     private int rate;
 
-    @Option(names = "--replicas", paramLabel = "N", description = "How many nodes have a copy of each partition (default: the cluster's).")
+    @Option(names = "--replicas", paramLabel = "N", description = "The replication factor (default: the cluster's).")
     private @Nullable Short replicas;
 
     @Option(names = "--keep", description = "Keep the topics and groups.")
     private boolean isKept;
 
-    @Option(names = "--history", paramLabel = "DIR", description = "Keep there what the clients did; 'tidemark verify check DIR' checks it again.")
+    @Option(names = "--history", paramLabel = "DIR", description = "Keep the history in this directory; 'tidemark verify check DIR' checks it again.")
     private @Nullable Path history;
 
     @Mixin
@@ -81,7 +81,7 @@ public final class VerifyCommand implements Callable<Integer> {
     public Integer call() throws CommandException {
         if (rate < 1 || rate > MAX_RATE || rate * duration.toSeconds() > MAX_RECORDS)
             throw new ParameterException(spec.commandLine(),
-                    "--rate is 1 to %,d, and at most %,d records are sent"
+                    "--rate must be 1 to %,d, and at most %,d records are sent"
                             .formatted(MAX_RATE, MAX_RECORDS));
         PrintWriter err = spec.commandLine().getErr();
         StopSignal interrupted = new StopSignal();
@@ -91,7 +91,7 @@ public final class VerifyCommand implements Callable<Integer> {
             Tally tally = new Tally();
             run(cluster, directory, tally, interrupted);
             if (interrupted.isRequested())
-                throw new CommandException("It was stopped before its end, and nothing was checked");
+                throw new CommandException("Interrupted before completion; nothing was checked");
             Verdict verdict = Verdict.of(directory.directory());
             if (!verdict.isGood())
                 directory.keep();
@@ -121,7 +121,7 @@ public final class VerifyCommand implements Callable<Integer> {
             if (!interrupted.isRequested())
                 run.readAll();
         } catch (IOException e) {
-            throw new CommandException("The history cannot be written (" + e.getMessage() + ")", e);
+            throw new CommandException("Failed to write the history (" + e.getMessage() + ")", e);
         }
     }
 

@@ -100,7 +100,7 @@ final class VerifyRun {
                 progress.update("%d s of %d: %s, %s read".formatted(elapsed.toSeconds(), duration.toSeconds(),
                         ConsoleText.count(tally.sent(), "record"), ConsoleText.number(tally.read())));
             }
-            progress.update("The clients end");
+            progress.update("Stopping the clients");
             threads.end();
         }
     }

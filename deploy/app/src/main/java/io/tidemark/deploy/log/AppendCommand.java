@@ -27,9 +27,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Appends lines to a partition's log, to try the log engine without a cluster. */
-@Command(name = "append", description = "Appends the lines of stdin to a partition's log, a record each, as its only writer: for "
-        + "trying the log engine out without a cluster. Takes the directory's lock, so it does not run "
-        + "beside a node. Makes the directory and the partition where they are missing.", footer = {"",
+@Command(name = "append", description = "Appends the lines of stdin to a partition's log, one record each, to try the log "
+        + "engine without a cluster. Takes the directory's lock, so it cannot run alongside a "
+        + "node. Creates the directory and the partition if they are missing.", footer = {"",
             "Example:", "  tidemark log append data packages-0 < lines.txt"})
 final class AppendCommand implements Callable<Integer> {
     /** A batch's codec. */
@@ -52,13 +52,13 @@ final class AppendCommand implements Callable<Integer> {
     @Option(names = "--key-field", paramLabel = "NAME", description = "Lines are JSON objects; this field is the key.")
     private @Nullable String keyField;
 
-    @Option(names = "--batch", paramLabel = "N", defaultValue = "100", description = "Records in a batch at most (default: 100).")
+    @Option(names = "--batch", paramLabel = "N", defaultValue = "100", description = "The maximum number of records in a batch (default: 100).")
     private int batchRecords;
 
     @Option(names = "--compression", paramLabel = "CODEC", defaultValue = "NONE", description = "none, gzip, snappy, lz4 or zstd (default: none).")
     private Codec codec;
 
-    @Option(names = "--segment-bytes", paramLabel = "N", defaultValue = "1073741824", description = "Where a segment ends, as segment.bytes (default: 1 GiB).")
+    @Option(names = "--segment-bytes", paramLabel = "N", defaultValue = "1073741824", description = "The segment size, as segment.bytes (default: 1 GiB).")
     private int segmentBytes;
 
     @Option(names = "--flush", description = "As with flush.messages=1: each batch is forced to disk, and then its end offset printed.")

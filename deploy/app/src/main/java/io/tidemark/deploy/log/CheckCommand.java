@@ -21,9 +21,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Reads all files of a log directory and reports damage. */
-@Command(name = "check", exitCodeOnExecutionException = CheckCommand.EXIT_COULD_NOT, description = "Reads every batch, index entry and side file, "
-        + "and names what is damaged. Changes nothing, and may run beside a node. Exit code: 0 all is well, "
-        + "1 damage was found, 2 it could not look.", footer = {"", "Example:", "  tidemark log check data"})
+@Command(name = "check", exitCodeOnExecutionException = CheckCommand.EXIT_COULD_NOT, description = "Reads every batch, index entry and side file, and reports damage. Read-only, and safe "
+        + "while a node runs. Exit code: 0 no damage, 1 damage found, 2 failed to read.", footer = {"",
+            "Example:", "  tidemark log check data"})
 final class CheckCommand implements Callable<Integer> {
     static final int EXIT_DAMAGE = 1;
     static final int EXIT_COULD_NOT = 2;
@@ -34,7 +34,7 @@ final class CheckCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DIR", description = "A log directory, or the directory of one partition.")
     private Path directory;
 
-    @Option(names = "--json", description = "Answer with one JSON document.")
+    @Option(names = "--json", description = "One JSON document.")
     private boolean json;
 
     private final Clock clock = SystemClock.INSTANCE;

@@ -23,9 +23,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Shows the contents of a log's files. */
-@Command(name = "dump", description = "Shows the batches of a log, its leader epochs and producers, or what a single file holds; of the "
-        + "quorum's log (__cluster_metadata-0) its events. "
-        + "Changes nothing, and may run beside a node. Exit code: 0 all could be shown, 1 not all.", footer = {
+@Command(name = "dump", description = "Shows the batches, leader epochs and producers of a log, the contents of a single "
+        + "file, or the events of the metadata log (__cluster_metadata-0). Read-only, and safe "
+        + "while a node runs. Exit code: 0 complete, 1 incomplete.", footer = {
             "", "Example:", "  tidemark log dump data/packages-0 --from 40 --count 2"})
 final class DumpCommand implements Callable<Integer> {
     private static final int EXIT_NOT_ALL = 1;
@@ -37,7 +37,7 @@ final class DumpCommand implements Callable<Integer> {
             + ".log, .index, .timeindex, .txnindex or .snapshot.")
     private Path path;
 
-    @Option(names = "--records", description = "Open the batches and show their records.")
+    @Option(names = "--records", description = "Also show the records of each batch.")
     private boolean records;
 
     @Option(names = "--from", paramLabel = "OFFSET", defaultValue = "0", description = "Begin with this offset.")
@@ -47,16 +47,17 @@ final class DumpCommand implements Callable<Integer> {
             + "log, after N events.")
     private long count = Long.MAX_VALUE;
 
-    @Option(names = "--json", description = "One JSON object a line.")
+    @Option(names = "--json", description = "One JSON object per line.")
     private boolean json;
 
-    @Option(names = "--raw", description = "Of the quorum's log, show the batches instead of their events.")
+    @Option(names = "--raw", description = "For the metadata log, show the batches instead of their events.")
     private boolean raw;
 
     @Override
     public Integer call() throws CommandException {
         if (from < 0 || count < 1)
-            throw new ParameterException(spec.commandLine(), "--from is 0 or more, --count is 1 or more");
+            throw new ParameterException(spec.commandLine(),
+                    "--from must be at least 0, and --count at least 1");
         InspectedPath inspectedPath = InspectedPath.of(path);
         PrintWriter out = spec.commandLine().getOut();
         DumpLimit limit = new DumpLimit(out, records, count);

@@ -25,7 +25,7 @@ public record KeyField(String name) {
     public byte[] of(byte[] line, long lineNumber) throws CommandException {
         try (JsonParser parser = FACTORY.createParser(line)) {
             if (parser.nextToken() != JsonToken.START_OBJECT)
-                throw new CommandException("Line " + lineNumber + " is no JSON object");
+                throw new CommandException("Line " + lineNumber + " is not a JSON object");
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 boolean isKey = parser.currentName().equals(name);
                 JsonToken value = parser.nextToken();
@@ -34,7 +34,7 @@ public record KeyField(String name) {
                 parser.skipChildren();
             }
         } catch (IOException e) {
-            throw new CommandException("Line " + lineNumber + " is no JSON: " + e.getMessage());
+            throw new CommandException("Line " + lineNumber + " is not valid JSON: " + e.getMessage());
         }
         throw new CommandException(
                 "Line " + lineNumber + " has no field '" + name + "' that is text or a number");

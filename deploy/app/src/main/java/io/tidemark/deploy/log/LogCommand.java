@@ -8,7 +8,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The group of commands about logs: on log directories, without a node, and of running nodes. */
-@Command(name = "log", description = "Looks at log directories: theirs, or a node's while it runs.", subcommands = {
+@Command(name = "log", description = "Inspects log directories, also those of a running node.", subcommands = {
     CheckCommand.class, DumpCommand.class, OffsetsCommand.class,
     AppendCommand.class, ScrubCommand.class}, footer = {"", "Example:", "  tidemark log check data"})
 public final class LogCommand implements Callable<Integer> {
@@ -18,6 +18,7 @@ public final class LogCommand implements Callable<Integer> {
     /** Fails, since a subcommand is required. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Say which: check, dump, offsets, append or scrub");
+        throw new ParameterException(spec.commandLine(),
+                "Specify a subcommand: check, dump, offsets, append or scrub");
     }
 }

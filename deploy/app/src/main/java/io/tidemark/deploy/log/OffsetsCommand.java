@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Shows the offsets of the logs in a directory. */
-@Command(name = "offsets", description = "Says for each partition where its log begins and ends, what is flushed and replicated, "
-        + "its sizes, times and leader epochs. Changes nothing, and may run beside a node.", footer = {"",
+@Command(name = "offsets", description = "Shows the start and end offsets, recovery point, high watermark, size, timestamps and "
+        + "leader epochs of each partition. Read-only, and safe while a node runs.", footer = {"",
             "Example:", "  tidemark log offsets data"})
 final class OffsetsCommand implements Callable<Integer> {
     @Spec
@@ -38,7 +38,7 @@ final class OffsetsCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DIR", description = "A log directory, or the directory of one partition.")
     private Path directory;
 
-    @Option(names = "--json", description = "Answer with one JSON document.")
+    @Option(names = "--json", description = "One JSON document.")
     private boolean json;
 
     @Override
@@ -106,7 +106,7 @@ final class OffsetsCommand implements Callable<Integer> {
     }
 
     private static String orUnknown(@Nullable Long offset) {
-        return offset == null ? "not noted" : offset.toString();
+        return offset == null ? "not recorded" : offset.toString();
     }
 
     private static String time(@Nullable Long timestampMs) {

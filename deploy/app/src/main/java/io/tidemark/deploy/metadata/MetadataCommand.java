@@ -22,9 +22,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Shows the cluster's metadata as a tree. */
-@Command(name = "metadata", description = "Shows the cluster's metadata (topics, brokers, configs ...) as a tree, as a snapshot "
-        + "has it, or as a controller's directory has it with all entries of its log. Changes nothing, and may "
-        + "run beside a node. Exit code: 0 all could be read, 1 not all.", footer = {"", "Example:",
+@Command(name = "metadata", description = "Shows the cluster's metadata (topics, brokers, configs ...) as a tree, from a "
+        + "snapshot or from a controller's directory with its log. Read-only, and safe while a "
+        + "node runs. Exit code: 0 complete, 1 incomplete.", footer = {"", "Example:",
             "  tidemark metadata data --path topics/orders"})
 public final class MetadataCommand implements Callable<Integer> {
     private static final int EXIT_NOT_ALL = 1;
@@ -36,20 +36,19 @@ public final class MetadataCommand implements Callable<Integer> {
             + "controller's directory (__cluster_metadata-0), or the log directory that it lies in.")
     private Path path;
 
-    @Option(names = "--path", paramLabel = "PATH", defaultValue = "", description = "Show what is at this place of the tree, such as "
-            + "topics/orders.")
+    @Option(names = "--path", paramLabel = "PATH", defaultValue = "", description = "Show this subtree, such as topics/orders.")
     private String place;
 
-    @Option(names = "--depth", paramLabel = "N", description = "Show N levels below that place (default: all).")
+    @Option(names = "--depth", paramLabel = "N", description = "Show N levels of the subtree (default: all).")
     private int depth = Integer.MAX_VALUE;
 
-    @Option(names = "--json", description = "One JSON object a line: what was read, then each node of the tree.")
+    @Option(names = "--json", description = "One JSON object per line: what was read, then each node of the tree.")
     private boolean json;
 
     @Override
     public Integer call() throws CommandException {
         if (depth < 0)
-            throw new ParameterException(spec.commandLine(), "--depth is 0 or more");
+            throw new ParameterException(spec.commandLine(), "--depth must be at least 0");
         InspectedPath inspectedPath = InspectedPath.of(path);
         PrintWriter out = spec.commandLine().getOut();
         LoadedMetadata loadedMetadata = read(inspectedPath);

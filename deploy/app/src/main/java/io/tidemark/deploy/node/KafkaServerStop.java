@@ -20,8 +20,9 @@ import picocli.CommandLine.Spec;
  * The tool {@code kafka-server-stop.sh}. Unlike Kafka's it waits for the processes to end, so that the next command can
  * start the nodes again.
  */
-@Command(name = "kafka-server-stop.sh", description = "Stops the nodes of this installation that the current user runs on this machine, with SIGTERM, and "
-        + "waits for their end.", footer = {"", "Example:", "  kafka-server-stop.sh --node-id 1"})
+@Command(name = "kafka-server-stop.sh", description = "Stops the nodes of this installation that the current user runs on this machine, with "
+        + "SIGTERM, and waits until they exit.", footer = {"", "Example:",
+            "  kafka-server-stop.sh --node-id 1"})
 public final class KafkaServerStop implements Callable<Integer> {
     /** A node that leads partitions hands them over first, which takes at most ten seconds. */
     private static final int PATIENCE_S = 30;

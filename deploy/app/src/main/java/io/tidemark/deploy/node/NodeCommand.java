@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Runs one node until SIGTERM or SIGINT, or until a fatal error. */
-@Command(name = NodeCommand.NAME, description = "Runs one node in the foreground, from a server.properties as Kafka's.", footer = {
+@Command(name = NodeCommand.NAME, description = "Runs one node in the foreground, from a server.properties in Kafka's format.", footer = {
     "", "Example:", "  tidemark node config/server.properties"})
 public final class NodeCommand implements Callable<Integer> {
     public static final String NAME = "node";
@@ -22,7 +22,7 @@ public final class NodeCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "The node's server.properties.")
     private Path file;
 
-    @Option(names = "--override", paramLabel = "KEY=VALUE", description = "A value that counts instead of the file's; may be repeated.")
+    @Option(names = "--override", paramLabel = "KEY=VALUE", description = "Overrides a value of the file; may be repeated.")
     private Map<String, String> overrides = Map.of();
 
     private NodeCommand() {}

@@ -69,13 +69,13 @@ public final class NodeProcess {
             out.flush();
             mayEnd.await();
         } catch (NodeStartException e) {
-            LOG.debug("The node does not start", e);
+            LOG.debug("Failed to start the node", e);
             onFatalError(String.valueOf(e.getMessage()));
         } catch (CancellationException e) {
             LOG.info("The node was asked to stop before it served");
         } catch (RuntimeException | Error e) {
             // Threads that were started would keep the process alive without serving clients.
-            throw faults.handleFault("The node cannot go on", e);
+            throw faults.handleFault("The node failed", e);
         } finally {
             node.stop();
             stopped.countDown();

@@ -23,7 +23,7 @@ public record InspectedPath(Path path, boolean isDirectory) {
     /** Returns the partitions in the directory. */
     public LogTree tree() throws CommandException {
         if (!isDirectory)
-            throw new CommandException(path + " is no directory");
+            throw new CommandException(path + " is not a directory");
         try {
             return LogTree.of(OsDisk.INSTANCE, path);
         } catch (IOException e) {

@@ -61,7 +61,7 @@ final class ApplicationUser {
                     allowed(ResourceType.TOPIC, Topic.NAME, AclOperation.READ),
                     allowed(ResourceType.GROUP, ReadBack.GROUP, AclOperation.READ)).toList()).all());
         } catch (ExecutionException e) {
-            throw new CommandException("The user could not be created: " + e.getCause(), e);
+            throw new CommandException("Failed to create the user: " + e.getCause(), e);
         }
         return own;
     }
@@ -85,7 +85,7 @@ final class ApplicationUser {
             throws CommandException, InterruptedException {
         try (Admin admin = Admin.create(user.and(Map.of()))) {
             get(timeLimit, admin.deleteTopics(List.of(Topic.NAME)).all());
-            throw new CommandException("The user '" + NAME + "' could delete the topic without the right to");
+            throw new CommandException("The user '" + NAME + "' could delete the topic without permission");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof AuthorizationException refused)
                 return String.valueOf(refused.getMessage());

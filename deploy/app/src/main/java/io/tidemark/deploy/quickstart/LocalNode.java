@@ -128,7 +128,7 @@ final class LocalNode {
         builder.environment().merge("TIDEMARK_OPTS", "-Djava.io.tmpdir=tmp",
                 (given, ours) -> given + " " + ours);
         if (!mayStart.tryAcquire())
-            throw new CommandException("Node " + id + " was killed for good");
+            throw new CommandException("Node " + id + " was killed permanently");
         try {
             process = builder.start();
         } finally {
@@ -139,7 +139,7 @@ final class LocalNode {
     void awaitServing(TimeLimit timeLimit) throws CommandException, InterruptedException {
         timeLimit.await("node " + id + " serves", SERVES_WITHIN, () -> {
             if (!started().isAlive())
-                throw new CommandException("Node %d has ended with exit code %d before it served. %s"
+                throw new CommandException("Node %d exited with code %d before it was ready. %s"
                         .formatted(id, started().exitValue(), lastErrors()));
             return countStarts() > startsBefore;
         });
@@ -152,8 +152,8 @@ final class LocalNode {
     /** The last error lines of its output, as one text. */
     String lastErrors() {
         List<String> all = outputLines(line -> line.contains(" ERROR ") || line.startsWith("tidemark"));
-        return all.isEmpty() ? "It said nothing about that"
-                : "It said: " + String.join(" ", all.subList(Math.max(0, all.size() - 3), all.size()));
+        return all.isEmpty() ? "It logged no error"
+                : "It logged: " + String.join(" ", all.subList(Math.max(0, all.size() - 3), all.size()));
     }
 
     private List<String> outputLines(Predicate<String> wanted) {

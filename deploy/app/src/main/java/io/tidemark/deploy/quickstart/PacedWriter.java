@@ -76,7 +76,7 @@ final class PacedWriter implements AutoCloseable {
             producer.send(new ProducerRecord<>(Topic.NAME, null, record.key(), record.value(),
                     List.of(new RecordHeader(NUMBER_HEADER, number))), acknowledgements);
         } catch (KafkaException e) {
-            throw new CommandException("The producer does not take records any more: " + e.getMessage());
+            throw new CommandException("The producer no longer accepts records: " + e.getMessage());
         }
     }
 
@@ -91,7 +91,7 @@ final class PacedWriter implements AutoCloseable {
             throw new CommandException("%s not acknowledged; the first because of this: %s"
                     .formatted(ConsoleText.count(missing, "record"), refusal.getMessage()));
         if (!isAnswered)
-            throw new CommandException("Waited in vain for the acknowledgement of "
+            throw new CommandException("Timed out waiting for the acknowledgement of "
                     + ConsoleText.count(missing, "record"));
     }
 

@@ -27,7 +27,7 @@ public final class QuickstartCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--keep", description = "Leave the cluster running, and say how to use and to stop it.")
+    @Option(names = "--keep", description = "Leave the cluster running, and show how to use and stop it.")
     private boolean keep;
 
     @Option(names = "--secure", description = "With TLS on all paths, users who log in with a password, and ACLs.")
@@ -53,7 +53,7 @@ public final class QuickstartCommand implements Callable<Integer> {
                     .run();
             return holds ? 0 : 1;
         } catch (CommandException e) {
-            throw cluster.isOver() ? new CommandException("It was stopped before its end") : e;
+            throw cluster.isOver() ? new CommandException("Interrupted before completion") : e;
         } finally {
             end(cluster, out);
         }

@@ -71,7 +71,7 @@ final class QuickstartSteps {
         printHeadline("Creating a topic");
         topic.create();
         Leaders leaders = topic.awaitAllInSync();
-        printDetail("'%s': %d partitions, %d replicas of each, of which %d have to have a record", Topic.NAME,
+        printDetail("'%s': %d partitions, %d replicas of each, min.insync.replicas=%d", Topic.NAME,
                 Topic.PARTITIONS, Topic.REPLICATION_FACTOR, Topic.MIN_IN_SYNC_REPLICAS);
         return leaders;
     }
@@ -104,7 +104,7 @@ final class QuickstartSteps {
     }
 
     private void showLeaders(Leaders before, Leaders now, Acknowledgements acknowledgements) {
-        printHeadline("Who has led, who leads now, and the longest time without an acknowledgement");
+        printHeadline("Old and new leaders, and the longest time without an acknowledgement");
         for (int partition = 0; partition < Topic.PARTITIONS; partition++) {
             boolean moved = before.of(partition) != now.of(partition);
             printDetail("partition %d: node %d%s %10s", partition, before.of(partition),

@@ -52,7 +52,7 @@ final class ReadBack {
             consumer.commitSync(timeLimit.within(READ_WITHIN));
             return records;
         } catch (KafkaException e) {
-            throw new CommandException("The consumer cannot read: " + e.getMessage());
+            throw new CommandException("Failed to consume: " + e.getMessage());
         }
     }
 

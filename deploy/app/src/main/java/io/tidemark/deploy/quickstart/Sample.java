@@ -48,7 +48,7 @@ record Sample(int keys, List<SampleRecord> records) {
                 new GZIPInputStream(Files.newInputStream(file)), StandardCharsets.UTF_8))) {
             return in.lines().toList();
         } catch (IOException e) {
-            throw new CommandException("The sample " + file + " cannot be read: " + e.getMessage());
+            throw new CommandException("Failed to read the sample " + file + ": " + e.getMessage());
         }
     }
 }

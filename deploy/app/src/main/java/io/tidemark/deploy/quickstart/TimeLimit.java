@@ -36,7 +36,7 @@ final class TimeLimit {
         long end = start + within(atMost).toNanos();
         while (!condition.holds()) {
             if (clock.monotonicNanos() >= end)
-                throw new CommandException("Waited %s in vain for this: %s"
+                throw new CommandException("Timed out after %s waiting for: %s"
                         .formatted(QuickstartFigures.seconds(clock.monotonicNanos() - start), what));
             pause(CHECK_INTERVAL_MS);
         }

@@ -40,7 +40,7 @@ final class Topic implements AutoCloseable {
         try {
             get("the answer to CreateTopics", admin.createTopics(List.of(topic)).all());
         } catch (ExecutionException e) {
-            throw new CommandException("The topic could not be created: " + reason(e));
+            throw new CommandException("Failed to create the topic: " + reason(e));
         }
     }
 
@@ -61,7 +61,7 @@ final class Topic implements AutoCloseable {
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UnknownTopicOrPartitionException)
                 return new Leaders(List.of(), List.of());
-            throw new CommandException("The topic could not be described: " + reason(e));
+            throw new CommandException("Failed to describe the topic: " + reason(e));
         }
     }
 
@@ -70,7 +70,7 @@ final class Topic implements AutoCloseable {
         try {
             return future.get(timeLimit.within(REQUEST_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new CommandException("Waited in vain for " + what);
+            throw new CommandException("Timed out waiting for " + what);
         }
     }
 

@@ -24,7 +24,7 @@ record CertificateFile(Path path, KeyAndCertificate identity, List<String> hosts
             return new CertificateFile(path, identity, names == null ? List.of()
                     : names.stream().map(each -> String.valueOf(each.get(1))).toList());
         } catch (CertificateParsingException e) {
-            throw new CommandException("The host names in " + path + " cannot be read", e);
+            throw new CommandException("Failed to read the host names in " + path, e);
         }
     }
 

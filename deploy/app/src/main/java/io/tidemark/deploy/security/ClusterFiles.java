@@ -155,7 +155,7 @@ public final class ClusterFiles {
                     + "; remove the one that is wrong");
         if (!names(found.hosts()).equals(names(node.hosts())))
             throw new CommandException(file + " is for " + String.join(",", found.hosts()) + " and not for "
-                    + String.join(",", node.hosts()) + "; remove the file to have another one made");
+                    + String.join(",", node.hosts()) + "; remove the file to have it recreated");
     }
 
     /** The configurations of nodes that were written before. */
@@ -261,7 +261,7 @@ public final class ClusterFiles {
         List<GeneralName> hosts = names(node.hosts());
         write(name(node, NODE_KEY), "the node's key and certificate",
                 () -> authority.issue(name(NODE_NAME), hosts, options.validity()).toPem());
-        write(name(node, AUTHORITY), "whom it trusts", authority::certificatePem);
+        write(name(node, AUTHORITY), "its trusted certificates", authority::certificatePem);
         write(name(node, NODE_FILE), "its configuration", () -> properties.text(node,
                 options.machineDirectory().apply(node), options.dataDirectory().apply(node)));
     }

@@ -19,9 +19,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Writes the files of a new cluster, or those of nodes that are added. */
-@Command(name = "init", description = "Writes what a cluster with TLS on all paths needs: an authority, a certificate and a server.properties for "
-        + "each node, and the administrator's password. Files that exist stay as they are, so repeat it after an "
-        + "interruption, and with more nodes to add them.", footer = {"", "Examples:",
+@Command(name = "init", description = "Writes what a cluster with TLS on all connections needs: a certificate authority, a "
+        + "certificate and a server.properties for each node, and the administrator's password. "
+        + "Existing files are kept, so run it again after an interruption, or with more nodes to "
+        + "add them.", footer = {"", "Examples:",
             "  tidemark security init kafka-1 kafka-2 kafka-3 --install-dir /etc/tidemark",
             "  tidemark security init 127.0.0.1:9092 127.0.0.1:9192 127.0.0.1:9292"})
 final class InitSecurityCommand implements Callable<Integer> {
@@ -63,7 +64,7 @@ final class InitSecurityCommand implements Callable<Integer> {
         try {
             print(clusterFiles.complete());
         } catch (IOException e) {
-            throw new CommandException("The files in " + options.directory + " cannot be written: " + e, e);
+            throw new CommandException("Failed to write the files in " + options.directory + ": " + e, e);
         }
         return 0;
     }

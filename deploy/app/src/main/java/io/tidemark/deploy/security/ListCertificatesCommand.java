@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Lists the certificates with the days on which they end. */
-@Command(name = "list", aliases = "ls", description = "Lists the certificates of the nodes and the administrator, and when they end.", footer = {
+@Command(name = "list", aliases = "ls", description = "Lists the certificates of the nodes and the administrator, and when they expire.", footer = {
     "", "Example:", "  tidemark security list --json"})
 final class ListCertificatesCommand implements Callable<Integer> {
     @Spec
@@ -27,7 +27,7 @@ final class ListCertificatesCommand implements Callable<Integer> {
     @Option(names = "--dir", paramLabel = "DIR", defaultValue = "security", description = "The directory of the files (default: ${DEFAULT-VALUE}).")
     private Path directory;
 
-    @Option(names = "--json", description = "One JSON object a line, for each certificate.")
+    @Option(names = "--json", description = "One JSON object per line for each certificate.")
     private boolean json;
 
     @Override
@@ -40,7 +40,7 @@ final class ListCertificatesCommand implements Callable<Integer> {
                 print(files);
             return 0;
         } catch (IOException e) {
-            throw new CommandException("The certificates in " + directory + " cannot be read: " + e, e);
+            throw new CommandException("Failed to read the certificates in " + directory + ": " + e, e);
         }
     }
 

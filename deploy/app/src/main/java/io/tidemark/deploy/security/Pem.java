@@ -56,7 +56,7 @@ final class Pem {
                 return certificate;
             throw new CommandException("There is no certificate in " + file);
         } catch (CertificateException e) {
-            throw new CommandException("The certificate in " + file + " cannot be read", e);
+            throw new CommandException("Failed to read the certificate in " + file, e);
         }
     }
 
@@ -69,7 +69,7 @@ final class Pem {
             return KeyFactory.getInstance(KEY_ALGORITHM)
                     .generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(block.group(1))));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new CommandException("The private key in " + file + " cannot be read", e);
+            throw new CommandException("Failed to read the private key in " + file, e);
         }
     }
 }

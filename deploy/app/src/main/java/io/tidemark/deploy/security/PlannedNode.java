@@ -48,8 +48,9 @@ record PlannedNode(int id, List<String> hosts, int port) {
         int port = !parts.matches() ? 0
                 : parts.group(3) == null ? DEFAULT_PORT : Integer.parseInt(parts.group(3));
         if (port == 0 || port + ClusterFiles.PORTS_OF_NODE - 1 > MAX_PORT)
-            throw new CommandException("'" + text + "' is no node such as kafka-1, 4=kafka-4:9092 or "
-                    + "kafka-1,10.0.0.1 (a node takes " + ClusterFiles.PORTS_OF_NODE + " ports in a row)");
+            throw new CommandException("'" + text
+                    + "' is not a node such as kafka-1, 4=kafka-4:9092 or kafka-1,10.0.0.1 (a node takes "
+                    + ClusterFiles.PORTS_OF_NODE + " ports in a row)");
         List<String> hosts = new ArrayList<>();
         hosts.add(withoutBrackets(parts.group(2)));
         for (String each : parts.group(4).split(",")) {

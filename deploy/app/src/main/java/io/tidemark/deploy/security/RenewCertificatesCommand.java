@@ -19,8 +19,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Replaces certificates before they end. */
-@Command(name = "renew", description = "Replaces the certificates that end soon, with new keys, by the same authority. A running node reads its files again "
-        + "when they change, and keeps its connections.", footer = {"", "Example:",
+@Command(name = "renew", description = "Replaces the certificates that expire soon, with new keys from the same authority. A "
+        + "running node reloads its files when they change, and keeps its connections.", footer = {"",
+            "Example:",
             "  tidemark security renew --within 60d"})
 final class RenewCertificatesCommand implements Callable<Integer> {
     @Spec
@@ -29,10 +30,10 @@ final class RenewCertificatesCommand implements Callable<Integer> {
     @Mixin
     private SecurityOptions options;
 
-    @Option(names = "--within", paramLabel = "TIME", defaultValue = "60d", converter = Durations.class, description = "Renew those that end within this time (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--within", paramLabel = "TIME", defaultValue = "60d", converter = Durations.class, description = "Renew those that expire within this time (default: ${DEFAULT-VALUE}).")
     private Duration within;
 
-    @Option(names = "--dry-run", description = "Only show which.")
+    @Option(names = "--dry-run", description = "Show which would be renewed, but change nothing.")
     private boolean dryRun;
 
     @Override
@@ -45,7 +46,7 @@ final class RenewCertificatesCommand implements Callable<Integer> {
             return 0;
         } catch (IOException e) {
             throw new CommandException(
-                    "The certificates in " + options.directory + " cannot be renewed: " + e, e);
+                    "Failed to renew the certificates in " + options.directory + ": " + e, e);
         }
     }
 
@@ -65,6 +66,6 @@ final class RenewCertificatesCommand implements Callable<Integer> {
         }
         table.print(spec.commandLine().getOut(), "");
         if (ending.isEmpty())
-            spec.commandLine().getOut().println("No certificate ends within " + within.toDays() + " days");
+            spec.commandLine().getOut().println("No certificate expires within " + within.toDays() + " days");
     }
 }

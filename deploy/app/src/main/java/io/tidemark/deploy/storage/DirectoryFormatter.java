@@ -53,7 +53,7 @@ record DirectoryFormatter(Disk disk, Randomness randomness, int nodeId, String c
         } catch (CorruptStateFileException e) {
             throw new CommandException(
                     "The log directory " + directory + " cannot be identified: " + e.getMessage()
-                            + "; put its meta.properties back as it was",
+                            + "; restore its meta.properties",
                     e);
         }
     }

@@ -101,7 +101,7 @@ final class FormatStorage implements Callable<Integer>, OptionHints {
             if (missing.isEmpty())
                 out.println("All of the log directories are already formatted.");
         } catch (IOException e) {
-            throw new CommandException("The log directories cannot be formatted: " + e.getMessage(), e);
+            throw new CommandException("Failed to format the log directories: " + e.getMessage(), e);
         }
         return 0;
     }
@@ -114,7 +114,7 @@ final class FormatStorage implements Callable<Integer>, OptionHints {
         PrintWriter err = spec.commandLine().getErr();
         Path metadataLog = config.metadataLogDir().resolve(SegmentLogStorage.DIRECTORY_NAME);
         if (!config.roles().contains(NodeConfig.Role.CONTROLLER))
-            err.println("--add-scram has no effect on a node that is no controller.");
+            err.println("--add-scram has no effect on a node that is not a controller.");
         else if (OsDisk.INSTANCE.exists(metadataLog) && VoterFile.hasLog(OsDisk.INSTANCE, metadataLog))
             err.println(
                     "--add-scram has no effect, since the node is in a cluster; 'tidemark users add' adds users"

@@ -31,7 +31,7 @@ public final class KafkaStorage implements Callable<Integer> {
     /** Called without a subcommand, which is an error. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Say which: random-uuid, format or info");
+        throw new ParameterException(spec.commandLine(), "Specify a subcommand: random-uuid, format or info");
     }
 
     @Command(name = "random-uuid", description = "Prints a new id for a cluster.")

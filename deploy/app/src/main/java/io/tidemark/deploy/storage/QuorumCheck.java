@@ -61,7 +61,8 @@ final class QuorumCheck {
             Matcher parts = CONTROLLER.matcher(each.strip());
             if (!parts.matches())
                 throw new CommandException("'" + each
-                        + "' is no controller; --initial-controllers takes ID@HOST:PORT:DIRECTORY, several with commas");
+                        + "' is not a controller; --initial-controllers takes ID@HOST:PORT:DIRECTORY, several "
+                        + "with commas");
             addresses.add(parts.group(1));
         }
         return addresses;

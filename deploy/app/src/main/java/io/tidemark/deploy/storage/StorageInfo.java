@@ -72,7 +72,7 @@ final class StorageInfo implements Callable<Integer> {
             return null;
         } catch (IOException e) {
             throw new CommandException(
-                    "The log directory " + directory + " cannot be read: " + e.getMessage(), e);
+                    "Failed to read the log directory " + directory + ": " + e.getMessage(), e);
         }
     }
 

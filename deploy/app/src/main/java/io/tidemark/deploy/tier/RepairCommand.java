@@ -49,8 +49,8 @@ final class RepairCommand extends StoreCommand {
     /** One thing that was done, or in a dry run would be; the offsets are those of the new manifest, if there is one. */
     private record Repair(String object, String action, Optional<RemoteLog> log) {}
 
-    @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "These topics; one that the cluster lacks by name or "
-            + "id. Default: all that fail in the cluster.")
+    @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "These topics, by name, or by id if the cluster lacks them. Default: all that fail in "
+            + "the cluster.")
     List<String> named = List.of();
 
     @Option(names = "--init", description = "Instead, declare that an empty store is the right one, and not a file system "
@@ -58,13 +58,13 @@ final class RepairCommand extends StoreCommand {
     private boolean initializes;
 
     @Option(names = "--take-over", description = "Instead, take the store over from the original or a copy of this cluster "
-            + "that is gone for good. What that one has added is listed as diverged.")
+            + "that is permanently gone. What that one has added is listed as diverged.")
     private boolean takesOver;
 
     @Option(names = "--dry-run", description = "Show what would be repaired, but change nothing.")
     private boolean dryRun;
 
-    @Option(names = "--json", description = "One JSON object a line, for each repair.")
+    @Option(names = "--json", description = "One JSON object per line for each repair.")
     private boolean json;
 
     private final List<Repair> repairs = new ArrayList<>();

@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Creates the topics that the remote storage describes, so that they continue after their records there. */
-@Command(name = "restore", description = "Brings topics back from remote storage, with their configs, records and the "
-        + "offsets of their groups. The cluster takes over their objects; nothing is copied.", footer = {"",
+@Command(name = "restore", description = "Restores topics from remote storage, with their configs, records and the offsets of "
+        + "their groups. The cluster takes over their objects; nothing is copied.", footer = {"",
             "Examples:",
             "  tidemark tier restore --dry-run", "  tidemark tier restore",
             "  tidemark tier restore orders payments"})
@@ -39,17 +39,17 @@ final class RestoreCommand extends StoreCommand {
             + "the cluster lacks.")
     List<String> named = List.of();
 
-    @Option(names = "--replication-factor", paramLabel = "N", description = "Default: what each topic had.")
+    @Option(names = "--replication-factor", paramLabel = "N", description = "The replication factor (default: each topic's original one).")
     private @Nullable Short replicationFactor;
 
-    @Option(names = "--force", description = "Also if another cluster has just used the topics. It can upload nothing "
-            + "afterwards.")
+    @Option(names = "--force", description = "Restore even if another cluster has used the topics recently. That cluster can no "
+            + "longer upload afterwards.")
     private boolean isForced;
 
     @Option(names = "--dry-run", description = "Show what would be restored, but change nothing.")
     private boolean dryRun;
 
-    @Option(names = "--json", description = "One JSON object a line, for each topic and each group.")
+    @Option(names = "--json", description = "One JSON object per line for each topic and each group.")
     private boolean json;
 
     @Override
@@ -81,8 +81,9 @@ final class RestoreCommand extends StoreCommand {
             Optional<String> user = stored.userOf(each.id(), each.name());
             if (user.isPresent() && !isForced && !stored.isInCluster(each.topicId()))
                 throw new CommandException(
-                        user.get() + ". Two clusters cannot share a topic: stop that one and wait,"
-                                + " or use --force if it is gone for good");
+                        user.get()
+                                + ". Two clusters cannot share a topic: stop that one and wait, or use --force if it is "
+                                + "permanently gone");
         }
         return chosen;
     }

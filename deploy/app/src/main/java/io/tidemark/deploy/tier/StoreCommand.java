@@ -26,7 +26,7 @@ abstract class StoreCommand extends ConnectingCommand {
         try (ClusterClient cluster = options.connect(); ObjectStore store = storeOptions.open(cluster)) {
             run(cluster, store);
         } catch (IOException e) {
-            throw new CommandException("The remote storage fails: " + StoreHealth.describe(e), e);
+            throw new CommandException("Remote storage failed: " + StoreHealth.describe(e), e);
         } finally {
             problems.forEach(each -> spec.commandLine().getErr().println(ConsoleText.sanitize(each)));
         }

@@ -24,12 +24,11 @@ import picocli.CommandLine.Option;
 
 /** Opens the remote storage that a cluster's brokers use, with the credentials of this process. */
 final class StoreOptions {
-    @Option(names = "--url", paramLabel = "URL", description = "The store, if this machine has it at another place than "
-            + "the brokers' remote.log.storage.url says.")
+    @Option(names = "--url", paramLabel = "URL", description = "The URL of the store, if it differs on this machine from the brokers' "
+            + "remote.log.storage.url.")
     private @Nullable String url;
 
-    @Option(names = "--s3-endpoint", paramLabel = "URL", description = "The address of the S3 store, if this machine "
-            + "reaches it at another one than the brokers.")
+    @Option(names = "--s3-endpoint", paramLabel = "URL", description = "The endpoint of the S3 store, if it differs on this machine from that of the brokers.")
     private @Nullable String endpoint;
 
     ObjectStore open(ClusterClient cluster) throws CommandException, IOException {

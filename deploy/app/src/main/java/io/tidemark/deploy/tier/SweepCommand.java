@@ -25,8 +25,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Finds and deletes the objects in remote storage that nothing refers to. */
-@Command(name = "sweep", description = "Deletes the objects in remote storage that no cluster will read again: remains of "
-        + "interrupted uploads, and topics that you abandon. Without --yes it deletes nothing and shows what would go.", footer = {
+@Command(name = "sweep", description = "Deletes orphaned objects in remote storage: remains of interrupted uploads, and "
+        + "topics that you abandon. Without --yes it only shows what would be deleted.", footer = {
             "", "Examples:", "  tidemark tier sweep --dry-run", "  tidemark tier sweep --yes",
             "  tidemark tier sweep --abandon old-orders --yes"})
 final class SweepCommand extends StoreCommand {
@@ -43,13 +43,13 @@ final class SweepCommand extends StoreCommand {
             + "or id. May be repeated.")
     private List<String> abandoned = List.of();
 
-    @Option(names = "--dry-run", description = "Show what would go, but delete nothing.")
+    @Option(names = "--dry-run", description = "Show what would be deleted, but delete nothing.")
     private boolean dryRun;
 
-    @Option(names = "--yes", description = "Yes, they are to be gone for good.")
+    @Option(names = "--yes", description = "Confirm the permanent deletion.")
     private boolean isSure;
 
-    @Option(names = "--json", description = "One JSON object a line, for each object in the store.")
+    @Option(names = "--json", description = "One JSON object per line for each object in the store.")
     private boolean json;
 
     @Override
@@ -71,7 +71,7 @@ final class SweepCommand extends StoreCommand {
                                 + ", which neither this cluster nor the catalog knows: --abandon " + id
                                 + " deletes it")));
         if (!dryRun && !isSure && !orphans.isEmpty())
-            throw new CommandException("Nothing is deleted yet; --yes does it");
+            throw new CommandException("Nothing was deleted; add --yes to confirm");
     }
 
     private boolean deletes() {

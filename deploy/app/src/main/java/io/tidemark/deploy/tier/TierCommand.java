@@ -22,6 +22,7 @@ public final class TierCommand implements Callable<Integer> {
     /** Called without a subcommand, which is an error. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Say what to do: status, sweep, repair or restore");
+        throw new ParameterException(spec.commandLine(),
+                "Specify a subcommand: status, sweep, repair or restore");
     }
 }

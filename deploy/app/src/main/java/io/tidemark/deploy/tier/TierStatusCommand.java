@@ -38,7 +38,7 @@ final class TierStatusCommand extends ConnectingCommand {
     @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "Only these topics.")
     List<String> topics = List.of();
 
-    @Option(names = "--json", description = "One JSON object a line, for each partition.")
+    @Option(names = "--json", description = "One JSON object per line for each partition.")
     private boolean json;
 
     private final List<Led> partitions = new ArrayList<>();

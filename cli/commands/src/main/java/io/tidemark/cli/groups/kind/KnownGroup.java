@@ -59,7 +59,7 @@ public sealed interface KnownGroup {
     /** The error for a group that does not exist. */
     static CommandException missing(String name) {
         return new CommandException(
-                "There is no group '" + name + "'; 'tidemark groups list' shows what there is");
+                "There is no group '" + name + "'; 'tidemark groups list' lists them");
     }
 
     /**

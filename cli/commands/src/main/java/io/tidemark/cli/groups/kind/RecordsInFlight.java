@@ -37,7 +37,7 @@ public record RecordsInFlight(Map<TopicPartition, SharePartitionStatus> partitio
             return of(group, clusterClient.nodeStatusClient().ask(nodes, request, TIMEOUT));
         } catch (CommandException withoutRight) {
             return new RecordsInFlight(Map.of(),
-                    "What is in flight is not shown: " + withoutRight.getMessage());
+                    "In-flight records are not shown: " + withoutRight.getMessage());
         }
     }
 
@@ -49,7 +49,7 @@ public record RecordsInFlight(Map<TopicPartition, SharePartitionStatus> partitio
                 case Answered answer -> add(group, answer.status().getShareGroupsList(), partitions);
                 case NotSupported _ -> notSupported();
                 case NotAnswered silent -> "Broker " + each.getKey().id()
-                        + " does not tell what is in flight in its partitions: " + silent.detail();
+                        + " does not report the in-flight records of its partitions: " + silent.detail();
             };
             problem = problem == null ? ofNode : problem;
         }
@@ -57,7 +57,8 @@ public record RecordsInFlight(Map<TopicPartition, SharePartitionStatus> partitio
     }
 
     private static String notSupported() {
-        return "What is in flight is not shown: the nodes do not tell it, since they are Apache Kafka or an older Tidemark";
+        return "In-flight records are not shown: the nodes do not report them, since they are Apache "
+                + "Kafka or an older Tidemark";
     }
 
     /** Adds the partitions of a node; returns what is missing, or null. */
@@ -71,7 +72,7 @@ public record RecordsInFlight(Map<TopicPartition, SharePartitionStatus> partitio
                     new TopicPartition(partition.getTopic(), partition.getPartition()), partition,
                     (one, other) -> one.getEndOffset() >= other.getEndOffset() ? one : other));
             return each.getPartitionCount() > each.getPartitionsCount()
-                    ? "The nodes tell what is in flight for a part of the partitions only: there are too many"
+                    ? "In-flight records are shown for some partitions only: there are too many"
                     : null;
         }
         return notSupported();

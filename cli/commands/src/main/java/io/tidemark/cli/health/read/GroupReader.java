@@ -137,7 +137,7 @@ public final class GroupReader {
                 throw new IllegalStateException("the latch is never released");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandException("It was stopped before its end", e);
+            throw new CommandException("Interrupted before completion", e);
         }
     }
 

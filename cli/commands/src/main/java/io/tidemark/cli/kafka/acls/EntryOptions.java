@@ -23,16 +23,16 @@ final class EntryOptions {
 
     private static final List<String> EVERY_HOST = List.of("*");
 
-    @Option(names = ALLOWED, paramLabel = "PRINCIPAL", description = "Who is allowed to, such as User:ann; User:* is everybody. Repeatable.")
+    @Option(names = ALLOWED, paramLabel = "PRINCIPAL", description = "The principal to allow, such as User:ann; User:* for all users. Repeatable.")
     private List<String> allowed = List.of();
 
-    @Option(names = DENIED, paramLabel = "PRINCIPAL", description = "Who is denied to, which counts more. Repeatable.")
+    @Option(names = DENIED, paramLabel = "PRINCIPAL", description = "The principal to deny, which overrides an allow. Repeatable.")
     private List<String> denied = List.of();
 
-    @Option(names = "--allow-host", paramLabel = "ADDRESS", description = "From where; by default from everywhere. Repeatable.")
+    @Option(names = "--allow-host", paramLabel = "ADDRESS", description = "The host to allow access from (default: all). Repeatable.")
     private List<String> allowedHosts = EVERY_HOST;
 
-    @Option(names = "--deny-host", paramLabel = "ADDRESS", description = "From where not; by default from nowhere. Repeatable.")
+    @Option(names = "--deny-host", paramLabel = "ADDRESS", description = "The host to deny access from. Repeatable.")
     private List<String> deniedHosts = EVERY_HOST;
 
     @Option(names = "--operation", paramLabel = "NAME", converter = ResourceOperations.class, completionCandidates = ResourceOperations.class, description = "Read, Write, Describe ...; All by default. Repeatable.")

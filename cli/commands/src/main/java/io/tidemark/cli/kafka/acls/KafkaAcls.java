@@ -183,7 +183,7 @@ public final class KafkaAcls extends ConnectingCommand implements OptionHints {
     private static boolean isConfirmed(ResourcePatternFilter resource) throws CommandException {
         Console console = Optional.ofNullable(System.console()).filter(Console::isTerminal)
                 .orElseThrow(() -> new CommandException(
-                        "Nothing is removed: nobody can be asked here, so say --force"));
+                        "Nothing was removed: there is no terminal to confirm on; add --force"));
         String answer = console.readLine(
                 "Are you sure you want to remove ACLs for resource filter `%s`? (y/n) ",
                 ConsoleText.sanitize(resource.toString()));

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 final class ResourceFilters {
     static final String PATTERN_TYPE = "--resource-pattern-type";
 
-    @Option(names = "--topic", paramLabel = "NAME", description = "A topic; '*' for all. Repeatable, as the next ones.")
+    @Option(names = "--topic", paramLabel = "NAME", description = "A topic; '*' for all. Repeatable, like the other resources.")
     private List<String> topics = List.of();
 
     @Option(names = "--group", paramLabel = "NAME", description = "A consumer group.")
@@ -30,8 +30,8 @@ final class ResourceFilters {
     @Option(names = "--cluster", description = "The cluster.")
     private boolean isCluster;
 
-    @Option(names = PATTERN_TYPE, paramLabel = "TYPE", description = "literal (default) or prefixed; for --list and --remove also any or match, which is all that "
-            + "counts for a name.")
+    @Option(names = PATTERN_TYPE, paramLabel = "TYPE", description = "literal (default) or prefixed; for --list and --remove also any, or match for all "
+            + "patterns that apply to a name.")
     private PatternType patternType = PatternType.LITERAL;
 
     PatternType patternType() {

@@ -32,8 +32,8 @@ record ConfigChanges(Map<String, String> set, List<String> deleted) {
             int equals = entry.indexOf('=');
             if (equals < 1)
                 throw new CommandException("'" + entry
-                        + "' is no setting; --add-config takes KEY=VALUE, several with commas between, and values with"
-                        + " commas in square brackets");
+                        + "' is not a setting; --add-config takes KEY=VALUE, several with commas between, and "
+                        + "values with commas in square brackets");
             String value = entry.substring(equals + 1).strip();
             boolean isList = value.startsWith("[") && value.endsWith("]");
             values.put(entry.substring(0, equals).strip(),

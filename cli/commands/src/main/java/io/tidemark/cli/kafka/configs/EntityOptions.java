@@ -110,7 +110,7 @@ final class EntityOptions {
         List<SelectedEntity> selected = new ArrayList<>();
         for (String word : types) {
             EntityType type = EntityType.find(word).orElseThrow(() -> rules.usageError(
-                    "'" + word + "' is no entity type; there are " + EntityType.words()));
+                    "'" + word + "' is not an entity type; there are " + EntityType.words()));
             selected.add(new SelectedEntity(type, selectedNames.hasNext() ? selectedNames.next() : null));
         }
         if (selectedNames.hasNext())

@@ -35,10 +35,10 @@ public final class KafkaConfigs extends ConnectingCommand implements OptionHints
     @Mixin
     private EntityOptions entityOptions;
 
-    @Option(names = DESCRIBE, description = "Show what was set.")
+    @Option(names = DESCRIBE, description = "Show the configs.")
     private boolean describe;
 
-    @Option(names = ALTER, description = "Change what is set.")
+    @Option(names = ALTER, description = "Change the configs.")
     private boolean alter;
 
     @Option(names = "--all", description = "Show defaults as well.")
@@ -57,7 +57,7 @@ public final class KafkaConfigs extends ConnectingCommand implements OptionHints
 
     @Override
     public Map<String, String> optionHints() {
-        return RemovedOptions.and(Map.of("--force", "it is not needed: no action asks anything"));
+        return RemovedOptions.and(Map.of("--force", "it is not needed: no action asks for confirmation"));
     }
 
     @Override

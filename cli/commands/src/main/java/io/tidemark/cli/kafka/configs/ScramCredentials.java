@@ -81,7 +81,8 @@ record ScramCredentials(ClusterClient clusterClient) {
         // The message leaves out the value, which may contain a password.
         if (!parts.matches())
             throw new CommandException("The value of " + mechanism.mechanismName()
-                    + " is no credential; it has the form [iterations=8192,password=SECRET] or [password=SECRET]");
+                    + " is not a credential; it has the form [iterations=8192,password=SECRET] or "
+                    + "[password=SECRET]");
         int iterations = parts.group(1) == null ? DEFAULT_ITERATIONS : Integer.parseInt(parts.group(1));
         return new UserScramCredentialUpsertion(user, new ScramCredentialInfo(mechanism, iterations),
                 parts.group(2));

@@ -45,7 +45,7 @@ final class ContentFormat {
             created.configure(settings, what.equals("key"));
             return created;
         } catch (ReflectiveOperationException | ClassCastException e) {
-            throw new CommandException("'" + name + "' is no deserializer of Kafka's client, such as "
+            throw new CommandException("'" + name + "' is not a deserializer of Kafka's client, such as "
                     + "org.apache.kafka.common.serialization.LongDeserializer", e);
         }
     }

@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 /** The tool {@code kafka-console-consumer.sh}. */
-@Command(name = "kafka-console-consumer.sh", description = "Prints the records of a topic that come from now on, with the options and the output of Kafka's tool.", footer = {
+@Command(name = "kafka-console-consumer.sh", description = "Prints new records of a topic, with the options and the output of Kafka's tool.", footer = {
     "", "Examples:",
     "  kafka-console-consumer.sh --bootstrap-server 127.0.0.1:9092 --topic orders --from-beginning",
     "  kafka-console-consumer.sh --topic orders --formatter-property print.key=true --max-messages 10"})
@@ -63,7 +63,7 @@ public final class KafkaConsoleConsumer extends ConnectingCommand implements Opt
         "--whitelist"}, paramLabel = "REGEX", description = "All topics whose names match, also those that are created later.")
     private @Nullable Pattern include;
 
-    @Option(names = "--group", paramLabel = "G", description = "Read as a member of this group, from where it has ended.")
+    @Option(names = "--group", paramLabel = "G", description = "Read as a member of this group, from its committed offsets.")
     private @Nullable String group;
 
     @Option(names = "--from-beginning", description = "Begin with the oldest record, unless the group has an offset.")
@@ -75,16 +75,16 @@ public final class KafkaConsoleConsumer extends ConnectingCommand implements Opt
     @Option(names = "--offset", paramLabel = "OFFSET", converter = Position.Converter.class, description = "With --partition, where to begin: earliest, latest or an offset.")
     private @Nullable Position offset;
 
-    @Option(names = "--max-messages", paramLabel = "N", description = "End after N records.")
+    @Option(names = "--max-messages", paramLabel = "N", description = "Stop after N records.")
     private long maxMessages = -1;
 
-    @Option(names = "--timeout-ms", paramLabel = "MS", description = "End when no record came for this long.")
+    @Option(names = "--timeout-ms", paramLabel = "MS", description = "Stop when no record has arrived for this long.")
     private long timeoutMs = -1;
 
     @Option(names = "--isolation-level", paramLabel = "LEVEL", description = "read_committed omits records of open and aborted transactions (default: read_uncommitted).")
     private @Nullable IsolationLevel isolation;
 
-    @Option(names = "--skip-message-on-error", description = "Go on after a record that a deserializer rejects.")
+    @Option(names = "--skip-message-on-error", description = "Skip records that a deserializer rejects.")
     private boolean skipOnError;
 
     @Option(names = {"--formatter-property",
@@ -155,7 +155,7 @@ public final class KafkaConsoleConsumer extends ConnectingCommand implements Opt
 
     private void checkOptions() {
         if ((topic == null) == (include == null))
-            throw usageError("--topic NAME or --include REGEX says what to read; one of them is needed");
+            throw usageError("Specify one of --topic NAME and --include REGEX");
         if (!formatter.endsWith(DEFAULT_FORMATTER))
             throw usageError(
                     "--formatter knows only the " + DEFAULT_FORMATTER + "; 'tidemark consume --json' prints "

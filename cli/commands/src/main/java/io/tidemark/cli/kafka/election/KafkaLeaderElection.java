@@ -24,8 +24,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The tool {@code kafka-leader-election.sh}. */
-@Command(name = "kafka-leader-election.sh", description = "Lets the preferred replica of partitions lead, or one that is not in sync, with the options and "
-        + "the output of Kafka's tool.", footer = {"", "Example:",
+@Command(name = "kafka-leader-election.sh", description = "Runs a preferred or unclean leader election, with the options and the output of "
+        + "Kafka's tool.", footer = {"", "Example:",
             "  kafka-leader-election.sh --election-type preferred --all-topic-partitions"})
 @SuppressWarnings("UnusedVariable") // OptionRules reads options without a value by their names.
 public final class KafkaLeaderElection extends ConnectingCommand implements OptionHints {

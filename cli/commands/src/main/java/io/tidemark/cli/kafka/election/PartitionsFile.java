@@ -31,7 +31,7 @@ final class PartitionsFile {
                     json.skipChildren();
             }
         } catch (IOException e) {
-            throw new CommandException("The partitions cannot be read from " + file + " (" + e.getMessage()
+            throw new CommandException("Failed to read the partitions from " + file + " (" + e.getMessage()
                     + "); the file needs the form " + FORM, e);
         }
         if (partitions.isEmpty())

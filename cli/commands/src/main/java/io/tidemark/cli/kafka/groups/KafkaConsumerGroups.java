@@ -106,13 +106,13 @@ public final class KafkaConsumerGroups extends ConnectingCommand implements Opti
 
     private void checkOptions() {
         if (!action.list && groups.isEmpty() && !allGroups)
-            throw usageError("--group NAME or --all-groups says which groups");
+            throw usageError("Specify --group NAME or --all-groups");
         if (action.deleteOffsets && (groups.size() != 1 || topics.isEmpty()))
             throw usageError("--delete-offsets takes one --group, and its topics with --topic");
         if (action.resetOffsets != (scenario != null))
             throw usageError("--reset-offsets and a position such as --to-earliest go together");
         if (action.resetOffsets && topics.isEmpty() && !allTopics && !isFromFile())
-            throw usageError("--topic NAME or --all-topics says where the offsets are reset");
+            throw usageError("Specify --topic NAME or --all-topics");
         if (execute && dryRun)
             throw usageError(
                     "--execute changes the offsets, and --dry-run does not; only one of them can be given");
@@ -157,7 +157,7 @@ public final class KafkaConsumerGroups extends ConnectingCommand implements Opti
     private void reset(OffsetReset reset, List<String> names, PrintWriter out) throws CommandException {
         List<NewOffset> newOffsets = reset.reset(names, execute);
         if (!execute && !dryRun)
-            spec.commandLine().getErr().println("Nothing is changed yet; --execute does it");
+            spec.commandLine().getErr().println("Nothing was changed; add --execute to apply");
         if (export) {
             newOffsets.forEach(each -> out.println(each.csv(names.size() > 1)));
         } else {

@@ -66,7 +66,7 @@ final class OffsetReset {
             ConsumerGroupDescription description = Objects.requireNonNull(clusterClient
                     .await(clusterClient.admin().describeConsumerGroups(List.of(group)).all()).get(group));
             if (!description.members().isEmpty())
-                throw new CommandException("The group '" + group + "' has members; stop them first");
+                throw new CommandException("The group '" + group + "' has active members; stop them first");
         } catch (CommandException e) {
             if (!(e.getCause() instanceof GroupIdNotFoundException))
                 throw e;
@@ -97,7 +97,7 @@ final class OffsetReset {
                         "The file of --from-file has no offsets of the group '" + group + "'");
             return ResetScenario.nearest(log, offsets, err);
         } catch (IOException e) {
-            throw new CommandException("The file of --from-file cannot be read: " + e.getMessage(), e);
+            throw new CommandException("Failed to read the file of --from-file: " + e.getMessage(), e);
         }
     }
 

@@ -23,7 +23,7 @@ record TopicSelection(String topic, List<Integer> partitions) {
         if (!parts.matches())
             throw new CommandException(
                     "'" + text
-                            + "' is no topic; --topic takes a name, or a name with partitions such as orders:0,2");
+                            + "' is not a topic; --topic takes a name, or a name with partitions such as orders:0,2");
         return new TopicSelection(parts.group(1), parts.group(2) == null ? List.of()
                 : List.of(parts.group(2).split(",")).stream().map(Integer::valueOf).toList());
     }

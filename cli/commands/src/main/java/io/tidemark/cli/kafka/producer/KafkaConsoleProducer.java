@@ -107,7 +107,7 @@ public final class KafkaConsoleProducer extends ConnectingCommand implements Opt
         } catch (MalformedLine e) {
             return "Line " + number + " " + e.getMessage();
         } catch (IOException e) {
-            throw new CommandException("Stdin cannot be read: " + e.getMessage(), e);
+            throw new CommandException("Failed to read stdin: " + e.getMessage(), e);
         }
     }
 

@@ -50,12 +50,12 @@ final class ProducerSettings {
         given.put(ProducerConfig.BUFFER_MEMORY_CONFIG, bytes);
     }
 
-    @Option(names = "--message-send-max-retries", paramLabel = "N", description = "How often a request is repeated.")
+    @Option(names = "--message-send-max-retries", paramLabel = "N", description = "The number of retries of a request.")
     void setRetries(int retries) {
         given.put(ProducerConfig.RETRIES_CONFIG, retries);
     }
 
-    @Option(names = "--retry-backoff-ms", paramLabel = "MS", description = "The pause before a request is repeated.")
+    @Option(names = "--retry-backoff-ms", paramLabel = "MS", description = "The backoff before a retry.")
     void setRetryBackoff(long ms) {
         given.put(ProducerConfig.RETRY_BACKOFF_MS_CONFIG, ms);
     }

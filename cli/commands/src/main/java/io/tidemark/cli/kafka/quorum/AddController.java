@@ -23,8 +23,9 @@ import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** Gives a controller that follows the metadata log a vote. */
-@Command(name = "add-controller", description = "Gives a running controller a vote. Run it on the controller's machine, in the folder where the "
-        + "controller was started; --command-config names the controller's server.properties.", footer = {"",
+@Command(name = "add-controller", description = "Adds a running controller to the voters. Run it on the controller's machine, in the "
+        + "directory where the controller was started; --command-config names the controller's "
+        + "server.properties.", footer = {"",
             "Example:", "  kafka-metadata-quorum.sh --command-config server.properties add-controller"})
 final class AddController implements Callable<Integer> {
     private static final String META_PROPERTIES = "meta.properties";
@@ -35,7 +36,7 @@ final class AddController implements Callable<Integer> {
     @ParentCommand
     private KafkaMetadataQuorum tool;
 
-    @Option(names = "--dry-run", description = "Change nothing, only show what would be.")
+    @Option(names = "--dry-run", description = "Show what would change, but change nothing.")
     private boolean dryRun;
 
     private AddController() {}
@@ -63,14 +64,14 @@ final class AddController implements Callable<Integer> {
         Path file = tool.options().commandConfig();
         if (file == null)
             throw new CommandException(
-                    "--command-config before add-controller has to name the server.properties of"
-                            + " the controller that gets a vote");
+                    "--command-config before add-controller must name the server.properties of the "
+                            + "controller to add");
         try {
             Path installation = Path.of(System.getProperty("tidemark.home", "")).toAbsolutePath();
             NodeConfig config = new ConfigLoader(OsDisk.INSTANCE, installation).load(file).config();
             if (!config.roles().contains(NodeConfig.Role.CONTROLLER))
                 throw new CommandException(
-                        "The node of " + file + " is no controller; give the file of one that is");
+                        "The node of " + file + " is not a controller; give the file of one that is");
             return config;
         } catch (ConfigException e) {
             throw new CommandException(String.valueOf(e.getMessage()), e);

@@ -14,7 +14,7 @@ import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** Shows the state of the quorum. */
-@Command(name = "describe", description = "Shows who is the active controller, or how far each controller and broker is.", footer = {
+@Command(name = "describe", description = "Shows the active controller, or the replication state of each controller and broker.", footer = {
     "", "Example:", "  kafka-metadata-quorum.sh describe --replication --human-readable"})
 @SuppressWarnings("UnusedVariable") // OptionRules reads options without a value by their names.
 final class DescribeQuorum implements Callable<Integer> {

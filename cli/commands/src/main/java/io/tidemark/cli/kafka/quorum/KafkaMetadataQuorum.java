@@ -29,6 +29,6 @@ public final class KafkaMetadataQuorum extends ConnectingCommand implements Opti
     @Override
     public Integer call() {
         throw new ParameterException(spec.commandLine(),
-                "Say which: describe, add-controller or remove-controller");
+                "Specify a subcommand: describe, add-controller or remove-controller");
     }
 }

@@ -38,7 +38,7 @@ record QuorumReport(QuorumInfo quorum, Clock clock) {
     private ReplicaState leader() throws CommandException {
         return quorum.voters().stream().filter(each -> each.replicaId() == quorum.leaderId()).findFirst()
                 .orElseThrow(() -> new CommandException(
-                        "There is no active controller; look whether most of the controllers are running"));
+                        "There is no active controller; check that a majority of the controllers is running"));
     }
 
     /** How long ago the last voter had what the leader has now; -1 if it is not known. */

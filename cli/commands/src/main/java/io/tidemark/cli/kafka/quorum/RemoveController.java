@@ -11,7 +11,7 @@ import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** Removes a voter. */
-@Command(name = "remove-controller", description = "Removes a controller's vote; 'describe --replication' shows its directory id.", footer = {
+@Command(name = "remove-controller", description = "Removes a controller from the voters; 'describe --replication' shows its directory id.", footer = {
     "", "Example:",
     "  kafka-metadata-quorum.sh remove-controller --controller-id 3 --controller-directory-id ID"})
 final class RemoveController implements Callable<Integer> {
@@ -29,7 +29,7 @@ final class RemoveController implements Callable<Integer> {
         "-d"}, paramLabel = "ID", required = true, description = "The id of its metadata directory.")
     private String directoryId;
 
-    @Option(names = "--dry-run", description = "Change nothing, only show what would be.")
+    @Option(names = "--dry-run", description = "Show what would change, but change nothing.")
     private boolean dryRun;
 
     private RemoveController() {}
@@ -52,7 +52,7 @@ final class RemoveController implements Callable<Integer> {
             return Uuid.fromString(directoryId);
         } catch (IllegalArgumentException e) {
             throw new CommandException("'" + directoryId
-                    + "' is no directory id; 'kafka-metadata-quorum.sh describe --replication' shows them",
+                    + "' is not a directory id; 'kafka-metadata-quorum.sh describe --replication' shows them",
                     e);
         }
     }

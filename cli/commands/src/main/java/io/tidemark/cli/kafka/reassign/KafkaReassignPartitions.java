@@ -40,10 +40,10 @@ public final class KafkaReassignPartitions implements Callable<Integer>, OptionH
         @Option(names = "--verify", description = "Show whether the reassignments of a file have ended, and remove the throttle then.")
         private boolean verify;
 
-        @Option(names = "--cancel", description = "End the reassignments of a file; the partitions go back to their old replicas.")
+        @Option(names = "--cancel", description = "Cancel the reassignments of a file; the partitions return to their old replicas.")
         private boolean cancel;
 
-        @Option(names = "--list", description = "List the reassignments that are under way.")
+        @Option(names = "--list", description = "List the reassignments in progress.")
         private boolean list;
     }
 
@@ -71,7 +71,7 @@ public final class KafkaReassignPartitions implements Callable<Integer>, OptionH
     @Option(names = "--throttle", paramLabel = "BYTES", description = "With --execute, how many bytes a second each broker copies at most.")
     private @Nullable Long throttle;
 
-    @Option(names = "--additional", description = "With --execute, start although others are under way.")
+    @Option(names = "--additional", description = "With --execute, start even if others are in progress.")
     private boolean isAdditional;
 
     @Option(names = "--disallow-replication-factor-change", description = "With --execute, refuse a file that changes the number of replicas.")

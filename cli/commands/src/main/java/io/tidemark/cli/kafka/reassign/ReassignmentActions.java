@@ -91,7 +91,7 @@ final class ReassignmentActions {
         ObservedLayout observed = ObservedLayout.read(clusterClient);
         if (!observed.reassignments().isEmpty() && !limits.isAdditional())
             throw new CommandException(
-                    "Other reassignments are under way, which --list shows; --additional starts these too");
+                    "Other reassignments are in progress (see --list); add --additional to start these too");
         List<PlannedMove> moves = moves(observed, targets);
         requireRunning(observed.layout(), moves.stream().flatMap(each -> each.adding().stream())
                 .collect(Collectors.toCollection(TreeSet::new)));

@@ -26,7 +26,7 @@ final class TopicsFile {
             }
         } catch (IOException e) {
             throw new CommandException(
-                    file + " cannot be read as JSON (" + e.getClass().getSimpleName() + ")", e);
+                    "Failed to read " + file + " as JSON (" + e.getClass().getSimpleName() + ")", e);
         }
         if (topics.isEmpty())
             throw new CommandException(

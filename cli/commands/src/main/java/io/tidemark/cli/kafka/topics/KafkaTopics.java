@@ -93,7 +93,7 @@ public final class KafkaTopics extends ConnectingCommand implements OptionHints 
     @Option(names = "--if-exists", description = "Succeed if there is no such topic.")
     private boolean ifExists;
 
-    @Option(names = "--exclude-internal", description = "Leave out the cluster's own topics.")
+    @Option(names = "--exclude-internal", description = "Exclude internal topics.")
     private boolean excludeInternal;
 
     @Option(names = "--topics-with-overrides", description = "Show only topics with settings of their own, without partitions.")
@@ -108,7 +108,7 @@ public final class KafkaTopics extends ConnectingCommand implements OptionHints 
     @Option(names = "--under-min-isr-partitions", description = "Show only partitions with fewer replicas in sync than min.insync.replicas.")
     private boolean underMinIsr;
 
-    @Option(names = "--at-min-isr-partitions", description = "Show only partitions with just as many.")
+    @Option(names = "--at-min-isr-partitions", description = "Show only partitions with exactly min.insync.replicas replicas in sync.")
     private boolean atMinIsr;
 
     @Option(names = "--partition-size-limit-per-response", hidden = true)
@@ -120,7 +120,7 @@ public final class KafkaTopics extends ConnectingCommand implements OptionHints 
     public Map<String, String> optionHints() {
         return RemovedOptions.and(Map.of("--delete-config",
                 "use kafka-configs.sh --alter --topic NAME --delete-config KEY", "--force",
-                "it is not needed: --delete asks nothing"));
+                "it is not needed: --delete asks for no confirmation"));
     }
 
     @Override
@@ -212,7 +212,8 @@ public final class KafkaTopics extends ConnectingCommand implements OptionHints 
                     .describeTopics(TopicCollection.ofTopicIds(List.of(Uuid.fromString(id)))).allTopicIds())
                     .values();
         } catch (IllegalArgumentException e) {
-            throw new CommandException("'" + id + "' is no topic id; --describe shows the ids of topics", e);
+            throw new CommandException("'" + id + "' is not a topic id; --describe shows the ids of topics",
+                    e);
         } catch (CommandException e) {
             if (ifExists && e.getCause() instanceof UnknownTopicIdException)
                 return List.of();
@@ -225,7 +226,7 @@ public final class KafkaTopics extends ConnectingCommand implements OptionHints 
         List<String> names = names(clusterClient);
         if (names.isEmpty() && topic != null && !ifExists)
             throw new CommandException(
-                    "There is no topic '" + topic + "'; 'kafka-topics.sh --list' shows what there is");
+                    "There is no topic '" + topic + "'; 'kafka-topics.sh --list' lists them");
         return names;
     }
 

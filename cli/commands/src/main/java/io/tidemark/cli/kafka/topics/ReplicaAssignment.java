@@ -36,7 +36,7 @@ record ReplicaAssignment(List<List<Integer>> partitions) {
                     .toList();
         } catch (NumberFormatException e) {
             throw new CommandException("'" + partition
-                    + "' is no list of broker ids; --replica-assignment takes lists such as 1:2,2:3", e);
+                    + "' is not a list of broker ids; --replica-assignment takes lists such as 1:2,2:3", e);
         }
         if (new HashSet<>(brokers).size() < brokers.size())
             throw new CommandException("'" + partition

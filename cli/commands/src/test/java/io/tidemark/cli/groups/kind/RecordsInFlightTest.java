@@ -60,7 +60,7 @@ class RecordsInFlightTest {
         assertThat(RecordsInFlight.of("pack", Map.of(ONE, answer(1, partition(0, 10, 3)), TWO,
                 new NotAnswered(Reason.REFUSED, "it accepts no connections"))).problem())
                 .isEqualTo(
-                        "Broker 2 does not tell what is in flight in its partitions: it accepts no connections");
+                        "Broker 2 does not report the in-flight records of its partitions: it accepts no connections");
         assertThat(RecordsInFlight.of("pack", Map.of(ONE, answer(2, partition(0, 10, 3)))).problem())
                 .contains("too many");
     }

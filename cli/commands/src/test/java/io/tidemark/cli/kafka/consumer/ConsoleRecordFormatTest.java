@@ -59,6 +59,6 @@ class ConsoleRecordFormatTest {
                 .hasMessage("The record at offset 7 of orders-3 has a value that LongDeserializer rejects");
         for (String name : new String[] {"nonsense", "java.lang.String"})
             assertThatThrownBy(() -> format(Map.of("key.deserializer", name), FORTY_TWO))
-                    .isInstanceOf(CommandException.class).hasMessageContaining("is no deserializer");
+                    .isInstanceOf(CommandException.class).hasMessageContaining("is not a deserializer");
     }
 }

@@ -36,7 +36,7 @@ record Evidence(RunHistory history, AnomalyLog log) {
         RecordTable records = history.records();
         int sender = records.sender(record);
         long value = records.value(record);
-        return sender == RecordTable.NONE ? "a record of nobody"
+        return sender == RecordTable.NONE ? "a record of an unknown client"
                 : "record " + (value & (1L << HistoryClient.VALUE_BITS) - 1) + " of "
                         + history.operations().client(sender).name();
     }

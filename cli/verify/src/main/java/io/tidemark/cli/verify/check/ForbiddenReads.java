@@ -32,7 +32,7 @@ final class ForbiddenReads implements ReadTable.Visitor {
     private void check(int operation, boolean isReadCommitted, int record) {
         int sender = records.sender(record);
         if (sender == RecordTable.NONE || records.is(record, RecordTable.MISPLACED))
-            report(Rule.FOREIGN_RECORD, operation, record, "which nobody has sent to this partition");
+            report(Rule.FOREIGN_RECORD, operation, record, "which was never sent to this partition");
         else if (sender == operation && isReadCommitted)
             report(Rule.PRECOMMITTED_READ, operation, record,
                     "which its own transaction had not committed yet");

@@ -17,7 +17,7 @@ public enum Rule {
     /** A transaction has read a record that it had sent itself. */
     PRECOMMITTED_READ("precommitted-read", "a transaction has read its own record before it committed"),
     /** A record was read that nobody has sent, or not to this partition. */
-    FOREIGN_RECORD("foreign-record", "a record was read that nobody has sent there"),
+    FOREIGN_RECORD("foreign-record", "a record was read that was never sent there"),
     /** A reader went past a record that others have read, from one operation to the next. */
     POLL_SKIP("poll-skip", "a reader has missed a record"),
     /** A reader went back, from one operation to the next. */
@@ -34,11 +34,11 @@ public enum Rule {
     /** Another record stands between two of one transaction. */
     INTERNAL_SEND_SKIP("int-send-skip", "other records stand between those of a transaction"),
     /** Transactions have written in a circle: in one partition A before B, in another one B before A. */
-    WRITE_CYCLE("G0", "transactions have written in a circle"),
+    WRITE_CYCLE("G0", "transactions have a write cycle"),
     /** A record stands before one that was confirmed before it was sent. */
     WRITE_CYCLE_REALTIME("G0-realtime", "a record stands before one that was confirmed earlier"),
     /** Transactions have read from each other in a circle. */
-    READ_CYCLE("G1c", "transactions have read from each other in a circle"),
+    READ_CYCLE("G1c", "transactions have a read cycle"),
     /** A record was read that depends on one that was sent only later. */
     READ_CYCLE_REALTIME("G1c-realtime", "a read depends on a record that was sent only later"),
     /** Committed transactions of one group have read a record more than once. */

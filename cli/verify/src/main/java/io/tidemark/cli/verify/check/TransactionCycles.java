@@ -167,7 +167,7 @@ final class TransactionCycles {
     private void report(Rule rule, boolean isFault, int[] cycle) {
         List<Integer> operations = Arrays.stream(cycle).limit(MAX_PROOF).mapToObj(transactions::get).toList();
         evidence.log().add(rule, isFault, () -> "several partitions", () -> cycle.length
-                + " transactions depend on each other in a circle: "
+                + " transactions depend on each other in a cycle: "
                 + operations.stream().map(evidence::client).distinct().collect(Collectors.joining(", "))
                 + ".",
                 () -> operations.stream().map(history.operations()::id).toList());

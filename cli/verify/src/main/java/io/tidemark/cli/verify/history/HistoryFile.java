@@ -130,7 +130,7 @@ final class HistoryFile implements AutoCloseable {
         if (client == null)
             throw damaged("client " + line.clientNumber + " is not described", null);
         if (line.begin < 0 || line.begin >>> OperationId.NUMBER_BITS != 0)
-            throw damaged(line.begin + " is no number of an operation", null);
+            throw damaged(line.begin + " is not a number of an operation", null);
         if (running.size() == MAX_RUNNING)
             throw damaged("more than " + MAX_RUNNING + " operations run at the same time", null);
         next = new Operation(new OperationId(name, line.begin), client, named(OperationKind.class, line.kind),

@@ -46,7 +46,7 @@ public final class HistoryReader {
                 reader.close();
             }
         } catch (IOException e) {
-            throw new CommandException("The history in " + directory + " cannot be read: " + e, e);
+            throw new CommandException("Failed to read the history in " + directory + ": " + e, e);
         }
     }
 

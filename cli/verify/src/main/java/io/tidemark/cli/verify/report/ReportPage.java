@@ -62,9 +62,9 @@ public final class ReportPage {
 
     private static String verdict(long faults) {
         return switch ((int) Math.min(2, faults)) {
-            case 0 -> "No promise was broken.";
-            case 1 -> "One promise was broken.";
-            default -> String.format(Locale.ROOT, "Promises were broken %,d times.", faults);
+            case 0 -> "No guarantee was violated.";
+            case 1 -> "One guarantee was violated.";
+            default -> String.format(Locale.ROOT, "Guarantees were violated %,d times.", faults);
         };
     }
 

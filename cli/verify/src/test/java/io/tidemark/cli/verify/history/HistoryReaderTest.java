@@ -104,7 +104,7 @@ class HistoryReaderTest {
         assertRefused(good + end(2, 20), "line 3 (operation 2 ends without a beginning).");
         assertRefused(good + begin(1, 1, 20), "line 3 (operation 1 begins again).");
         assertRefused(good + begin(2, 5, 20), "line 3 (client 5 is not described).");
-        assertRefused(good + begin(-2, 1, 20), "line 3 (-2 is no number of an operation).");
+        assertRefused(good + begin(-2, 1, 20), "line 3 (-2 is not a number of an operation).");
         assertRefused(good + "{}\n", "line 3 (neither a client nor an operation).");
         assertRefused(good + "{\"end\":1,\"steps\":[{\"send\":\"orders\"}]}\n",
                 "line 3 (a step without a partition).");
@@ -128,7 +128,7 @@ class HistoryReaderTest {
         assertThatThrownBy(this::read).isInstanceOf(CommandException.class)
                 .hasMessageContaining("There is no history");
         assertThatThrownBy(() -> HistoryReader.read(directory.resolve("none"), _ -> {}))
-                .isInstanceOf(CommandException.class).hasMessageContaining("cannot be read");
+                .isInstanceOf(CommandException.class).hasMessageContaining("Failed to read the history");
     }
 
     private void assertRefused(String text, String sentence) throws IOException {

@@ -78,7 +78,7 @@ class ReportPageTest {
 
         assertThat(page).doesNotContain("<script", "<img", "<s>", "<i>", "<u>", "\u202e").contains(
                 "&lt;b&gt;&amp;&lt;/b&gt;",
-                "Promises were broken 2 times.");
+                "Guarantees were violated 2 times.");
     }
 
     @Test

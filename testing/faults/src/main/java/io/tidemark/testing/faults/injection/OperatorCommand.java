@@ -13,7 +13,7 @@ final class OperatorCommand {
     private static final int PAUSE_MS = 1_000;
 
     /** What a command says if an earlier attempt, of which only the response was lost, has done it. */
-    private static final Pattern IS_DONE = Pattern.compile("has no vote|is a voter already");
+    private static final Pattern IS_DONE = Pattern.compile("is not a voter|is already a voter");
 
     private OperatorCommand() {}
 

@@ -71,7 +71,7 @@ class VerifyIT {
         Command.Ended verified = tidemark("verify", "--duration", "4s", "--history", "run").run(PATIENCE);
         assertThat(verified.exitCode()).as(verified.out() + verified.err()).isZero();
         assertThat(verified.out()).containsPattern("[1-9][0-9]* transactions committed")
-                .contains("The cluster has kept its promises");
+                .contains("No anomalies");
         try (Admin admin = admin()) {
             assertThat(admin.listTopics().names().get()).as(verified.err())
                     .noneMatch(each -> each.startsWith("tidemark-verify"));
@@ -88,7 +88,7 @@ class VerifyIT {
         assertThat(checked.exitCode()).isEqualTo(1);
         assertThat(checked.out()).contains("lost-write, 1 time", "record 0 of writer at offset 0",
                 "a.jsonl operation 1: writer send, 0.000 s to 0.000 s: ok; sent 1099511627776 to t-0 at offset 0",
-                "The cluster has broken its promises 1 time.");
+                "The cluster violated its guarantees 1 time.");
     }
 
     @Test
@@ -106,7 +106,7 @@ class VerifyIT {
         assertThat(exitCode(orderly)).isZero();
         assertThat(exitCode(start("final-read", "30000"))).isZero();
         assertThat(tidemark("verify", "check", "load").output())
-                .contains("The cluster has kept its promises");
+                .contains("No anomalies");
     }
 
     /** Starts a process with a pipe as its input. */

@@ -47,7 +47,7 @@ class ClusterHealthIT {
             assertThat(created.exitCode()).as(created.err()).isZero();
             Result well = await(cluster, result -> result.exitCode() == 0, "cluster", "status");
             assertThat(well.out()).contains("3 of 3 are in contact, 1 may fail", "2, all in sync",
-                    "The cluster is well.");
+                    "The cluster is healthy.");
 
             createGroupWithAPartitionOnNode3(cluster);
             createShareGroupWithItsStateOnNode3(cluster);

@@ -63,11 +63,11 @@ class CommandsIT {
                 .containsPattern("(?m)^ +retention.ms +5000 +this topic$");
         Result unsure = run("", "topics", "delete", "made");
         assertThat(unsure.exitCode()).isEqualTo(1);
-        assertThat(unsure.err()).hasLineCount(1).contains("Nothing is deleted yet: 'made'", "0 records",
+        assertThat(unsure.err()).hasLineCount(1).contains("Nothing was deleted: 'made'", "0 records",
                 "--yes");
         assertThat(runOk("", "topics", "delete", "made", "--yes")).isEqualTo("Deleted 'made'\n");
         assertThat(run("", "topics", "describe", "made").err())
-                .contains("There is no topic 'made'; 'tidemark topics create made' makes it");
+                .contains("There is no topic 'made'; 'tidemark topics create made' creates it");
     }
 
     @Test
@@ -109,7 +109,7 @@ class CommandsIT {
                 .contains("1 record acknowledged");
         Result missing = run("x\n", "produce", "no-such-topic");
         assertThat(missing).isEqualTo(new Result(1, "",
-                "tidemark produce: There is no topic 'no-such-topic'; 'tidemark topics create no-such-topic' makes it.\n"));
+                "tidemark produce: There is no topic 'no-such-topic'; 'tidemark topics create no-such-topic' creates it.\n"));
     }
 
     @Test
@@ -117,7 +117,7 @@ class CommandsIT {
         Result result = run("", "topics", "list", "-b", "127.0.0.1:1");
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.out()).isEmpty();
-        assertThat(result.err()).hasLineCount(1).contains("Nobody answers at 127.0.0.1:1 ",
+        assertThat(result.err()).hasLineCount(1).contains("No broker is reachable at 127.0.0.1:1 ",
                 "--bootstrap-server");
     }
 
@@ -260,7 +260,7 @@ class CommandsIT {
             awaitText(member, out, "3\n");
             assertThat(runOk("", "groups", "describe", "watchers")).startsWith("watchers: Stable, 1 member");
             assertThat(run("", "groups", "reset", "watchers", "--topic", "watched", "--to", "earliest").err())
-                    .contains("The group has members; stop them first");
+                    .contains("The group has active members; stop them first");
             member.destroy();
             assertThat(member.waitFor(PATIENCE_S, TimeUnit.SECONDS)).isTrue();
         } finally {
@@ -342,9 +342,10 @@ class CommandsIT {
 
     @Test
     void aHealthyClusterNeedsNoElectionAndNoUpgrade() throws Exception {
-        assertThat(runOk("", "elect", "preferred")).isEqualTo("The preferred replicas lead already\n");
+        assertThat(runOk("", "elect", "preferred"))
+                .isEqualTo("All partitions already have their preferred leader\n");
         assertThat(runOk("", "features", "upgrade"))
-                .isEqualTo("All features have their highest level already\n");
+                .isEqualTo("All features are already at their highest level\n");
     }
 
     private static String numbers(int last) {

@@ -102,7 +102,7 @@ class LogCommandsIT {
             assertThat(result.out()).isEmpty();
         }
         assertThat(run("no json\n", "append", logs, "things-0", "--key-field", "id").err())
-                .contains("tidemark log append: Line 1 is no JSON");
+                .contains("tidemark log append: Line 1 is not valid JSON");
     }
 
     @Test

@@ -47,7 +47,8 @@ class ReassignCommandsIT {
 
     /** Broker 3 is empty now, as a new one is. */
     private void balance() throws Exception {
-        assertThat(run(1, "balance")).contains("broker 3 has 100 % fewer than the mean", "--yes does it");
+        assertThat(run(1, "balance")).contains("broker 3 has 100 % fewer than the mean",
+                "add --yes to confirm");
         assertThat(run(0, "balance", "--yes")).contains("Done: all partitions have their new replicas");
         assertThat(run(0, "brokers", "list", "--json")).contains("\"replicas\":4").doesNotContain(
                 "\"replicas\":0");

@@ -79,7 +79,7 @@ class ExplainedGroupsIT {
         run("topics", "create", "events", "--partitions", "1");
         run("produce", "events");
         run("consume", "events", "--group", "readers", "--max", "1");
-        awaitExplanation("readers", "Group readers has no members, so nobody reads for it. 1 record waits.");
+        awaitExplanation("readers", "Group readers has no active members. 1 record waits.");
         awaitExplanation("nobody", "There is no group 'nobody'");
     }
 
@@ -100,7 +100,7 @@ class ExplainedGroupsIT {
             awaitExplanation("billing", "A member has had records of orders-0 for ");
             awaitExplanation("billing", "Its dead-letter topic dlq.billing does not exist.");
         }
-        awaitExplanation("billing", "Group billing has no members, so nobody reads for it.");
+        awaitExplanation("billing", "Group billing has no active members.");
     }
 
     @Test
@@ -122,7 +122,7 @@ class ExplainedGroupsIT {
         run("topics", "create", "lines", "--partitions", "2");
         try (KafkaStreams application = new KafkaStreams(builder.build(), settings)) {
             application.start();
-            awaitExplanation("words", "Group words is well: it is Stable with 1 member");
+            awaitExplanation("words", "Group words is healthy: it is Stable with 1 member");
         }
     }
 }

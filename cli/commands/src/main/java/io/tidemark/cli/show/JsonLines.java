@@ -10,7 +10,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import java.lang.reflect.Method;
+import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -56,35 +56,40 @@ public final class JsonLines {
         String value();
     }
 
-    private record Field(String key, Method accessor, boolean omitsNull, boolean isInline) {
-        static Field of(RecordComponent component) {
+    /** Reads the field and not its accessor: the launcher makes reflective calls of methods start fast and run slowly. */
+    private record Component(String key, Field field, boolean omitsNull, boolean isInline) {
+        static Component of(RecordComponent component) {
             Key key = component.getAnnotation(Key.class);
-            Method accessor = component.getAccessor();
-            accessor.setAccessible(true);
-            return new Field(key == null ? component.getName() : key.value(), accessor,
-                    component.isAnnotationPresent(OmitNull.class),
-                    component.isAnnotationPresent(Inline.class));
+            try {
+                Field field = component.getDeclaringRecord().getDeclaredField(component.getName());
+                field.setAccessible(true);
+                return new Component(key == null ? component.getName() : key.value(), field,
+                        component.isAnnotationPresent(OmitNull.class),
+                        component.isAnnotationPresent(Inline.class));
+            } catch (NoSuchFieldException e) {
+                throw new IllegalStateException("Failed to find the field of " + component, e);
+            }
         }
 
         @Nullable
         Object read(Object record) {
             try {
-                Object value = accessor.invoke(record);
+                Object value = field.get(record);
                 if (value instanceof OptionalLong number)
                     return number.isPresent() ? (Long) number.getAsLong() : null;
                 return value instanceof Optional<?> optional ? optional.orElse(null) : value;
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("Failed to read " + accessor, e);
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException("Failed to read " + field, e);
             }
         }
     }
 
     private static final JsonFactory FACTORY = new JsonFactoryBuilder()
             .characterEscapes(new UnsafeCharacterEscapes()).build();
-    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
+    private static final ClassValue<List<Component>> COMPONENTS = new ClassValue<>() {
         @Override
-        protected List<Field> computeValue(Class<?> type) {
-            return Arrays.stream(type.getRecordComponents()).map(Field::of).toList();
+        protected List<Component> computeValue(Class<?> type) {
+            return Arrays.stream(type.getRecordComponents()).map(Component::of).toList();
         }
     };
 
@@ -160,12 +165,12 @@ public final class JsonLines {
         }
         if (!(object instanceof Record))
             throw new IllegalArgumentException("Cannot write " + object.getClass().getName() + " as JSON");
-        for (Field field : FIELDS.get(object.getClass())) {
-            Object value = field.read(object);
-            if (field.isInline && value != null)
+        for (Component each : COMPONENTS.get(object.getClass())) {
+            Object value = each.read(object);
+            if (each.isInline && value != null)
                 writeFields(value);
-            else if (value != null || !(field.isInline || field.omitsNull))
-                writeField(field.key, value);
+            else if (value != null || !(each.isInline || each.omitsNull))
+                writeField(each.key, value);
         }
     }
 

@@ -128,7 +128,7 @@ final class BalanceDraft {
     int receiver(int partition, int from, Shares shares, IntPredicate isAllowed) {
         int found = NONE;
         for (int to = 0; to < brokers.size(); to++) {
-            if (!hasRoom(partition, to) || !isAllowed.test(to))
+            if (!isAllowed.test(to) || !hasRoom(partition, to))
                 continue;
             int order = found == NONE ? -1
                     : neighbours(partition, from, to) - neighbours(partition, from, found);

@@ -154,7 +154,7 @@ final class RecordScanner {
     private void skipHeaders(int index, long end) throws IOException {
         long count = varint();
         if (count < 0)
-            throw new IOException("record " + index + " declares a length of " + count + " headers");
+            throw new IOException("record " + index + " declares " + count + " headers");
         for (long i = 0; i < count; i++) {
             skipField(index, end, false);
             skipField(index, end, true);

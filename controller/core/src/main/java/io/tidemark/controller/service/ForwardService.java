@@ -46,7 +46,7 @@ public final class ForwardService {
             Consumer<ForwardResponse> reply) {
         if (!ForwardedRequest.isKnown(request)) {
             reply.accept(unreadable("Unsupported version " + request.getApiVersion() + " of API key "
-                    + request.getApiKey() + " here."));
+                    + request.getApiKey() + "."));
             return;
         }
         ForwardedRequest forwarded = ForwardedRequest.of(request);

@@ -80,7 +80,7 @@ public final class DescribeConfigsApi
                     ConfigSource.CLIENT_METRICS_CONFIG, ConfigResourceType.CLIENT_METRICS, image);
             case BROKER_LOGGER -> logger(result, resource);
             case UNKNOWN -> refused(result, Errors.INVALID_REQUEST,
-                    "Unsupported config resource type " + resource.resourceType() + " here.");
+                    "Unsupported config resource type " + resource.resourceType() + ".");
         };
     }
 

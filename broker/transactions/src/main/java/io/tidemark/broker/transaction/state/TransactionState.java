@@ -43,7 +43,7 @@ public enum TransactionState {
         for (TransactionState each : values())
             if (each.number == number)
             return each;
-        throw new IllegalArgumentException("Unknown state " + number + " of a transaction.");
+        throw new IllegalArgumentException("Unknown transaction state " + number + ".");
     }
 
     /** The state with the name that Kafka's tools show; null if there is none. */

@@ -22,7 +22,7 @@ public final class SecurityKeys {
             .matching(STANDARD_AUTHORIZER + " or empty: other authorizers cannot be loaded",
                     each -> each.isEmpty() || each.equals(STANDARD_AUTHORIZER))
             .served().doc("With `" + STANDARD_AUTHORIZER + "`, ACLs decide what a principal may do; "
-                    + "empty means that everybody may do everything.");
+                    + "empty means that all operations are allowed.");
     public static final ConfigKey<String> SUPER_USERS = TABLE.text("super.users", "").own()
             .matching("a list of principals such as User:ann, with semicolons between",
                     SecurityKeys::arePrincipals)
@@ -32,7 +32,7 @@ public final class SecurityKeys {
     public static final ConfigKey<Boolean> ALLOW_EVERYONE_IF_NO_ACL_FOUND = TABLE
             .flag("allow.everyone.if.no.acl.found", false)
             .own().served()
-            .doc("Whether everybody may do everything with a resource that no ACL is for. In Kafka a key of "
+            .doc("Whether all principals may access a resource that has no ACL. In Kafka a key of "
                     + "its authorizer.");
     public static final ConfigKey<Optional<Secret>> INITIAL_SCRAM_CREDENTIALS = TABLE
             .optional("initial.scram.credentials", ValueType.SECRET).own().served()

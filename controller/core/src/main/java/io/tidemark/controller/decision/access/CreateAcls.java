@@ -96,7 +96,7 @@ public final class CreateAcls implements Decision<CreateAclsRequestData, CreateA
             return refused("The resource name of an ACL must not be empty.");
         if (type == ResourceType.CLUSTER && !creation.resourceName().equals(Resource.CLUSTER_NAME))
             return refused(
-                    "The name of the cluster resource must be " + Resource.CLUSTER_NAME + " in rules.");
+                    "The name of the cluster resource must be " + Resource.CLUSTER_NAME + ".");
         if (creation.principal().indexOf(':') < 1 || creation.host().isEmpty())
             return refused("An ACL needs a principal, such as User:alice, and a host, or * for all hosts.");
         return AclValidation.refusal(StandardAcl.of(creation)).flatMap(CreateAcls::refused);

@@ -137,7 +137,7 @@ final class TopicCreation {
                             + " remote.storage.enable; 'tidemark tier restore' sets it.");
         return ids.isFree(restored.get().topicId()) ? Optional.empty()
                 : refused(Errors.INVALID_CONFIG,
-                        "A topic already has the id " + restored.get().topicId() + " already.");
+                        "A topic already has the id " + restored.get().topicId() + ".");
     }
 
     private static MetadataRecord configChanged(String topic, Map<String, String> own) {

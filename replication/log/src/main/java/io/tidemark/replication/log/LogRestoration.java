@@ -9,6 +9,7 @@ import io.tidemark.replication.record.BatchScanner.Found;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.DamagedLogException;
 import io.tidemark.replication.record.RecordBatch;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,7 @@ public final class LogRestoration {
                 return "its leader epoch is " + batch.leaderEpoch() + " instead of " + epoch;
             long needed = firstNeeded(next);
             return isGapless && base > needed
-                    ? "failed to read the records from offset " + needed + " to it are missing"
+                    ? "the records from offset " + needed + " to it are missing"
                     : null;
         }
     }
@@ -81,6 +82,51 @@ public final class LogRestoration {
         Segment first = state.segments.first();
         return state.hasLostStart()
                 ? new Damage(first.path(), 0, first.baseOffset(), "its records are missing") : null;
+    }
+
+    /** Returns the damage if records are missing between the segment with an offset and the next one, or null. */
+    public @Nullable Damage missingAfter(long offset) {
+        return state.onDisk(() -> missingAfterSegment(state.segments.floor(offset)));
+    }
+
+    /**
+     * Returns the damage if a segment with abort markers is missing after an offset, or null. Until it is repaired, the
+     * aborted records before it would count as committed. May block.
+     */
+    public @Nullable Damage missingAbortMarkers(long offset) {
+        if (state.hasAllAbortMarkers || state.held || !state.isGapless()
+                || offset >= state.segments.active().baseOffset())
+            return null;
+        return state.onDisk(() -> findMissingAbortMarkers(offset));
+    }
+
+    private @Nullable Damage findMissingAbortMarkers(long offset) throws IOException {
+        long missing = state.abortedCounts().firstMatching(state::mayBeMissing);
+        int from = missing < 0 ? state.segments.count() : state.segments.floor(missing);
+        boolean isComplete = true;
+        for (int i = from; i < state.segments.count(); i++) {
+            Damage damage = missingAfterSegment(i);
+            if (damage != null && damage.offset() > offset)
+                return damage;
+            isComplete &= damage == null;
+        }
+        state.hasAllAbortMarkers = isComplete;
+        return null;
+    }
+
+    private @Nullable Damage missingAfterSegment(int index) throws IOException {
+        if (!state.isGapless() || index < 0 || index >= state.segments.count() - 1)
+            return null;
+        Segment segment = state.segments.get(index);
+        long next = state.segments.get(index + 1).baseOffset();
+        try {
+            long end = segment.endOffsetBefore(segment.writtenSize());
+            return Math.max(end, state.logStartOffset) >= next ? null
+                    : new Damage(segment.path(), segment.writtenSize(), end,
+                            "the records from here to offset " + next + " are missing");
+        } catch (DamagedLogException e) {
+            return e.damage();
+        }
     }
 
     // ---- segments

@@ -119,6 +119,9 @@ public final class LogState {
     /** When the oldest unflushed record was written, by the monotonic clock. */
     long unflushedSinceNanos;
 
+    /** Whether a check has shown that no segment with abort markers is missing. */
+    boolean hasAllAbortMarkers;
+
     private @Nullable TransactionIndexCounts abortedCounts;
     private @Nullable IOException failure;
     private boolean retired;
@@ -170,7 +173,14 @@ public final class LogState {
     /** Returns the next content of the file of the {@link #abortedCounts}; null if it is up to date. */
     @Nullable
     String unwrittenAbortedCounts() {
-        return abortedCounts == null ? null : abortedCounts.encodeIfChanged(segments::hasBaseOffset);
+        return abortedCounts == null ? null
+                : abortedCounts.encodeIfChanged(base -> segments.hasBaseOffset(base) || mayBeMissing(base));
+    }
+
+    /** Whether a segment that began at an offset is gone although neither retention nor compaction has removed it. */
+    boolean mayBeMissing(long baseOffset) {
+        return !hasAllAbortMarkers && isGapless() && baseOffset > segments.first().baseOffset()
+                && baseOffset < segments.active().baseOffset() && !segments.hasBaseOffset(baseOffset);
     }
 
     void abortedCountsWritten(@Nullable String content) {

@@ -65,14 +65,19 @@ public final class TransactionIndexCounts {
             counts.put(baseOffset, count);
     }
 
+    /** Returns the lowest base offset with a count that matches a predicate, or -1. */
+    public long firstMatching(LongPredicate predicate) {
+        return counts.keySet().stream().filter(predicate::test).findFirst().orElse(-1L);
+    }
+
     /** Removes the counts of the segments from an offset on. */
     public void removeFrom(long baseOffset) {
         counts.tailMap(baseOffset).clear();
     }
 
-    /** Removes the counts of segments that are gone; returns the file's next content, or null if it is up to date. */
-    public @Nullable String encodeIfChanged(LongPredicate isSegmentBaseOffset) {
-        counts.keySet().removeIf(base -> !isSegmentBaseOffset.test(base));
+    /** Removes the counts that are not needed; returns the file's next content, or null if it is up to date. */
+    public @Nullable String encodeIfChanged(LongPredicate isNeeded) {
+        counts.keySet().removeIf(base -> !isNeeded.test(base));
         StringBuilder text = new StringBuilder();
         counts.forEach((base, count) -> text.append(base).append(' ').append(count).append('\n'));
         return onDisk.contentEquals(text) ? null : text.toString();

@@ -1,6 +1,7 @@
 package io.tidemark.replication.partition;
 
 import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.log.LogRestoration;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.Damage;
@@ -66,6 +67,10 @@ final class PartitionReads {
 
     private static FetchedPartition readRecords(LocalReplica local, PartitionFetch fetch, long end,
             boolean atLeastOneBatch) {
+        Damage missing = isReadCommitted(fetch) && fetch.fetchOffset() >= local.log.logStartOffset()
+                ? new LogRestoration(local.log).missingAbortMarkers(fetch.fetchOffset()) : null;
+        if (missing != null)
+            return damaged(local, fetch, missing);
         return answer(local, fetch, end,
                 local.log.readRecords(fetch.fetchOffset(), end, fetch.maxBytes(), atLeastOneBatch));
     }
@@ -126,8 +131,10 @@ final class PartitionReads {
 
     private static List<AbortedTransaction> aborted(PartitionLog log, PartitionFetch fetch,
             LogRegion region) {
-        boolean isReadCommitted = fetch.reader() instanceof FetchReader.Consumer consumer
-                && consumer.readCommitted();
-        return isReadCommitted ? log.abortedTransactions(fetch.fetchOffset(), region) : List.of();
+        return isReadCommitted(fetch) ? log.abortedTransactions(fetch.fetchOffset(), region) : List.of();
+    }
+
+    private static boolean isReadCommitted(PartitionFetch fetch) {
+        return fetch.reader() instanceof FetchReader.Consumer consumer && consumer.readCommitted();
     }
 }

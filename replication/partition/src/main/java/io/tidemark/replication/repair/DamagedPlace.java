@@ -26,6 +26,10 @@ final class DamagedPlace {
     @Nullable
     DamagedRange range;
 
+    /** What is still missing after a repair, which restores at most one segment. */
+    @Nullable
+    Damage rest;
+
     /** The outcome of the last attempt. */
     @Nullable
     RepairOutcome outcome;

@@ -253,6 +253,9 @@ final class RepairAttempt {
             LOG.info("Repaired {} with the copy of broker {}, from offset {} in {}",
                     replica.partition(),
                     brokerId, range.firstOffset(), segment.file());
+        Damage rest = restoration.missingAfter(range.firstOffset());
+        if (rest != null && rest.offset() > range.firstOffset())
+            place.rest = rest;
         end(RepairOutcome.HEALED);
     }
 

@@ -198,6 +198,8 @@ public final class ReplicaRepair {
             places.remove(place);
         if (outcome == RepairOutcome.INTACT)
             vanished = place;
+        if (place.rest != null)
+            findOrAdd(place.rest);
         report(replica);
         replica.repaired();
         step();

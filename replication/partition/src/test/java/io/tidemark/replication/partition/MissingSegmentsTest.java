@@ -11,6 +11,9 @@ import io.tidemark.replication.log.LogConfig.Tiering;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.repair.RepairSource;
+import io.tidemark.replication.request.FetchReader;
+import io.tidemark.replication.request.FetchedPartition;
+import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.shard.ShardPartitions;
 import io.tidemark.sim.SeededRandomness;
@@ -68,6 +71,17 @@ class MissingSegmentsTest {
         replica.it.passMs(1_000);
 
         assertThat(replica.files()).isEqualTo(before);
+    }
+
+    @Test
+    void theRepairOfSeveralSegmentsGoesOnWithoutAReader() {
+        List<ByteBuffer> batches = replica.with(80).readAll();
+        restartWithout(replica.segments().subList(0, 4));
+
+        replica.it.passMs(1_000);
+
+        replica.isReachable = false;
+        assertThat(replica.readAll()).isEqualTo(batches);
     }
 
     @Test
@@ -233,10 +247,7 @@ class MissingSegmentsTest {
     void aRestoredSegmentHasItsAbortedTransactions(int index) {
         while (replica.segments().size() <= index) replica.with(1);
         replica.it.produce(1, Batches.transactional(PRODUCER, (short) 0, 0, 1, new byte[10]));
-        ByteBuffer abort = Batches.marker(PRODUCER, (short) 0, 1, false);
-        replica.it.run(() -> replica.it.partition.append(
-                new ProduceRequest(abort, AppendOrigin.COORDINATOR, 1, 1000, 1,
-                        new OneReplica.ProduceResults())));
+        abort();
         replica.with(40);
         List<AbortedTransaction> before = aborted();
         assertThat(before).hasSize(1);
@@ -245,6 +256,36 @@ class MissingSegmentsTest {
         assertThat(aborted()).isEqualTo(before);
         replica.it.restart();
         assertThat(aborted()).isEqualTo(before);
+    }
+
+    @Test
+    void aReaderOfCommittedRecordsWaitsForAMissingAbortMarker() {
+        replica.it.produce(1, Batches.transactional(PRODUCER, (short) 0, 0, 1, new byte[10]));
+        while (replica.segments().size() < 3) replica.with(1);
+        abort();
+        replica.with(40).isReachable = false;
+        restartWithout(replica.segments().subList(1, 3));
+
+        assertThat(fetchCommitted().records()).isNull();
+        restartWithout(List.of());
+        assertThat(fetchCommitted().records()).as("after a restart").isNull();
+
+        replica.isReachable = true;
+        replica.it.passMs(1_000);
+        assertThat(fetchCommitted().aborted()).hasSize(1);
+    }
+
+    private FetchedPartition fetchCommitted() {
+        PartitionFetch fetch = new PartitionFetch(new FetchReader.Consumer(true, false), 0,
+                PartitionFetch.NO_EPOCH, PartitionFetch.NO_EPOCH, 1 << 20);
+        return replica.it.call(() -> replica.it.partition.fetch(fetch, true));
+    }
+
+    private void abort() {
+        ByteBuffer abort = Batches.marker(PRODUCER, (short) 0, 1, false);
+        replica.it.run(() -> replica.it.partition.append(
+                new ProduceRequest(abort, AppendOrigin.COORDINATOR, 1, 1000, 1,
+                        new OneReplica.ProduceResults())));
     }
 
     private List<AbortedTransaction> aborted() {

@@ -1,6 +1,7 @@
 package io.tidemark.replication.tier;
 
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.log.LogRestoration;
 import io.tidemark.replication.log.LogRestoration.Expected;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.producer.AbortedTransaction;
@@ -29,6 +30,9 @@ record LocalSegment(long baseOffset, Expected segment, LogRegion region, List<Ab
     /** Opens a segment from an offset on; on the shard. Returns null if the log has no batch from there on. */
     static @Nullable LocalSegment open(PartitionLog log, Expected segment, long offset)
             throws DamagedLogException {
+        Damage missing = new LogRestoration(log).missingAbortMarkers(offset);
+        if (missing != null)
+            throw new DamagedLogException(missing);
         List<AbortedTransaction> aborted = log.abortedTransactions(offset, segment.segment().endOffset());
         return switch (log.locate(offset, Integer.MAX_VALUE)) {
             case LogRead.Records(LogRegion region) -> new LocalSegment(offset, segment, region, aborted);

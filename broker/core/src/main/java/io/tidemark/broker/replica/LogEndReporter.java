@@ -18,8 +18,8 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the active controller where this broker's logs end, for the partitions that have neither an ISR nor eligible
- * leader replicas, so that it can elect the longest one. Owned by the shard that applies the metadata.
+ * Tells the active controller where this broker's logs end, for the partitions without an ISR of which it is no eligible
+ * leader replica, so that it can elect the longest one. Owned by the shard that applies the metadata.
  */
 public final class LogEndReporter {
     /** The maximal number of partitions in a heartbeat; the next one continues with the others. */
@@ -53,7 +53,7 @@ public final class LogEndReporter {
 
     private void onPartition(TopicDelta topic, int number) {
         PartitionImage now = topic.after(number);
-        if (now != null && now.isr().isEmpty() && now.eligibleLeaderReplicas().isEmpty()
+        if (now != null && now.isr().isEmpty() && !now.eligibleLeaderReplicas().contains(brokerId)
                 && now.replicas().contains(brokerId)) {
             TopicIdPartition partition = new TopicIdPartition(topic.id(), number, topic.name());
             wanted.put(partition, new Wanted(now.leaderEpoch(), null));

@@ -42,6 +42,12 @@ record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, Re
         return mayImprove && mayWait && reports.await(election) ? NO_LEADER : longest;
     }
 
+    /** Returns the candidate of an unclean election, or a replica that has reported all its records and more. */
+    int candidateOrLonger(PartitionImage was, BrokerIds replicas, int candidate) {
+        LogEnd own = endOf(candidate);
+        return own == null ? candidate : longest(was, replicas, candidate, own);
+    }
+
     /** Returns the replica with the longest log among those that may lead now. */
     private int longest(PartitionImage was, BrokerIds replicas, int last, LogEnd own) {
         int found = last;

@@ -103,7 +103,7 @@ record PartitionRules(ReplicaEligibility eligibility, TopicReplicationConfig con
                 || was.fitness(id).compareTo(was.fitness(firstThatMayLead(was, isr))) <= 0);
     }
 
-    /** Returns the first replica that may lead; one that lost its log only where there is no other. */
+    /** Returns the first replica that may lead, or a longer one; one that lost its log only if there is no other. */
     private int leaderAtAnyPrice(PartitionImage was, RequestedChange requested, BrokerIds replicas) {
         BrokerIds left = requested.lostLog() ? replicas.minus(requested.uncleanReplica()) : replicas;
         for (int i = 0; i < replicas.size(); i++) {
@@ -111,7 +111,8 @@ record PartitionRules(ReplicaEligibility eligibility, TopicReplicationConfig con
                 left = left.minus(replicas.get(i));
         }
         int leader = firstThatMayLead(was, left);
-        return leader == NO_LEADER ? firstThatMayLead(was, replicas) : leader;
+        return leader == NO_LEADER ? firstThatMayLead(was, replicas)
+                : longestLog.candidateOrLonger(was, left, leader);
     }
 
     /** Returns the first of the fittest replicas that may lead. */

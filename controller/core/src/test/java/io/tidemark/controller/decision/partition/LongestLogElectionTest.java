@@ -145,6 +145,19 @@ class LongestLogElectionTest {
         assertThat(leader()).isEqualTo(2);
     }
 
+    @Test
+    void anUncleanElectionWithoutTheEligibleReplicaTakesTheLongestOtherLog() {
+        cluster.fence(3);
+        cluster.partition("t", "1 2 3 / elr 3 / last 3");
+        report(1, log(0, 10).setPartition(1));
+        report(2, log(0, 20).setPartition(1));
+
+        cluster.config("t", "unclean.leader.election.enable", "true");
+        shard.run(this::elect);
+
+        assertThat(cluster.describe("t", 1)).isEqualTo("1 2 3 / isr 2 / leader 2");
+    }
+
     private void elect() {
         Sweep sweep = UncleanElectionSweep.ofAllTopics();
         while (!sweep.isDone())
@@ -154,7 +167,7 @@ class LongestLogElectionTest {
     private void report(int broker, LogEnd.Builder end) {
         end.setTopicIdHigh(TestCluster.id("t").getMostSignificantBits())
                 .setTopicIdLow(TestCluster.id("t").getLeastSignificantBits())
-                .setLeaderEpoch(cluster.get("t", 0).leaderEpoch());
+                .setLeaderEpoch(cluster.get("t", end.getPartition()).leaderEpoch());
         shard.run(() -> reports.onHeartbeat(cluster.broker(broker),
                 LogEndReport.newBuilder().addEnds(end).build()));
     }

@@ -65,7 +65,7 @@ class ElectLeadersTest {
         cluster.partition("t", 1, 2, 3);
         assertThat(error(ElectionType.PREFERRED, 1)).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         ElectLeadersResponseData response = decide(named(ElectionType.PREFERRED, "other", 0));
-        assertThat(only(response).errorMessage()).isEqualTo("There is no topic other.");
+        assertThat(only(response).errorMessage()).isEqualTo("Unknown topic other.");
         assertThat(decide(new ElectLeadersRequestData().setElectionType((byte) 7)).errorCode())
                 .isEqualTo(Errors.INVALID_REQUEST.code());
     }

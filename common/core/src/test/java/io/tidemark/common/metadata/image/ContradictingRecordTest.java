@@ -72,7 +72,7 @@ class ContradictingRecordTest {
     @Test
     void aPartitionThatIsNotPossibleIsRefused() {
         refused(partition().clearReplicas(), "it has no replicas");
-        refused(partition().addReplicas(1), "broker 1 is twice");
+        refused(partition().addReplicas(1), "broker 1 appears twice");
         refused(partition().addIsr(9), "ISR is not within its replicas");
         refused(partition().clearIsr(), "leader is not in its ISR");
         refused(partition().addEligibleLeaderReplicas(2), "in the ISR too");

@@ -93,7 +93,7 @@ class PersistentCollectionsTest {
         assertThat(BrokerIds.of(1).minus(1)).isEqualTo(BrokerIds.NONE);
         assertThat(ids.containsAll(BrokerIds.of(2, 3))).isTrue();
         assertThat(ids.containsAny(BrokerIds.of(7, 8))).isFalse();
-        assertThatThrownBy(() -> BrokerIds.of(1, 1)).hasMessage("broker 1 is twice in [1, 1]");
+        assertThatThrownBy(() -> BrokerIds.of(1, 1)).hasMessage("broker 1 appears twice in [1, 1]");
         assertThatThrownBy(() -> BrokerIds.of(-1)).hasMessage("broker id -1 is negative");
     }
 

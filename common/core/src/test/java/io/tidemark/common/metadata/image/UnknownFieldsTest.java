@@ -114,7 +114,7 @@ class UnknownFieldsTest {
         for (long i = 0; i < fit; i++)
             replay.replay(unknown);
         assertThatThrownBy(() -> replay.replay(unknown)).isInstanceOf(ContradictingRecord.class)
-                .hasMessageContaining("does not know");
+                .hasMessageContaining("does not support");
     }
 
     private static List<MetadataRecord> snapshot(ClusterImage image) throws MalformedSnapshot {

@@ -3,13 +3,13 @@ package io.tidemark.broker.access;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.text.Printable;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.slf4j.Logger;
@@ -30,9 +30,6 @@ final class AuditLog {
 
     /** The longest line about a refusal, which any client can cause. A line about a change is never cut. */
     private static final int MAX_REFUSAL_CHARS = 2_000;
-
-    /** Control and format characters, unpaired surrogates, and line separators. */
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
     private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
 
@@ -109,8 +106,7 @@ final class AuditLog {
     }
 
     private void logRefusal(String line) {
-        refusals.accept(printable(
-                line.length() > MAX_REFUSAL_CHARS ? line.substring(0, MAX_REFUSAL_CHARS) + "..." : line));
+        refusals.accept(Printable.of(line, MAX_REFUSAL_CHARS));
     }
 
     /** Logs one line for each change that a client makes. */
@@ -120,15 +116,10 @@ final class AuditLog {
 
     /** Logs one line for each change. */
     void changed(String actor, String request, Stream<String> all) {
-        all.forEach(each -> changes.accept(printable(actor + ": " + request + " " + each)));
+        all.forEach(each -> changes.accept(Printable.of(actor + ": " + request + " " + each)));
     }
 
     static String actor(KafkaPrincipal principal, InetAddress host) {
         return principal + " from " + host.getHostAddress();
-    }
-
-    /** Names in requests are the client's text: it must not look like another line of the log. */
-    private static String printable(String line) {
-        return UNPRINTABLE.matcher(line).replaceAll("?");
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.broker.net;
 
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.text.Printable;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -68,7 +69,7 @@ public final class RefusalLog {
             others.incrementAndGet();
         else if (apart.putIfAbsent(key, new Repeated()) == null)
             warnings.accept("Refused a connection from %s: %s".formatted(address.getHostAddress(),
-                    printable(sentence)));
+                    Printable.of(sentence, MAX_CHARS)));
         else
             add(cause, address, sentence);
     }
@@ -92,7 +93,8 @@ public final class RefusalLog {
             else
                 warnings.accept(
                         "Refused %d more connections from %s in %d s, the last one: %s".formatted(count,
-                                key.address().getHostAddress(), EVERY_MS / 1_000, printable(repeated.last)));
+                                key.address().getHostAddress(), EVERY_MS / 1_000,
+                                Printable.of(repeated.last, MAX_CHARS)));
         });
         long more = others.getAndSet(0);
         if (more > 0)
@@ -101,11 +103,5 @@ public final class RefusalLog {
         isReportDue.set(false);
         if (!apart.isEmpty())
             scheduleReport();
-    }
-
-    /** Truncates a sentence, and replaces characters that could look like another log line. */
-    private static String printable(String sentence) {
-        String cut = sentence.length() > MAX_CHARS ? sentence.substring(0, MAX_CHARS) + "..." : sentence;
-        return cut.replaceAll("\\p{Cntrl}|[^\\x20-\\x7e\\p{L}\\p{N}]", "?");
     }
 }

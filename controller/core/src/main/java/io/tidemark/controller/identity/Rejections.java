@@ -3,6 +3,7 @@ package io.tidemark.controller.identity;
 import com.google.protobuf.Message;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.text.Printable;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.call.HelloResponse;
@@ -79,7 +80,7 @@ public final class Rejections {
     }
 
     private Optional<String> onUnreachable(int controller, String reason) {
-        errors.put(controller, printable(reason));
+        errors.put(controller, Printable.of(reason, MAX_REASON_CHARS));
         return Optional.empty();
     }
 
@@ -89,7 +90,7 @@ public final class Rejections {
     }
 
     private Optional<String> onRejected(int controller, String foreignReason) {
-        String reason = printable(foreignReason);
+        String reason = Printable.of(foreignReason, MAX_REASON_CHARS);
         if (isOverdue || 2 * refusing.size() > controllers)
             return Optional.of("The controllers rejected this node: " + reason);
         if (!reason.equals(errors.put(controller, reason)) && timer == null)
@@ -97,9 +98,5 @@ public final class Rejections {
         if (timer == null)
             timer = shard.schedule(timeoutMs, () -> isOverdue = true);
         return Optional.empty();
-    }
-
-    private static String printable(String reason) {
-        return reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS)).replaceAll("\\p{Cntrl}", "?");
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.controller.rpc;
 
 import io.netty.channel.EventLoop;
+import io.tidemark.common.text.Printable;
 import io.tidemark.controller.rpc.RpcCounters.Refusal;
 import java.net.SocketAddress;
 import java.util.EnumMap;
@@ -39,13 +40,13 @@ final class RefusedConnections {
     /** Records a connection that was closed or is about to be. */
     void add(Refusal refusal, @Nullable SocketAddress remote, @Nullable String reason) {
         counters.add(refusal);
+        String quoted = Printable.of(String.valueOf(reason), MAX_REASON_CHARS);
         if (reportScheduled) {
             unreported.merge(refusal, 1, Integer::sum);
-            lastReason = remote + ", " + printable(String.valueOf(reason));
+            lastReason = remote + ", " + quoted;
             return;
         }
-        LOG.warn("Closed a connection to the controller listener (1 {}): {}, {}", refusal, remote,
-                printable(String.valueOf(reason)));
+        LOG.warn("Closed a connection to the controller listener (1 {}): {}, {}", refusal, remote, quoted);
         reportScheduled = true;
         loop.schedule(this::report, EVERY_MS, TimeUnit.MILLISECONDS);
     }
@@ -62,12 +63,5 @@ final class RefusedConnections {
                 lastReason);
         unreported.clear();
         loop.schedule(this::report, EVERY_MS, TimeUnit.MILLISECONDS);
-    }
-
-    /** Truncates a reason and replaces characters that could look like another log line. */
-    private static String printable(String reason) {
-        String cut = reason.length() > MAX_REASON_CHARS ? reason.substring(0, MAX_REASON_CHARS) + "..."
-                : reason;
-        return cut.replaceAll("[^\\x20-\\x7e]", "?");
     }
 }

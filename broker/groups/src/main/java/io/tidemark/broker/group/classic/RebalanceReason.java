@@ -1,6 +1,6 @@
 package io.tidemark.broker.group.classic;
 
-import java.util.regex.Pattern;
+import io.tidemark.common.text.Printable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record RebalanceReason(String what, String memberId, @Nullable String clientReason) {
     private static final int MAX_LENGTH = 255;
-    private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
     /** An event that concerns the whole group, or just a text that needs the same formatting. */
     public RebalanceReason(String what) {
@@ -25,7 +24,7 @@ public record RebalanceReason(String what, String memberId, @Nullable String cli
     public String toString() {
         String who = memberId.isEmpty() ? "" : ": " + memberId;
         String words = clientReason == null || clientReason.isEmpty() ? "" : " (" + clientReason + ")";
-        String line = CONTROL.matcher(what + who + words).replaceAll("?");
+        String line = Printable.of(what + who + words);
         return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH);
     }
 }

@@ -1,8 +1,8 @@
 package io.tidemark.common.config.key;
 
 import io.tidemark.common.text.Blanks;
+import io.tidemark.common.text.Printable;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The definition of a configuration key: name, type, default, valid values and documentation. Immutable; there is
@@ -11,9 +11,6 @@ import java.util.regex.Pattern;
 public final class ConfigKey<T> {
     /** The number of characters of an invalid value that a message repeats. */
     private static final int MAX_SHOWN_CHARS = 100;
-
-    /** Control and format characters, unpaired surrogates, and line separators. */
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
     private final String name;
     private final ValueType<T> type;
@@ -166,7 +163,8 @@ public final class ConfigKey<T> {
     /** The message for an invalid value. */
     private String problem(String givenName, String value) {
         String given = type.isSecret() ? "set to a value that is not shown" : quote(value);
-        return printable(givenName) + " is " + given + ", but must be " + validator.describe(type);
+        return Printable.of(givenName, MAX_SHOWN_CHARS) + " is " + given + ", but must be "
+                + validator.describe(type);
     }
 
     private String without() {
@@ -177,13 +175,7 @@ public final class ConfigKey<T> {
     }
 
     public static String quote(String value) {
-        return '"' + printable(value) + '"';
-    }
-
-    /** Shortens a text for a message, and replaces characters that a terminal would interpret or hide. */
-    private static String printable(String text) {
-        String shown = text.length() <= MAX_SHOWN_CHARS ? text : text.substring(0, MAX_SHOWN_CHARS) + "...";
-        return UNPRINTABLE.matcher(shown).replaceAll("?");
+        return '"' + Printable.of(value, MAX_SHOWN_CHARS) + '"';
     }
 
     @Override

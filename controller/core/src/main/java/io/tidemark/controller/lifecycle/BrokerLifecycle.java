@@ -62,8 +62,7 @@ public final class BrokerLifecycle implements ControllerActivationListener {
         sweeps = new BrokerSweeps(controller);
         fencing = new Fencing(shard, clock, controller, tracker, sweeps,
                 new PortProbeQueue(port, config.listeners().interBroker()), former);
-        registrations = new Registrations(clock, controller, tracker, sweeps, fencing,
-                new RegistrationRefusals(clock));
+        registrations = new Registrations(clock, controller, tracker, sweeps, fencing);
         logEnds = new LogEndReports(shard, clock, controller::newest, this::electLeaders);
         heartbeats = new Heartbeats(clock, controller, tracker, sweeps, fencing, registrations, logEnds);
         rebalance = new LeaderRebalance(shard, config, controller);

@@ -3,8 +3,10 @@ package io.tidemark.controller.lifecycle;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.LogLimiter;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Outcome.Answered;
+import io.tidemark.common.text.Printable;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.call.CallerConnection;
 import io.tidemark.controller.decision.Refusal;
@@ -20,6 +22,8 @@ import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.message.BrokerRegistrationResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Handles registrations (KIP-631): responds once the sweep is committed that removes the previous incarnation from ISRs
@@ -28,6 +32,12 @@ import org.jspecify.annotations.Nullable;
 final class Registrations {
     /** The most requests that wait for one registration: repetitions from the same process. */
     static final int MAX_WAITING = 8;
+
+    /** The minimum time between two log lines about the same refusal, and the most different ones in that time. */
+    private static final long REFUSAL_LOG_MS = 10_000;
+    private static final int MAX_LOGGED_REFUSALS = 100;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Registrations.class);
 
     /** A registration whose sweep is running. */
     private static final class Pending {
@@ -50,17 +60,17 @@ final class Registrations {
     private final BrokerHeartbeatTracker tracker;
     private final BrokerSweeps sweeps;
     private final Fencing fencing;
-    private final RegistrationRefusals refusals;
+    private final LogLimiter<String> refusals;
     private final Map<Integer, Pending> pending = new HashMap<>();
 
     Registrations(Clock clock, QuorumController controller, BrokerHeartbeatTracker tracker,
-            BrokerSweeps sweeps, Fencing fencing, RegistrationRefusals refusals) {
+            BrokerSweeps sweeps, Fencing fencing) {
         this.clock = clock;
         this.controller = controller;
         this.tracker = tracker;
         this.sweeps = sweeps;
         this.fencing = fencing;
-        this.refusals = refusals;
+        refusals = new LogLimiter<>(clock, REFUSAL_LOG_MS, MAX_LOGGED_REFUSALS);
     }
 
     void onRequest(CallerConnection connection, BrokerRegistrationRequestData request,
@@ -69,8 +79,9 @@ final class Registrations {
         Refusal refusal = RegistrationRules.refusal(image, request)
                 .orElseGet(() -> refusalForDuplicate(request));
         if (refusal != null) {
-            refusals.log("Broker " + request.brokerId() + " at " + connection.remote()
+            String line = Printable.of("Broker " + request.brokerId() + " at " + connection.remote()
                     + " cannot register: " + refusal.why());
+            refusals.admit(line).ifPresent(_ -> LOG.warn("{}", line));
             callback.accept(new Outcome.NotDone<>(refusal.error(), refusal.why()));
             return;
         }

@@ -3,7 +3,9 @@ package io.tidemark.controller.pull;
 import com.google.protobuf.ByteString;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.LogLimiter;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.text.Printable;
 import io.tidemark.controller.call.ActiveController;
 import io.tidemark.controller.call.BalanceDirective;
 import io.tidemark.controller.call.CallStatus;
@@ -17,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,19 +56,17 @@ public final class MetadataPullService implements PullService {
     private record HeldPull(PullRequest request, Consumer<PullResponse> reply, Shard.Timer timer) {}
 
     private final Shard shard;
-    private final Clock clock;
     private final Supplier<ActiveController> whoIsActive;
     private final CommittedTail tail = new CommittedTail();
     private final SnapshotSessions sessions;
     private final PullProgressTracker tracker;
     private final ClockOffsets clocks;
+    private final LogLimiter<String> refusals;
     private @Nullable BalanceExchange balance;
     private final Map<CallerConnection, HeldPull> held = new LinkedHashMap<>();
     private ClusterImage image = ClusterImage.EMPTY;
     private boolean active;
     private boolean completionScheduled;
-    private long refusalLoggedAtNanos;
-    private boolean refusalLogged;
 
     /**
      * Creates the service of one controller.
@@ -77,11 +76,11 @@ public final class MetadataPullService implements PullService {
      */
     public MetadataPullService(Shard shard, Clock clock, Supplier<ActiveController> whoIsActive) {
         this.shard = shard;
-        this.clock = clock;
         this.whoIsActive = whoIsActive;
         sessions = new SnapshotSessions(clock);
         tracker = new PullProgressTracker(clock);
         clocks = new ClockOffsets(clock);
+        refusals = new LogLimiter<>(clock, REFUSAL_LOG_MS, 1);
     }
 
     /** Connects the automatic balance with the brokers; to be called before this node becomes active. */
@@ -309,12 +308,8 @@ public final class MetadataPullService implements PullService {
     }
 
     private PullResponse refused(CallerConnection connection, String complaint) {
-        long now = clock.monotonicNanos();
-        if (!refusalLogged || now - refusalLoggedAtNanos > TimeUnit.MILLISECONDS.toNanos(REFUSAL_LOG_MS)) {
-            LOG.warn("Rejected a metadata pull from {}: {}", connection.remote(), complaint);
-            refusalLogged = true;
-            refusalLoggedAtNanos = now;
-        }
+        if (refusals.admit(complaint).isPresent())
+            LOG.warn("Rejected a metadata pull from {}: {}", connection.remote(), Printable.of(complaint));
         return response(CallStatus.REFUSED).setComplaint(complaint).build();
     }
 

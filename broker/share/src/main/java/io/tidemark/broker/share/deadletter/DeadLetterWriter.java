@@ -9,6 +9,7 @@ import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.LogLimiter;
 import io.tidemark.common.port.Shard;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,6 +21,10 @@ import org.apache.kafka.common.TopicIdPartition;
  * Owned by the shard, except {@link #write}, which is safe on any thread.
  */
 public final class DeadLetterWriter implements DeadLetters {
+    /** The minimum time between two warnings about the same subject, and the most subjects in that time. */
+    static final int WARNING_MS = 60_000;
+    private static final int MAX_WARNINGS = 100;
+
     private final Shard shard;
     private final MetadataCache images;
     private final DeadLetterTopics topics;
@@ -42,7 +47,8 @@ public final class DeadLetterWriter implements DeadLetters {
         topics = new DeadLetterTopics(images);
         services = new LetterQueue.Services(shard, clock, topics, new SourceRecords(replicas, io),
                 new CopyBudget(), new LetterAppends(images, replicas, peers, clock),
-                new DeadLetterCounts(shard, topics::hasTopic), new RepeatedWarnings(clock));
+                new DeadLetterCounts(shard, topics::hasTopic),
+                new LogLimiter<>(clock, WARNING_MS, MAX_WARNINGS));
         missing = new MissingTopics(shard, creator, new MissingTopics.Listener() {
             @Override
             public void retry(PendingLetters letters) {
@@ -104,7 +110,7 @@ public final class DeadLetterWriter implements DeadLetters {
     }
 
     private void drop(PendingLetters letters, String why) {
-        services.warnings().warn("Share group %s is dropping records that it cannot dead-letter"
+        services.warn("Share group %s is dropping records that it cannot dead-letter"
                 .formatted(ConfigKey.quote(letters.groupId())), why);
         services.counts().failed(letters.groupId());
         letters.end();

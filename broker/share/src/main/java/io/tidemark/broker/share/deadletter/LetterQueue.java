@@ -2,6 +2,7 @@ package io.tidemark.broker.share.deadletter;
 
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.LogLimiter;
 import io.tidemark.common.port.Shard;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -9,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The letters for one partition of a dead-letter topic. One batch at a time is built and sent; what comes meanwhile is in
@@ -31,9 +34,16 @@ final class LetterQueue {
     /** The number of pending letters that are looked at in one task of the shard. */
     private static final int SLICE = 256;
 
+    private static final Logger LOG = LoggerFactory.getLogger(LetterQueue.class);
+
     /** What the queues of all partitions share. */
     record Services(Shard shard, Clock clock, DeadLetterTopics topics, SourceRecords source,
-            CopyBudget budget, LetterAppends appends, DeadLetterCounts counts, RepeatedWarnings warnings) {}
+            CopyBudget budget, LetterAppends appends, DeadLetterCounts counts, LogLimiter<String> warnings) {
+        /** @param subject what the warning is about, such as a group; it begins the line */
+        void warn(String subject, String sentences) {
+            warnings.admit(subject).ifPresent(_ -> LOG.warn("{}: {}", subject, sentences));
+        }
+    }
 
     /** Called on the shard. */
     interface Listener {
@@ -196,7 +206,7 @@ final class LetterQueue {
         if (batch.size() == 1 && batch.hasContent())
             first.letters().omitNextContent();
         else if (batch.size() == 1) {
-            services.warnings().warn("Share group %s is dropping records that it cannot dead-letter"
+            services.warn("Share group %s is dropping records that it cannot dead-letter"
                     .formatted(ConfigKey.quote(first.letters().groupId())),
                     "%s rejects them with %s. Change the config of that topic.".formatted(
                             partition.topicPartition(), result));
@@ -209,7 +219,7 @@ final class LetterQueue {
     private void failed(LetterBatch batch, AppendResult result) {
         countFailure(batch);
         if (pauseMs >= LONG_PAUSE_MS)
-            services.warnings().warn("Share groups are waiting for their dead-letter topic",
+            services.warn("Share groups are waiting for their dead-letter topic",
                     "%s is not accepting records: %s. %s".formatted(partition.topicPartition(), result,
                             remedy(result.error())));
         putBack(batch);

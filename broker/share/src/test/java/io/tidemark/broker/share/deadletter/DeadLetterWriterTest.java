@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Writes letters to partitions on the same broker. The headers are those that Kafka 4.4.0 writes. */
 class DeadLetterWriterTest {
     @RegisterExtension
-    final LoggedLines warnings = new LoggedLines(RepeatedWarnings.class);
+    final LoggedLines warnings = new LoggedLines(LetterQueue.class);
 
     private final DeadLetterFixture fixture = new DeadLetterFixture();
 
@@ -194,7 +194,7 @@ class DeadLetterWriterTest {
         assertThat(fixture.done()).isEqualTo(3);
         assertThat(warnings.messages()).singleElement().asString().startsWith(
                 "Share group \"g\" is dropping records that it cannot dead-letter: " + why);
-        fixture.passMs(RepeatedWarnings.EVERY_MS);
+        fixture.passMs(DeadLetterWriter.WARNING_MS);
         fixture.reject(0, 3, 3);
         fixture.passMs(1);
         assertThat(warnings.messages()).hasSize(2);

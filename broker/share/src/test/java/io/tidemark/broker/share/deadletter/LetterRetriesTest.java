@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Writes letters to partitions that broker 2 leads; the test responds for it. */
 class LetterRetriesTest {
     @RegisterExtension
-    final LoggedLines warnings = new LoggedLines(RepeatedWarnings.class);
+    final LoggedLines warnings = new LoggedLines(LetterQueue.class);
 
     @RegisterExtension
     final LoggedLines damages = new LoggedLines(SourceRecords.class);

@@ -2,6 +2,7 @@ package io.tidemark.broker.follow;
 
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ReplicationKeys;
+import io.tidemark.common.port.Backoff;
 
 /**
  * The settings with which followers fetch.
@@ -15,8 +16,6 @@ import io.tidemark.common.config.key.ReplicationKeys;
 record FetchSettings(int maxWaitMs, int minBytes, int maxBytes, int maxPartitionBytes, int maxBackoffMs) {
     /** The first backoff in milliseconds; it doubles with each further failure. */
     private static final int FIRST_BACKOFF_MS = 10;
-
-    private static final int MAX_DOUBLINGS = 16;
 
     /**
      * The size of a response from which on throughput counts as high: two full batches of a producer. A single one,
@@ -62,7 +61,6 @@ record FetchSettings(int maxWaitMs, int minBytes, int maxBytes, int maxPartition
 
     /** Returns the backoff after this many consecutive failures, from 1. */
     long backoffMs(int failures) {
-        long doubled = (long) FIRST_BACKOFF_MS << Math.min(failures - 1, MAX_DOUBLINGS);
-        return Math.max(1, Math.min(doubled, maxBackoffMs));
+        return Math.max(1, Backoff.doubledMs(FIRST_BACKOFF_MS, maxBackoffMs, failures - 1L));
     }
 }

@@ -19,10 +19,15 @@ public final class Backoff {
         nextMs = firstMs;
     }
 
+    /** Returns a pause without jitter: the first one, doubled a number of times, up to the maximum. */
+    public static int doubledMs(int firstMs, int maxMs, long doublings) {
+        return (int) Math.min(maxMs, (long) firstMs << Math.clamp(doublings, 0, Integer.SIZE - 1));
+    }
+
     /** Returns the next pause in milliseconds, at least 1. */
     public int nextMs() {
         int most = nextMs;
-        nextMs = (int) Math.min(maxMs, 2L * nextMs);
+        nextMs = doubledMs(nextMs, maxMs, 1);
         int least = (most + 1) / 2;
         return least + randomness.nextInt(most - least + 1);
     }

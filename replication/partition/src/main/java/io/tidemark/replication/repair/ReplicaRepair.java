@@ -1,5 +1,6 @@
 package io.tidemark.replication.repair;
 
+import io.tidemark.common.port.Backoff;
 import io.tidemark.replication.log.LogRestoration;
 import io.tidemark.replication.record.Damage;
 import java.util.ArrayList;
@@ -19,8 +20,8 @@ public final class ReplicaRepair {
     static final int MAX_PLACES = 1_000;
 
     /** How long to wait before another attempt while no replica can be reached, at first and at most. */
-    static final long FIRST_RETRY_MS = 250;
-    static final long MAX_RETRY_MS = 30_000;
+    static final int FIRST_RETRY_MS = 250;
+    static final int MAX_RETRY_MS = 30_000;
 
     /** How long to wait before another attempt if no replica has an intact copy. */
     static final long NO_COPY_RETRY_MS = 600_000;
@@ -191,7 +192,7 @@ public final class ReplicaRepair {
             case HEALED -> 0;
             case INTACT -> MAX_RETRY_MS;
             case NO_COPY -> NO_COPY_RETRY_MS;
-            case UNAVAILABLE -> Math.min(MAX_RETRY_MS, FIRST_RETRY_MS << Math.min(place.unavailable++, 10));
+            case UNAVAILABLE -> Backoff.doubledMs(FIRST_RETRY_MS, MAX_RETRY_MS, place.unavailable++);
         };
         place.dueMs = ports.nowMs() + delayMs;
         if (outcome == RepairOutcome.HEALED || outcome == RepairOutcome.INTACT)

@@ -1,6 +1,7 @@
 package io.tidemark.broker.share.deadletter;
 
 import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.LogLimiter;
 import io.tidemark.common.port.Shard;
@@ -224,7 +225,7 @@ final class LetterQueue {
                             remedy(result.error())));
         putBack(batch);
         services.shard().schedule(pauseMs, this::begin);
-        pauseMs = Math.min(MAX_PAUSE_MS, 2 * pauseMs);
+        pauseMs = Backoff.doubledMs(pauseMs, MAX_PAUSE_MS, 1);
     }
 
     private static String remedy(Errors error) {

@@ -1,5 +1,6 @@
 package io.tidemark.broker.share.partition;
 
+import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Randomness;
 
 /**
@@ -22,8 +23,7 @@ record ReleaseBackoff(Mode mode, int delayMs, int maxDelayMs) {
     long afterMs(int deliveryCount, Randomness randomness) {
         if (mode == Mode.OFF)
             return 0;
-        int doublings = mode == Mode.FIXED ? 0 : Math.clamp(deliveryCount - 1L, 0, 30);
-        int delay = (int) Math.min((long) delayMs << doublings, maxDelayMs);
+        int delay = Backoff.doubledMs(delayMs, maxDelayMs, mode == Mode.FIXED ? 0 : deliveryCount - 1L);
         int jitter = delay / JITTER_PART;
         return Math.min(maxDelayMs, (long) delay - jitter + randomness.nextInt(2 * jitter + 1));
     }

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * costs no memory, and the number of bytes read is bounded. Each record is parsed up to its last header, since a
  * consumer cannot skip a record with inconsistent lengths. Not thread-safe.
  *
+ * <p>Every produced record passes through here, so this parser works in place on a buffer and allocates nothing. Code
+ * that needs keys or values uses {@link io.tidemark.replication.record.RecordInput}, which reads a stream.
+ *
  * <pre>
  *   length varint | attributes int8 | timestampDelta varlong | offsetDelta varint | key | value
  *     | count of headers varint | for each: key, value

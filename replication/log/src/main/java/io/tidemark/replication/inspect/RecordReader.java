@@ -1,23 +1,17 @@
 package io.tidemark.replication.inspect;
 
 import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.RecordInput;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.record.internal.CompressionType;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the records of one batch in order, and decompresses them if necessary. Checks every length before it allocates
- * memory. Owned by one thread.
- */
+/** Reads the whole records of one batch in order, or reports why they are unreadable. Owned by one thread. */
 final class RecordReader {
     /** The largest batch whose records are read, in its size in the file. */
     static final int MAX_BATCH_BYTES = 64 << 20;
@@ -29,9 +23,8 @@ final class RecordReader {
     private static final int HIGHEST_CODEC = 4;
 
     private final RecordBatch batch;
-    private final InputStream in;
+    private final RecordInput in;
     private int left;
-    private int bytesLeftOfRecord;
 
     /** @param batch a batch that is wholly in its buffer */
     RecordReader(RecordBatch batch) throws UnreadableRecordsException {
@@ -39,17 +32,8 @@ final class RecordReader {
         this.left = batch.recordCount();
         if (batch.codec() > HIGHEST_CODEC)
             throw new UnreadableRecordsException("the compression codec " + batch.codec() + " is unknown");
-        ByteBuffer records = batch.buffer().duplicate()
-                .limit(batch.position() + batch.sizeInBytes())
-                .position(batch.position() + RecordBatch.HEADER_BYTES).slice();
-        this.in = decompress(CompressionType.forId(batch.codec()), records);
-    }
-
-    private static InputStream decompress(CompressionType type, ByteBuffer records)
-            throws UnreadableRecordsException {
         try {
-            return Compression.of(type).build().wrapForInput(records, RecordBatch.MAGIC,
-                    BufferSupplier.NO_CACHING);
+            this.in = new RecordInput(batch);
         } catch (KafkaException e) {
             throw undecodable(e);
         }
@@ -65,6 +49,8 @@ final class RecordReader {
             return read();
         } catch (EOFException e) {
             throw new UnreadableRecordsException("the records end " + (left + 1) + " too early");
+        } catch (RecordInput.Malformed e) {
+            throw new UnreadableRecordsException(String.valueOf(e.getMessage()));
         } catch (IOException | KafkaException | IllegalArgumentException e) {
             throw undecodable(e);
         } catch (OutOfMemoryError e) {
@@ -78,28 +64,22 @@ final class RecordReader {
     }
 
     private LogRecord read() throws IOException, UnreadableRecordsException {
-        bytesLeftOfRecord = Integer.MAX_VALUE;
-        int size = (int) readVarlong();
-        if (size < 0 || size > MAX_RECORD_BYTES)
-            throw new UnreadableRecordsException("a record declares " + size + " bytes");
-        bytesLeftOfRecord = size;
-        readByte();
-        long timestampMs = batch.baseTimestamp() + readVarlong();
-        long offset = batch.baseOffset() + readVarlong();
+        in.next(MAX_RECORD_BYTES);
+        long timestampMs = batch.baseTimestamp() + in.timestampDelta();
+        long offset = batch.baseOffset() + in.offsetDelta();
         ByteBuffer key = readBytes();
         ByteBuffer value = readBytes();
         List<LogRecord.Header> headers = readHeaders();
-        if (bytesLeftOfRecord != 0)
+        if (in.remaining() != 0)
             throw new UnreadableRecordsException(
-                    "the record at offset " + offset + " has " + bytesLeftOfRecord
-                            + " bytes too many");
+                    "the record at offset " + offset + " has " + in.remaining() + " bytes too many");
         return new LogRecord(offset, batch.isLogAppendTime() ? batch.maxTimestamp() : timestampMs, key, value,
                 headers);
     }
 
     private List<LogRecord.Header> readHeaders() throws IOException, UnreadableRecordsException {
-        long count = readVarlong();
-        if (count < 0 || count > Math.min(MAX_HEADERS, bytesLeftOfRecord))
+        long count = in.number();
+        if (count < 0 || count > Math.min(MAX_HEADERS, in.remaining()))
             throw new UnreadableRecordsException("a record declares " + count + " headers");
         List<LogRecord.Header> headers = new ArrayList<>((int) Math.min(count, 16));
         for (int i = 0; i < count; i++) {
@@ -111,38 +91,7 @@ final class RecordReader {
         return headers;
     }
 
-    private @Nullable ByteBuffer readBytes() throws IOException, UnreadableRecordsException {
-        long length = readVarlong();
-        if (length < 0)
-            return null;
-        if (length > bytesLeftOfRecord)
-            throw new UnreadableRecordsException("a field of " + length + " bytes is in a record with "
-                    + bytesLeftOfRecord + " left");
-        byte[] bytes = in.readNBytes((int) length);
-        if (bytes.length < length)
-            throw new EOFException();
-        bytesLeftOfRecord -= bytes.length;
-        return ByteBuffer.wrap(bytes);
-    }
-
-    /** Reads a zigzag-encoded number with seven bits per byte, as in Protocol Buffers. */
-    private long readVarlong() throws IOException, UnreadableRecordsException {
-        long raw = 0;
-        for (int shift = 0; shift < Long.SIZE; shift += 7) {
-            int next = readByte();
-            raw |= (next & 0x7fL) << shift;
-            if (next < 0x80)
-                return (raw >>> 1) ^ -(raw & 1);
-        }
-        throw new UnreadableRecordsException("a number has more than ten bytes");
-    }
-
-    private int readByte() throws IOException, UnreadableRecordsException {
-        int next = in.read();
-        if (next < 0)
-            throw new EOFException();
-        if (--bytesLeftOfRecord < 0)
-            throw new UnreadableRecordsException("a record is longer than it declares");
-        return next;
+    private @Nullable ByteBuffer readBytes() throws IOException {
+        return in.bytes(in.number());
     }
 }

@@ -3,15 +3,11 @@ package io.tidemark.broker.share.deadletter;
 import io.tidemark.broker.produce.RecordChecks;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.RecordInput;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
-import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.record.internal.CompressionType;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.apache.kafka.common.utils.internals.ByteBufferInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -104,42 +100,31 @@ final class RecordCopier {
     }
 
     private void copyRecords(RecordBatch batch) throws IOException {
-        ByteBuffer packed = batch.buffer().slice(batch.position() + RecordBatch.HEADER_BYTES,
-                batch.sizeInBytes() - RecordBatch.HEADER_BYTES);
-        try (InputStream in = unpacked(batch, packed)) {
-            RecordInput records = new RecordInput(in, RecordChecks.maxUnpackedBytes(batch.sizeInBytes()));
-            for (int i = 0; i < batch.recordCount() && !isDone(); i++)
+        long maxBytes = RecordChecks.maxUnpackedBytes(batch.sizeInBytes());
+        try (RecordInput records = new RecordInput(batch)) {
+            for (int i = 0; i < batch.recordCount() && !isDone(); i++) {
+                records.next(maxBytes - records.position());
                 copyRecord(batch, records);
+            }
         }
     }
 
-    private static InputStream unpacked(RecordBatch batch, ByteBuffer packed) {
-        CompressionType codec = CompressionType.forId(batch.codec());
-        return codec == CompressionType.NONE ? new ByteBufferInputStream(packed)
-                : Compression.of(codec).build().wrapForInput(packed, RecordBatch.MAGIC,
-                        BufferSupplier.NO_CACHING);
-    }
-
     private void copyRecord(RecordBatch batch, RecordInput records) throws IOException {
-        int length = records.varint();
-        long end = records.position() + length;
-        records.skip(1);
-        records.varlong();
-        long offset = batch.baseOffset() + records.varint();
+        long offset = batch.baseOffset() + records.offsetDelta();
         if (offset > batch.lastOffset())
             throw new IOException("a record has an offset of a later batch");
         if (offset >= nextOffset && offset <= wanted.last())
             copyContent(offset, records);
-        records.skip(end - records.position());
+        records.skipRemaining();
         nextOffset = Math.max(nextOffset, offset + 1);
     }
 
     private void copyContent(long offset, RecordInput records) throws IOException {
-        int keyBytes = records.varint();
+        long keyBytes = records.number();
         if (keyBytes > wanted.maxRecordBytes())
             return;
         ByteBuffer key = records.bytes(keyBytes);
-        int valueBytes = records.varint();
+        long valueBytes = records.number();
         if (valueBytes > wanted.maxRecordBytes() - Math.max(0, keyBytes))
             return;
         RecordContent content = new RecordContent(key, records.bytes(valueBytes));

@@ -1,0 +1,117 @@
+package io.tidemark.replication.record;
+
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses the records of a batch field by field while they are decompressed. Checks every length before it allocates
+ * memory, and what is skipped takes none. Decompressors also throw unchecked exceptions for malformed data. Owned by
+ * one thread.
+ */
+public final class RecordInput implements Closeable {
+    /** The lengths in a record are inconsistent, or exceed a limit. */
+    public static final class Malformed extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Malformed(String what) {
+            super(what);
+        }
+    }
+
+    private final InputStream in;
+    private long position;
+    private long recordEnd;
+    private long timestampDelta;
+    private long offsetDelta;
+
+    /** @param batch a batch that is wholly in its buffer */
+    public RecordInput(RecordBatch batch) {
+        ByteBuffer records = batch.buffer().duplicate().limit(batch.position() + batch.sizeInBytes())
+                .position(batch.position() + RecordBatch.HEADER_BYTES).slice();
+        in = Compression.of(CompressionType.forId(batch.codec())).build().wrapForInput(records,
+                RecordBatch.MAGIC, BufferSupplier.NO_CACHING);
+    }
+
+    /** Reads the next record up to its key. Nothing may remain of the previous one. */
+    public void next(long maxRecordBytes) throws IOException {
+        recordEnd = Long.MAX_VALUE;
+        long size = number();
+        if (size < 0 || size > maxRecordBytes)
+            throw new Malformed("a record declares " + size + " bytes");
+        recordEnd = position + size;
+        oneByte();
+        timestampDelta = number();
+        offsetDelta = number();
+    }
+
+    public long timestampDelta() {
+        return timestampDelta;
+    }
+
+    public long offsetDelta() {
+        return offsetDelta;
+    }
+
+    /** Returns how many decompressed bytes have been read and skipped. */
+    public long position() {
+        return position;
+    }
+
+    /** Returns how many bytes of the current record are unread. */
+    public long remaining() {
+        return recordEnd - position;
+    }
+
+    /** Reads a length or a count: a zigzag-encoded number with seven bits per byte. */
+    public long number() throws IOException {
+        long value = 0;
+        for (int shift = 0; shift < Long.SIZE; shift += 7) {
+            int next = oneByte();
+            value |= (next & 0x7fL) << shift;
+            if (next < 0x80)
+                return (value >>> 1) ^ -(value & 1);
+        }
+        throw new Malformed("a number has more than ten bytes");
+    }
+
+    /** Reads a key or a value whose length has been read; a negative length stands for null. */
+    public @Nullable ByteBuffer bytes(long length) throws IOException {
+        if (length < 0)
+            return null;
+        if (length > remaining())
+            throw new Malformed(
+                    "a field of " + length + " bytes is in a record with " + remaining() + " left");
+        byte[] bytes = in.readNBytes(Math.toIntExact(length));
+        if (bytes.length < length)
+            throw new EOFException("the records are truncated");
+        position += length;
+        return ByteBuffer.wrap(bytes);
+    }
+
+    /** Skips the rest of the current record. */
+    public void skipRemaining() throws IOException {
+        in.skipNBytes(remaining());
+        position = recordEnd;
+    }
+
+    private int oneByte() throws IOException {
+        int next = in.read();
+        if (next < 0)
+            throw new EOFException("the records are truncated");
+        if (++position > recordEnd)
+            throw new Malformed("a record is longer than it declares");
+        return next;
+    }
+
+    @Override
+    public void close() throws IOException {
+        in.close();
+    }
+}

@@ -24,7 +24,7 @@ class StaticConfigMismatchTest {
         assertThat(StaticConfigMismatch.describe(withMinimumOne, ClusterImage.EMPTY)).get().asString()
                 .contains("min.insync.replicas=1", "half");
         assertThat(StaticConfigMismatch.describe(withMinimumOne, withMinimum("2"))).get().asString()
-                .contains("it is 2");
+                .contains("the cluster uses 2");
         assertThat(StaticConfigMismatch.describe(withMinimumOne, withMinimum("1"))).isEmpty();
         assertThat(StaticConfigMismatch.describe(config(""), withMinimum("2"))).isEmpty();
     }

@@ -60,10 +60,12 @@ public final class ShareStateWriters implements Workload {
 
     @Override
     public void begin(ClusterWorld world) {
+        // Without cold groups, the log is pruned up to snapshots that have only just been written.
+        int cold = world.random.fork("cold groups").oneIn(2) ? 0 : COLD_GROUPS;
         for (int i = 0; i < GROUPS; i++)
             writers.add(new ShareStateWriter(world, this,
                     new SharePartitionId("group-" + i, world.partitions.getFirst().id().topicId(), 0),
-                    i < COLD_GROUPS ? WRITES_OF_COLD : Integer.MAX_VALUE));
+                    i < cold ? WRITES_OF_COLD : Integer.MAX_VALUE));
     }
 
     @Override

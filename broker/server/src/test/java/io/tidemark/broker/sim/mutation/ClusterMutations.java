@@ -63,7 +63,7 @@ public final class ClusterMutations {
                     "case Duplicate(long first, long last, long timeMs) -> request.refuse(new ProduceResult("
                             + "Errors.NONE, null, first, last, timeMs, local.log.logStartOffset()));"),
             new Mutation("a follower joins the ISR without all records from before the leader's epoch",
-                    SeedRunner.class, 171, PARTITION + "IsrPolicy",
+                    SeedRunner.class, 204, PARTITION + "IsrPolicy",
                     "Math.max(local.log.highWatermark(), epochStartOffset)", "local.log.highWatermark()"),
             new Mutation("the high watermark moves while too few replicas are in sync",
                     SeedRunner.class, 15, PARTITION + "HighWatermark",
@@ -86,7 +86,7 @@ public final class ClusterMutations {
                     SeedRunner.OfTransactions.class, 0, TRANSACTIONS + "TransactionCompletion",
                     "step.newest().open().keySet().forEach(id -> sendMarkers(id, step));", ""),
             new Mutation("a write is verified by a response from before the end of its transaction",
-                    SeedRunner.OfTransactions.class, 145,
+                    SeedRunner.OfTransactions.class, 189,
                     "io.tidemark.broker.transaction.partition.ShardTransactionVerifier",
                     "if (pending.isOvertaken || pending.leaderEpoch", "if (pending.leaderEpoch"),
             new Mutation("a late EndTxn ends the next transaction", SeedRunner.OfTransactions.class, 7,
@@ -121,12 +121,12 @@ public final class ClusterMutations {
                     ShareStateWriters.Runner.class, 1, SHARE + "store.OrderedWrites",
                     "if (behind == null) {", "if (behind == null || true) {"),
             new Mutation("the records before a snapshot are deleted before it is committed",
-                    ShareStateWriters.Runner.class, 541, SHARE + "state.StateLogPruning",
+                    ShareStateWriters.Runner.class, 485, SHARE + "state.StateLogPruning",
                     "step.deleteRecords(step.committed()", "step.deleteRecords(step.newest()"));
 
     static final List<Mutation> OF_REMOTE_STORAGE = List.of(
             new Mutation("a replaced leader goes on to write into the remote storage",
-                    SeedRunner.OfRemoteStorage.class, 1542, TIER + "PartitionClaim",
+                    SeedRunner.OfRemoteStorage.class, 1892, TIER + "PartitionClaim",
                     Map.of("writer.requireNotReplaced();", "if (leaderEpoch >= 0) return;",
                             "if (last.isPresent() && epochOf", "if (leaderEpoch < 0 && epochOf",
                             "requireListed(listing, ObjectNames.leader(leaderEpoch));", "")),
@@ -137,7 +137,7 @@ public final class ClusterMutations {
                     SeedRunner.OfRemoteStorage.class, 1, "io.tidemark.replication.log.LogRetention",
                     "baseOffset() <= state.copiedUpTo", "baseOffset() <= state.highWatermark"),
             new Mutation("a leader does not read what its predecessor has stored",
-                    SeedRunner.OfRemoteStorage.class, 0, TIER + "LeaderTier",
+                    SeedRunner.OfRemoteStorage.class, 1, TIER + "LeaderTier",
                     "found.commonWith(epochs, epochStartOffset, endOffset)", "RemoteLog.EMPTY"));
 
     static final List<Mutation> ALL = Stream

@@ -39,7 +39,8 @@ class HostilePortIT {
     private static final long MAX_GROWTH_KIB = 300 << 10;
     private static final int PATIENCE_S = 60;
     private static final int MAX_OWN = 10;
-    private static final Pattern COUNTS = Pattern.compile("Closed [a-z ]+ to the controller listener.*?\\(([^)]*)\\)");
+    private static final Pattern COUNTS = Pattern
+            .compile("Closed [a-z ]+ to the controller listener.*?\\(([^)]*)\\)");
     private static final Pattern COMMA = Pattern.compile(", ");
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");
 

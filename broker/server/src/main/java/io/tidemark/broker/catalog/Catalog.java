@@ -1,12 +1,12 @@
 package io.tidemark.broker.catalog;
 
 import io.tidemark.common.port.Randomness;
-import io.tidemark.replication.tier.Contents;
-import io.tidemark.replication.tier.DamagedObjectException;
-import io.tidemark.replication.tier.JsonObject;
+import io.tidemark.replication.objectstore.Contents;
+import io.tidemark.replication.objectstore.DamagedObjectException;
+import io.tidemark.replication.objectstore.JsonObject;
+import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.ObjectStore.StoredObject;
 import io.tidemark.replication.tier.ObjectNames;
-import io.tidemark.replication.tier.ObjectStore;
-import io.tidemark.replication.tier.ObjectStore.StoredObject;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -13,7 +13,7 @@ import io.tidemark.common.metadata.image.TopicDelta;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Clock;
-import io.tidemark.replication.tier.Transfers;
+import io.tidemark.replication.objectstore.Transfers;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;

@@ -8,7 +8,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
-import io.tidemark.replication.tier.JsonObject;
+import io.tidemark.replication.objectstore.JsonObject;
 import io.tidemark.replication.tier.ObjectNames;
 import java.util.List;
 import java.util.Map;

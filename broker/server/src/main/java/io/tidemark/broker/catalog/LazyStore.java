@@ -1,6 +1,6 @@
 package io.tidemark.broker.catalog;
 
-import io.tidemark.replication.tier.ObjectStore;
+import io.tidemark.replication.objectstore.ObjectStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;

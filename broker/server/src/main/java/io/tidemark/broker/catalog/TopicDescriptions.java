@@ -1,7 +1,7 @@
 package io.tidemark.broker.catalog;
 
-import io.tidemark.replication.tier.DamagedObjectException;
-import io.tidemark.replication.tier.ObjectStore.StoredObject;
+import io.tidemark.replication.objectstore.DamagedObjectException;
+import io.tidemark.replication.objectstore.ObjectStore.StoredObject;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.tidemark.broker.catalog;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
-import io.tidemark.replication.tier.JsonObject;
+import io.tidemark.replication.objectstore.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

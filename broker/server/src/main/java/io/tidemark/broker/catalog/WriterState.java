@@ -1,6 +1,6 @@
 package io.tidemark.broker.catalog;
 
-import io.tidemark.replication.tier.JsonObject;
+import io.tidemark.replication.objectstore.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import io.tidemark.broker.catalog.RemoteStorage;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.metadata.image.ClusterDelta;
-import io.tidemark.replication.tier.Transfers;
+import io.tidemark.replication.objectstore.Transfers;
 import java.util.Optional;
 
 /** Describes topics and groups in the remote storage, if the node has one. */

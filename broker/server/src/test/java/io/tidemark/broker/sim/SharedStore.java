@@ -1,20 +1,20 @@
 package io.tidemark.broker.sim;
 
+import io.tidemark.replication.objectstore.CrashingStore;
+import io.tidemark.replication.objectstore.DirectoryStore;
+import io.tidemark.replication.objectstore.FakeWriter;
+import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.StoreHealth;
+import io.tidemark.replication.objectstore.Transfers;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import io.tidemark.replication.tier.CacheFiles;
-import io.tidemark.replication.tier.CrashingStore;
-import io.tidemark.replication.tier.DirectoryStore;
-import io.tidemark.replication.tier.FakeWriter;
 import io.tidemark.replication.tier.FaultyStore;
 import io.tidemark.replication.tier.ObjectNames;
-import io.tidemark.replication.tier.ObjectStore;
 import io.tidemark.replication.tier.PartitionFolder;
 import io.tidemark.replication.tier.RemoteLog;
 import io.tidemark.replication.tier.RemoteReads;
 import io.tidemark.replication.tier.ShardTier;
-import io.tidemark.replication.tier.StoreHealth;
-import io.tidemark.replication.tier.Transfers;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedShard;

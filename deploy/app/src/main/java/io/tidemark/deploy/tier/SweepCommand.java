@@ -11,7 +11,7 @@ import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.deploy.tier.OrphanSearch.Orphans;
-import io.tidemark.replication.tier.ObjectStore;
+import io.tidemark.replication.objectstore.ObjectStore;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -5,6 +5,8 @@ import static io.tidemark.replication.tier.TieredReplica.FOLDER;
 import static io.tidemark.replication.tier.TieredReplica.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.replication.objectstore.Contents;
+import io.tidemark.replication.objectstore.FakeWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

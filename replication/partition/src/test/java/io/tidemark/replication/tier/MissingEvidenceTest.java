@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.replication.log.LogConfig.Retention;
+import io.tidemark.replication.objectstore.Contents;
+import io.tidemark.replication.objectstore.DamagedObjectException;
+import io.tidemark.replication.objectstore.ObjectStore.StoredObject;
 import io.tidemark.replication.partition.OneReplica;
 import io.tidemark.replication.request.LeaderResponse;
-import io.tidemark.replication.tier.ObjectStore.StoredObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Tiering;
+import io.tidemark.replication.objectstore.Contents;
+import io.tidemark.replication.objectstore.DamagedObjectException;
+import io.tidemark.replication.objectstore.StoreHealth;
 import io.tidemark.replication.partition.OneReplica;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.request.FetchedPartition;

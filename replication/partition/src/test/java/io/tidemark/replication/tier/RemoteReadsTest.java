@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig.Rolling;
+import io.tidemark.replication.objectstore.StoreHealth;
 import io.tidemark.sim.DiskOperation;
 import java.io.IOException;
 import java.util.ArrayList;

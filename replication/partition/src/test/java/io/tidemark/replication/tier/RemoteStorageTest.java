@@ -15,6 +15,7 @@ import io.tidemark.replication.log.LogConfig.CopyLag;
 import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Rolling;
 import io.tidemark.replication.log.LogConfig.Tiering;
+import io.tidemark.replication.objectstore.ReplacedLeaderException;
 import io.tidemark.replication.partition.OneReplica;
 import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.replication.request.PartitionFetch;

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Tiering;
+import io.tidemark.replication.objectstore.FakeWriter;
+import io.tidemark.replication.objectstore.ReplacedLeaderException;
 import io.tidemark.replication.partition.OneReplica;
 import java.io.IOException;
 import java.util.List;

@@ -4,8 +4,8 @@ import io.tidemark.common.config.key.RemoteStorageUrl;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Randomness;
-import io.tidemark.replication.tier.DirectoryStore;
-import io.tidemark.replication.tier.ObjectStore;
+import io.tidemark.replication.objectstore.DirectoryStore;
+import io.tidemark.replication.objectstore.ObjectStore;
 import java.io.IOException;
 
 /** Opens the store that an address names. */

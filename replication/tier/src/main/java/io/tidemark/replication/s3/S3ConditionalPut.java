@@ -1,6 +1,6 @@
 package io.tidemark.replication.s3;
 
-import io.tidemark.replication.tier.ObjectStore.Content;
+import io.tidemark.replication.objectstore.ObjectStore.Content;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import software.amazon.awssdk.core.exception.SdkException;

@@ -1,5 +1,6 @@
 package io.tidemark.replication.tier;
 
+import io.tidemark.replication.objectstore.Transfers;
 import io.tidemark.replication.record.SharedFile;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

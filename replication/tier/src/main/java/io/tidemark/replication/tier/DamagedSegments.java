@@ -2,6 +2,7 @@ package io.tidemark.replication.tier;
 
 import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Shard;
+import io.tidemark.replication.objectstore.Transfers;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -3,6 +3,8 @@ package io.tidemark.replication.tier;
 import static io.tidemark.common.id.OffsetAndEpoch.NO_EPOCH;
 
 import io.tidemark.replication.checkpoint.LeaderEpochs;
+import io.tidemark.replication.objectstore.DamagedObjectException;
+import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.tier.SegmentIndex.Chunk;
 import java.io.IOException;

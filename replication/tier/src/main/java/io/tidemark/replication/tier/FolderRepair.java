@@ -8,8 +8,10 @@ import static io.tidemark.replication.tier.ObjectNames.baseOffsetOf;
 import static io.tidemark.replication.tier.ObjectNames.epochOf;
 
 import io.tidemark.common.id.OffsetAndEpoch;
+import io.tidemark.replication.objectstore.DamagedObjectException;
+import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.ObjectStore.StoredObject;
 import io.tidemark.replication.record.RecordBatch;
-import io.tidemark.replication.tier.ObjectStore.StoredObject;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.log.LogRestoration;
 import io.tidemark.replication.log.LogRestoration.Expected;
 import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.objectstore.Contents;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.producer.ProducerSnapshot;
 import io.tidemark.replication.producer.ProducerSnapshots;

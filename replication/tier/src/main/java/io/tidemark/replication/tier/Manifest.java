@@ -1,6 +1,9 @@
 package io.tidemark.replication.tier;
 
 import io.tidemark.common.id.OffsetAndEpoch;
+import io.tidemark.replication.objectstore.Contents;
+import io.tidemark.replication.objectstore.JsonObject;
+import io.tidemark.replication.objectstore.ObjectStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -5,7 +5,12 @@ import static io.tidemark.replication.tier.ObjectNames.OWNER;
 import static io.tidemark.replication.tier.ObjectNames.epochOf;
 
 import io.tidemark.common.id.RestoredTopic;
-import io.tidemark.replication.tier.StoreWriter.Token;
+import io.tidemark.replication.objectstore.Contents;
+import io.tidemark.replication.objectstore.JsonObject;
+import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.ReplacedLeaderException;
+import io.tidemark.replication.objectstore.StoreWriter;
+import io.tidemark.replication.objectstore.StoreWriter.Token;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;

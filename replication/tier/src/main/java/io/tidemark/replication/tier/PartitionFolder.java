@@ -5,6 +5,8 @@ import static io.tidemark.replication.tier.ObjectNames.FOREIGN;
 import static io.tidemark.replication.tier.ObjectNames.MANIFEST;
 import static io.tidemark.replication.tier.ObjectNames.epochOf;
 
+import io.tidemark.replication.objectstore.DamagedObjectException;
+import io.tidemark.replication.objectstore.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

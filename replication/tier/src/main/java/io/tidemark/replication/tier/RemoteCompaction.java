@@ -2,6 +2,7 @@ package io.tidemark.replication.tier;
 
 import io.tidemark.replication.compaction.KeyOffsets;
 import io.tidemark.replication.compaction.LogCleaningAbortedException;
+import io.tidemark.replication.objectstore.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,6 +7,9 @@ import static io.tidemark.replication.tier.ObjectNames.OWNER;
 import static io.tidemark.replication.tier.ObjectNames.epochOf;
 
 import io.tidemark.replication.checkpoint.LeaderEpochs;
+import io.tidemark.replication.objectstore.DamagedObjectException;
+import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.StoreWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

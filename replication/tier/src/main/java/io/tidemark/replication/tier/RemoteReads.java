@@ -2,6 +2,10 @@ package io.tidemark.replication.tier;
 
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
+import io.tidemark.replication.objectstore.DamagedObjectException;
+import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.StoreHealth;
+import io.tidemark.replication.objectstore.Transfers;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.SharedFile;

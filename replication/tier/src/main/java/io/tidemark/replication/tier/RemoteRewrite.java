@@ -1,6 +1,8 @@
 package io.tidemark.replication.tier;
 
 import io.tidemark.replication.compaction.LogCleaningAbortedException;
+import io.tidemark.replication.objectstore.Contents;
+import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.record.SharedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,5 +1,7 @@
 package io.tidemark.replication.tier;
 
+import io.tidemark.replication.objectstore.DamagedObjectException;
+import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.producer.ProducerSnapshot;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,7 +2,9 @@ package io.tidemark.replication.tier;
 
 import io.tidemark.common.id.OffsetAndEpoch;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
-import io.tidemark.replication.tier.ObjectStore.Content;
+import io.tidemark.replication.objectstore.Contents;
+import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.ObjectStore.Content;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

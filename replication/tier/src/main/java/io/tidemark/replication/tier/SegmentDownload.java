@@ -1,5 +1,6 @@
 package io.tidemark.replication.tier;
 
+import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.tier.SegmentIndex.Chunk;
 import java.io.IOException;

@@ -1,6 +1,9 @@
 package io.tidemark.replication.tier;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.tidemark.replication.objectstore.DamagedObjectException;
+import io.tidemark.replication.objectstore.JsonObject;
+import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;

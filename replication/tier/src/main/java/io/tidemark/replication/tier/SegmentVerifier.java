@@ -1,5 +1,9 @@
 package io.tidemark.replication.tier;
 
+import io.tidemark.replication.objectstore.DamagedObjectException;
+import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.ReplacedLeaderException;
+import io.tidemark.replication.objectstore.StoreHealth;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;

@@ -3,6 +3,10 @@ package io.tidemark.replication.tier;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
+import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.StoreHealth;
+import io.tidemark.replication.objectstore.StoreWriter;
+import io.tidemark.replication.objectstore.Transfers;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import java.util.function.LongSupplier;
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.config.key.RemoteStorageUrl;
 import io.tidemark.common.port.OsDisk;
-import io.tidemark.replication.tier.BytesContent;
-import io.tidemark.replication.tier.DirectoryStore;
-import io.tidemark.replication.tier.ObjectStore;
+import io.tidemark.replication.objectstore.BytesContent;
+import io.tidemark.replication.objectstore.DirectoryStore;
+import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
 import java.io.IOException;

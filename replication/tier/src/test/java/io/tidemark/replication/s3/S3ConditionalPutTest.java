@@ -3,9 +3,9 @@ package io.tidemark.replication.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.config.key.RemoteStorageUrl;
+import io.tidemark.replication.objectstore.Contents;
+import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.s3.ScriptedServer.Response;
-import io.tidemark.replication.tier.Contents;
-import io.tidemark.replication.tier.ObjectStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;

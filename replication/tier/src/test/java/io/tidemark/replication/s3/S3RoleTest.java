@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.config.key.RemoteStorageUrl;
+import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.s3.ScriptedServer.Response;
-import io.tidemark.replication.tier.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.config.key.RemoteStorageUrl;
+import io.tidemark.replication.objectstore.BytesContent;
+import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.ObjectStoreContract;
 import io.tidemark.replication.s3.ScriptedServer.Response;
-import io.tidemark.replication.tier.BytesContent;
-import io.tidemark.replication.tier.ObjectStore;
-import io.tidemark.replication.tier.ObjectStoreContract;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import io.tidemark.common.config.key.RemoteStorageUrl;
-import io.tidemark.replication.tier.ObjectStore;
+import io.tidemark.replication.objectstore.ObjectStore;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,6 +3,8 @@ package io.tidemark.replication.tier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.log.Batches;
+import io.tidemark.replication.objectstore.StoreHealth;
+import io.tidemark.replication.objectstore.Transfers;
 import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedScheduler;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.tidemark.replication.tier;
 
+import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.sim.SeededRandomness;
 import java.io.IOException;
 import java.nio.ByteBuffer;

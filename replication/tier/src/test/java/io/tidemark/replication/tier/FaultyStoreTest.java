@@ -2,7 +2,10 @@ package io.tidemark.replication.tier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.replication.tier.ObjectStore.StoredObject;
+import io.tidemark.replication.objectstore.BytesContent;
+import io.tidemark.replication.objectstore.DirectoryStore;
+import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.ObjectStore.StoredObject;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
 import io.tidemark.sim.SimulatedDisk;

@@ -1,10 +1,10 @@
-package io.tidemark.replication.tier;
+package io.tidemark.replication.objectstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.replication.tier.ObjectStore.Content;
-import io.tidemark.replication.tier.ObjectStore.StoredObject;
+import io.tidemark.replication.objectstore.ObjectStore.Content;
+import io.tidemark.replication.objectstore.ObjectStore.StoredObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

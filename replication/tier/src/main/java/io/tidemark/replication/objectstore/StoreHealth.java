@@ -1,4 +1,4 @@
-package io.tidemark.replication.tier;
+package io.tidemark.replication.objectstore;
 
 import io.tidemark.common.port.Clock;
 import io.tidemark.replication.record.DamagedLogException;
@@ -74,19 +74,23 @@ public final class StoreHealth {
         return damagedSegments.sum();
     }
 
-    void addDamaged(int segments) {
+    /** Adds to the number of damaged segments, or subtracts from it. */
+    public void addDamaged(int segments) {
         damagedSegments.add(segments);
     }
 
-    void copied(long bytes) {
+    /** Counts an upload. */
+    public void copied(long bytes) {
         copiedBytes.add(bytes);
     }
 
-    void fetched(long bytes) {
+    /** Counts a download. */
+    public void fetched(long bytes) {
         fetchedBytes.add(bytes);
     }
 
-    void addPending(long bytes) {
+    /** Adds to the bytes that wait for their upload, or subtracts from them. */
+    public void addPending(long bytes) {
         pendingBytes.add(bytes);
     }
 

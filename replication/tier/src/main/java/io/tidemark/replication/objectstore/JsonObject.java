@@ -1,4 +1,4 @@
-package io.tidemark.replication.tier;
+package io.tidemark.replication.objectstore;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JacksonException;
@@ -101,7 +101,7 @@ public final class JsonObject {
                         CHECKSUM_BYTES);
     }
 
-    static DamagedObjectException damaged(String name, Exception cause) {
+    public static DamagedObjectException damaged(String name, Exception cause) {
         String reason = cause instanceof JacksonException json ? json.getOriginalMessage()
                 : cause.getMessage();
         return new DamagedObjectException("the object " + name + " is damaged: " + reason);

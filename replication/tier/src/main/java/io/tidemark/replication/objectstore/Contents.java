@@ -1,7 +1,7 @@
-package io.tidemark.replication.tier;
+package io.tidemark.replication.objectstore;
 
 import io.tidemark.common.port.DiskFile;
-import io.tidemark.replication.tier.ObjectStore.Content;
+import io.tidemark.replication.objectstore.ObjectStore.Content;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,7 +39,7 @@ public final class Contents {
     }
 
     /** Returns {@code size} bytes of a file from {@code start} on. */
-    static Content of(DiskFile file, long start, long size) {
+    public static Content of(DiskFile file, long start, long size) {
         return new InFile(file, start, size);
     }
 }

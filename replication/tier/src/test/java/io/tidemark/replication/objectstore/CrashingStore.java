@@ -1,4 +1,4 @@
-package io.tidemark.replication.tier;
+package io.tidemark.replication.objectstore;
 
 import io.tidemark.sim.SimulatedDisk;
 import java.io.IOException;

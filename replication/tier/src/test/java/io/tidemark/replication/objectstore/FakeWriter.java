@@ -1,4 +1,4 @@
-package io.tidemark.replication.tier;
+package io.tidemark.replication.objectstore;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -12,7 +12,7 @@ public final class FakeWriter implements StoreWriter {
     }
 
     /** Sets whether a copy of the broker has taken its place. */
-    void setReplaced(boolean replaced) {
+    public void setReplaced(boolean replaced) {
         isReplaced.set(replaced);
     }
 

@@ -1,4 +1,4 @@
-package io.tidemark.replication.tier;
+package io.tidemark.replication.objectstore;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

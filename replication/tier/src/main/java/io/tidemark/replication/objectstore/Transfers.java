@@ -1,4 +1,4 @@
-package io.tidemark.replication.tier;
+package io.tidemark.replication.objectstore;
 
 import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Randomness;
@@ -44,7 +44,7 @@ public record Transfers(Shard shard, Executor executor, StoreHealth health) {
     }
 
     /** Runs a task that has no result. */
-    void execute(Runnable task) {
+    public void execute(Runnable task) {
         try {
             executor.execute(task);
         } catch (RejectedExecutionException busy) {

@@ -1,11 +1,11 @@
-package io.tidemark.replication.tier;
+package io.tidemark.replication.objectstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
-import io.tidemark.replication.tier.ObjectStore.StoredObject;
+import io.tidemark.replication.objectstore.ObjectStore.StoredObject;
 import io.tidemark.sim.CrashKind;
 import io.tidemark.sim.DiskOperation;
 import io.tidemark.sim.SeededRandomness;

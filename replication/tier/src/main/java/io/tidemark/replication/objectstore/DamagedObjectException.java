@@ -1,4 +1,4 @@
-package io.tidemark.replication.tier;
+package io.tidemark.replication.objectstore;
 
 import java.io.IOException;
 
@@ -6,7 +6,7 @@ import java.io.IOException;
 public final class DamagedObjectException extends IOException {
     private static final long serialVersionUID = 1;
 
-    DamagedObjectException(String message) {
+    public DamagedObjectException(String message) {
         super(message);
     }
 }

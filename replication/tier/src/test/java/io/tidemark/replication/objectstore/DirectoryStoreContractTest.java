@@ -1,4 +1,4 @@
-package io.tidemark.replication.tier;
+package io.tidemark.replication.objectstore;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.OsDisk;

@@ -1,8 +1,8 @@
 package io.tidemark.broker.follow;
 
-import io.tidemark.broker.net.BrokerLink;
-import io.tidemark.broker.net.LinkSecurity;
-import io.tidemark.broker.net.RequestLink;
+import io.tidemark.broker.net.link.BrokerLink;
+import io.tidemark.broker.net.link.LinkSecurity;
+import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.broker.peer.BrokerAddresses;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.EventLoopShard;

@@ -6,6 +6,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.ResponseOrder.PendingRequest;
+import io.tidemark.broker.net.frame.FrameReceiver;
+import io.tidemark.broker.net.security.TlsFailure;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.wire.DecodedRequest;

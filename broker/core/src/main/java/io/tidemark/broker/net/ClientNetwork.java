@@ -1,6 +1,10 @@
 package io.tidemark.broker.net;
 
 import io.netty.buffer.PooledByteBufAllocator;
+import io.tidemark.broker.net.admission.AddressQuotas;
+import io.tidemark.broker.net.admission.ConnectionLimits;
+import io.tidemark.broker.net.admission.ConnectionQuota;
+import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;

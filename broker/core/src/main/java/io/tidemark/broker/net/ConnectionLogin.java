@@ -6,6 +6,8 @@ import io.tidemark.broker.authentication.AuthenticationStep;
 import io.tidemark.broker.authentication.ConnectionAuthentication;
 import io.tidemark.broker.authentication.ListenerAuthentication;
 import io.tidemark.broker.net.NetCounters.CloseReason;
+import io.tidemark.broker.net.frame.FrameReceiver;
+import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.sasl.LoginProgress;
 import io.tidemark.common.sasl.Objection;

@@ -1,5 +1,8 @@
 package io.tidemark.broker.net;
 
+import io.tidemark.broker.net.admission.AddressQuotas;
+import io.tidemark.broker.net.admission.ConnectionLimits;
+import io.tidemark.broker.net.admission.ConnectionQuota;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;

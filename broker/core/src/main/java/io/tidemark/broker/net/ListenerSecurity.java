@@ -3,6 +3,8 @@ package io.tidemark.broker.net;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.tidemark.broker.authentication.ListenerAuthentication;
+import io.tidemark.broker.net.security.ConnectionSecurity;
+import io.tidemark.broker.net.security.TlsFailure;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.SecurityKeys;

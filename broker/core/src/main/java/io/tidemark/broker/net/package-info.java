@@ -3,7 +3,7 @@
  *
  * <pre>
  *   accept   -> {@link io.tidemark.broker.net.ClientListener}: within the connection limits? -> a shard's event loop
- *   bytes    -> {@link io.tidemark.broker.net.FrameReceiver} -> frame -> RequestDecoder -> {@link io.tidemark.broker.net.RequestListener}
+ *   bytes    -> {@link io.tidemark.broker.net.frame.FrameReceiver} -> frame -> RequestDecoder -> {@link io.tidemark.broker.net.RequestListener}
  *   response -> {@link io.tidemark.broker.net.ResponseOrder} -> bytes and file regions, in the order of the requests
  * </pre>
  *
@@ -21,12 +21,14 @@
  * <p><b>TLS.</b> Where the listener speaks it, a Netty handler decrypts and encrypts between the socket and the
  * connection. {@link io.tidemark.broker.net.ClientHandshake} authenticates the client by its certificate, the expensive
  * steps of handshakes run on a pool, and {@link io.tidemark.broker.net.EncryptedResponses} reads records in pieces,
- * since the kernel cannot encrypt them. {@link io.tidemark.broker.net.LinkSecurity} does the same for connections to
- * other brokers, and {@link io.tidemark.broker.net.RefusalLog} logs who is refused.
+ * since the kernel cannot encrypt them.
  *
  * <p><b>Failures.</b> An invalid frame, a request that cannot be parsed, or a version that is not served closes the
  * connection, and {@link io.tidemark.broker.net.NetCounters} count the reasons. A client that sends an incomplete
  * frame and stops, or that is idle for too long, is disconnected too.
+ *
+ * <p><b>Subpackages.</b> This package builds on {@code admission}, {@code frame} and {@code security}, and
+ * {@code link}, the connections to other brokers, on the last two. None of them depends on this one.
  */
 @NullMarked
 package io.tidemark.broker.net;

@@ -1,8 +1,8 @@
 package io.tidemark.broker.peer;
 
-import io.tidemark.broker.net.BrokerLink;
-import io.tidemark.broker.net.LinkSecurity;
-import io.tidemark.broker.net.RequestLink;
+import io.tidemark.broker.net.link.BrokerLink;
+import io.tidemark.broker.net.link.LinkSecurity;
+import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Shard;

@@ -2,8 +2,8 @@ package io.tidemark.broker.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.net.BrokerLink;
-import io.tidemark.broker.net.RequestLink;
+import io.tidemark.broker.net.link.BrokerLink;
+import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;

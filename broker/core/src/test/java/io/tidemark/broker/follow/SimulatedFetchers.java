@@ -1,7 +1,7 @@
 package io.tidemark.broker.follow;
 
-import io.tidemark.broker.net.BrokerLink;
-import io.tidemark.broker.net.RequestLink;
+import io.tidemark.broker.net.link.BrokerLink;
+import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.broker.peer.BrokerAddresses;
 import io.tidemark.common.port.Shard;
 import io.tidemark.sim.SimulatedClock;

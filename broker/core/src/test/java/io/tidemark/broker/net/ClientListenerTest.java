@@ -3,6 +3,8 @@ package io.tidemark.broker.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.broker.net.admission.AddressQuotas;
+import io.tidemark.broker.net.admission.ConnectionQuota;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.SystemClock;

@@ -3,7 +3,10 @@ package io.tidemark.broker.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.broker.net.ConnectionLimits.Limit;
+import io.tidemark.broker.net.admission.AddressQuotas;
+import io.tidemark.broker.net.admission.ConnectionLimits;
+import io.tidemark.broker.net.admission.ConnectionLimits.Limit;
+import io.tidemark.broker.net.admission.ConnectionQuota;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;

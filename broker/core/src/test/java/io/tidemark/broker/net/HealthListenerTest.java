@@ -3,6 +3,8 @@ package io.tidemark.broker.net;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.authentication.NodeAuthentication;
+import io.tidemark.broker.net.security.ConnectionSecurity;
+import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.pkitesting.X509Bundle;
 import io.tidemark.broker.authentication.NodeAuthentication;
+import io.tidemark.broker.net.link.BrokerLink;
+import io.tidemark.broker.net.link.LinkSecurity;
+import io.tidemark.broker.net.security.ConnectionSecurity;
+import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;

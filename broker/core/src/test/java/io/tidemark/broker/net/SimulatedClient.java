@@ -2,6 +2,8 @@ package io.tidemark.broker.net;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.tidemark.broker.authentication.NodeAuthentication;
+import io.tidemark.broker.net.admission.AddressQuotas;
+import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;

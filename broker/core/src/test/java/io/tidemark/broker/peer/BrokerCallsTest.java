@@ -2,8 +2,8 @@ package io.tidemark.broker.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.net.BrokerLink;
-import io.tidemark.broker.net.RequestLink;
+import io.tidemark.broker.net.link.BrokerLink;
+import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;

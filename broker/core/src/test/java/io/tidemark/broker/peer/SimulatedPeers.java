@@ -1,7 +1,7 @@
 package io.tidemark.broker.peer;
 
-import io.tidemark.broker.net.BrokerLink;
-import io.tidemark.broker.net.RequestLink;
+import io.tidemark.broker.net.link.BrokerLink;
+import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.port.Shard;
 import java.util.function.BiFunction;
 

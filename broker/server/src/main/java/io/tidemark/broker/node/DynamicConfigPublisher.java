@@ -1,6 +1,6 @@
 package io.tidemark.broker.node;
 
-import io.tidemark.broker.net.ConnectionLimits;
+import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.metadata.image.ClusterDelta;

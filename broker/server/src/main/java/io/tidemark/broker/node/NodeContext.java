@@ -2,7 +2,7 @@ package io.tidemark.broker.node;
 
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.authentication.NodeAuthentication;
-import io.tidemark.broker.net.LinkSecurity;
+import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.BrokerImage;

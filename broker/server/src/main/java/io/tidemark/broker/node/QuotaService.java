@@ -1,6 +1,6 @@
 package io.tidemark.broker.node;
 
-import io.tidemark.broker.net.AddressQuotas;
+import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.quota.RequestQuotas;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.config.key.MetricKeys;

@@ -1,6 +1,6 @@
 package io.tidemark.broker.status;
 
-import io.tidemark.broker.net.AddressQuotas;
+import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.quota.RequestQuotas;
 import io.tidemark.common.quota.QuotaKind;
 import io.tidemark.common.quota.ThrottledUsage;

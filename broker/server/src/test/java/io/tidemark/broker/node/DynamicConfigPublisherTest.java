@@ -2,7 +2,7 @@ package io.tidemark.broker.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.net.ConnectionLimits;
+import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;

@@ -1,7 +1,7 @@
 package io.tidemark.broker.sim.link;
 
-import io.tidemark.broker.net.BrokerLink;
-import io.tidemark.broker.net.RequestLink;
+import io.tidemark.broker.net.link.BrokerLink;
+import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.sim.ConnectionEvents;
 import io.tidemark.sim.SimulatedConnection;
 import io.tidemark.sim.SimulatedHost;

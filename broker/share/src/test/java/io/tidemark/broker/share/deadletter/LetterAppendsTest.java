@@ -3,7 +3,7 @@ package io.tidemark.broker.share.deadletter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
-import io.tidemark.broker.net.LinkSecurity;
+import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.peer.BrokerCalls;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfigs;

@@ -1,4 +1,4 @@
-package io.tidemark.broker.net;
+package io.tidemark.broker.net.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

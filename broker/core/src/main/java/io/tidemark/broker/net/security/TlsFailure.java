@@ -1,4 +1,4 @@
-package io.tidemark.broker.net;
+package io.tidemark.broker.net.security;
 
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
@@ -20,13 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param cause identifies the cause; does not quote the peer's input
  * @param remedy tells the operator what to change
  */
-record TlsFailure(String cause, String remedy) {
+public record TlsFailure(String cause, String remedy) {
     /** A client speaks TLS where the listener does not. */
-    static final TlsFailure UNEXPECTED = new TlsFailure("the client uses TLS, but the listener does not",
+    public static final TlsFailure UNEXPECTED = new TlsFailure(
+            "the client uses TLS, but the listener does not",
             "set the client's security.protocol to the listener's, or let it connect to one with TLS");
 
     /** The peer has closed the connection, as probes of a port do. */
-    static final TlsFailure CLOSED = new TlsFailure("the peer has closed the connection",
+    public static final TlsFailure CLOSED = new TlsFailure("the peer has closed the connection",
             "look for the reason in its log");
 
     /** How deep the causes of an exception are searched. */
@@ -55,12 +56,12 @@ record TlsFailure(String cause, String remedy) {
                     "issue one with that host among its subject alternative names, or correct advertised.listeners"));
 
     /** Returns the cause and the remedy in one line. */
-    String sentence() {
+    public String sentence() {
         return cause + "; " + remedy;
     }
 
     /** Finds the cause of a failed handshake. */
-    static TlsFailure of(Throwable failure) {
+    public static TlsFailure of(Throwable failure) {
         TlsFailure told = null;
         Throwable each = failure;
         for (int depth = 0; each != null && depth < MAX_DEPTH; depth++) {

@@ -1,4 +1,4 @@
-package io.tidemark.broker.net;
+package io.tidemark.broker.net.link;
 
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiMessage;

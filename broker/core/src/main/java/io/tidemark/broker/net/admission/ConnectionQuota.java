@@ -1,4 +1,4 @@
-package io.tidemark.broker.net;
+package io.tidemark.broker.net.admission;
 
 import io.tidemark.common.port.Clock;
 import java.net.InetAddress;
@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Enforces the limits on open connections: in total, per listener, and per address. Existing connections stay open
  * when a limit is lowered. Safe on any thread.
  */
-final class ConnectionQuota {
+public final class ConnectionQuota {
     private final Clock clock;
     private final ConnectionRate rate;
     private final ConcurrentMap<String, ConnectionRate> ratesOfListeners = new ConcurrentHashMap<>();
@@ -21,7 +21,7 @@ final class ConnectionQuota {
     private final AddressQuotas addresses;
     private volatile ConnectionLimits limits;
 
-    ConnectionQuota(ConnectionLimits limits, AddressQuotas addresses, Clock clock) {
+    public ConnectionQuota(ConnectionLimits limits, AddressQuotas addresses, Clock clock) {
         this.limits = limits;
         this.addresses = addresses;
         this.clock = clock;
@@ -29,12 +29,12 @@ final class ConnectionQuota {
     }
 
     /** Replaces the limits. */
-    void limit(ConnectionLimits newest) {
+    public void limit(ConnectionLimits newest) {
         limits = newest;
     }
 
     /** Counts a new connection, unless a limit is reached. */
-    boolean tryOpen(String listener, InetAddress from) {
+    public boolean tryOpen(String listener, InetAddress from) {
         ConnectionLimits now = limits;
         if (open.incrementAndGet() <= now.shared(listener).open()
                 && tryCount(byListener, listener, now.of(listener).open())) {
@@ -50,12 +50,12 @@ final class ConnectionQuota {
      * Returns 0 if the address may open another connection now, otherwise the time after which to close it, in
      * milliseconds. (A client that is disconnected at once would connect again at once.)
      */
-    long refusalMs(String listener, InetAddress from) {
+    public long refusalMs(String listener, InetAddress from) {
         return limits.isExempt(listener) ? 0 : addresses.refusalMs(from);
     }
 
     /** Counts a closed connection. */
-    void closed(String listener, InetAddress from) {
+    public void closed(String listener, InetAddress from) {
         open.decrementAndGet();
         uncount(byListener, listener);
         uncount(byAddress, from);
@@ -66,7 +66,7 @@ final class ConnectionQuota {
      *
      * @return how long the listener must stop accepting, in nanoseconds
      */
-    long pauseNanos(String listener) {
+    public long pauseNanos(String listener) {
         ConnectionLimits now = limits;
         long nowNanos = clock.monotonicNanos();
         long ofAll = rate.pauseNanos(now.shared(listener).perSecond(), nowNanos);
@@ -89,7 +89,7 @@ final class ConnectionQuota {
         counts.computeIfPresent(of, (_, count) -> count == 1 ? null : Integer.valueOf(count - 1));
     }
 
-    int open() {
+    public int open() {
         return open.get();
     }
 }

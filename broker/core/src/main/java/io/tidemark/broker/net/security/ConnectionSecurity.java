@@ -1,4 +1,4 @@
-package io.tidemark.broker.net;
+package io.tidemark.broker.net.security;
 
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.common.tls.NodeTls;

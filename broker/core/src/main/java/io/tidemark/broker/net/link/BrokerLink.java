@@ -1,4 +1,4 @@
-package io.tidemark.broker.net;
+package io.tidemark.broker.net.link;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -15,6 +15,9 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.NetUtil;
+import io.tidemark.broker.net.frame.FrameBufferAllocator;
+import io.tidemark.broker.net.frame.FrameReceiver;
+import io.tidemark.broker.net.security.TlsFailure;
 import io.tidemark.common.port.DeadPeerDetection;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.wire.MalformedFrame;

@@ -1,4 +1,4 @@
-package io.tidemark.broker.net;
+package io.tidemark.broker.net.admission;
 
 import io.netty.util.NetUtil;
 import io.tidemark.common.metadata.image.QuotaEntity;
@@ -91,7 +91,7 @@ public final class AddressQuotas {
      *
      * @return 0 if it is accepted, otherwise the time after which to close it, in milliseconds
      */
-    long refusalMs(InetAddress from) {
+    public long refusalMs(InetAddress from) {
         AddressRates now = rates;
         Double own = now.byAddress().get(from);
         Double limit = own == null ? now.ofOthers() : own;

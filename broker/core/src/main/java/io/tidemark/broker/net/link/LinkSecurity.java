@@ -1,7 +1,8 @@
-package io.tidemark.broker.net;
+package io.tidemark.broker.net.link;
 
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
+import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.common.config.Listeners;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.sasl.NodeLogin;

@@ -1,4 +1,4 @@
-package io.tidemark.broker.net;
+package io.tidemark.broker.net.security;
 
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.text.Printable;
@@ -47,7 +47,7 @@ public final class RefusalLog {
         this(shard, LOG::warn);
     }
 
-    RefusalLog(Shard shard, Consumer<String> warnings) {
+    public RefusalLog(Shard shard, Consumer<String> warnings) {
         this.shard = shard;
         this.warnings = warnings;
     }

@@ -1,4 +1,4 @@
-package io.tidemark.broker.net;
+package io.tidemark.broker.net.admission;
 
 import io.netty.channel.Channel;
 import java.util.concurrent.TimeUnit;
@@ -6,14 +6,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Closes refused connections after a delay, so that their clients do not connect again at once. Safe on any thread. */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed close closes the channel.
-final class RefusedChannels {
+public final class RefusedChannels {
     /** The most that are open at the same time; further ones are closed at once. */
     static final int MAX_OPEN = 1_000;
 
     private final AtomicInteger open = new AtomicInteger();
 
     /** Closes a new channel, without reading from it. */
-    void closeAfter(long delayMs, Channel channel) {
+    public void closeAfter(long delayMs, Channel channel) {
         channel.config().setAutoRead(false);
         channel.closeFuture().addListener(_ -> open.decrementAndGet());
         if (open.incrementAndGet() > MAX_OPEN)

@@ -1,4 +1,4 @@
-package io.tidemark.broker.net;
+package io.tidemark.broker.net.admission;
 
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.Listener;
@@ -71,7 +71,7 @@ public record ConnectionLimits(Limit ofAll, Map<String, Limit> ofListeners, Stri
      *
      * @throws IOException if one has none, with a sentence for the operator
      */
-    static void requireEffective(NodeConfig file) throws IOException {
+    public static void requireEffective(NodeConfig file) throws IOException {
         DynamicBrokerConfig config = new DynamicBrokerConfig(file, Map.of(), Map.of());
         Map<String, Integer> counts = HostCounts
                 .parse(config.currentValue(ListenerKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES))

@@ -1,14 +1,14 @@
-package io.tidemark.broker.net;
+package io.tidemark.broker.net.frame;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 
 /** Makes Netty read from the socket directly into the buffer of the current frame. */
-final class FrameBufferAllocator extends DefaultMaxMessagesRecvByteBufAllocator {
+public final class FrameBufferAllocator extends DefaultMaxMessagesRecvByteBufAllocator {
     private final FrameReceiver receiver;
 
-    FrameBufferAllocator(FrameReceiver receiver) {
+    public FrameBufferAllocator(FrameReceiver receiver) {
         this.receiver = receiver;
     }
 

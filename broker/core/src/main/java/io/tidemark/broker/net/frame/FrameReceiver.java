@@ -1,4 +1,4 @@
-package io.tidemark.broker.net;
+package io.tidemark.broker.net.frame;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  *   {@link #nextBuffer} -> the socket writes into it -> {@link #received} -> {@link #nextFrame} until null
  * </pre>
  */
-final class FrameReceiver {
+public final class FrameReceiver {
     /** The initial size of the first buffer, which has room for many small frames. */
-    static final int FIRST_BUFFER_BYTES = 8 << 10;
+    public static final int FIRST_BUFFER_BYTES = 8 << 10;
 
     /** The largest first buffer, on a connection that sends much. */
     static final int MAX_FIRST_BUFFER_BYTES = 128 << 10;
@@ -41,13 +41,13 @@ final class FrameReceiver {
      */
     private boolean isContinued;
 
-    FrameReceiver(ByteBufAllocator allocator, WireLimits limits) {
+    public FrameReceiver(ByteBufAllocator allocator, WireLimits limits) {
         this.allocator = allocator;
         this.limits = limits;
     }
 
     /** Changes the limits of all further frames. */
-    void limit(WireLimits ofFrames) {
+    public void limit(WireLimits ofFrames) {
         limits = ofFrames;
     }
 
@@ -65,7 +65,7 @@ final class FrameReceiver {
 
     /** Accepts the buffer of {@link #nextBuffer} after a read, or bytes from another source (TLS). Releases it. */
     @SuppressWarnings("ReferenceEquality")
-    void received(ByteBuf bytes) {
+    public void received(ByteBuf bytes) {
         try {
             if (bytes != buffer)
                 append(bytes);
@@ -87,8 +87,7 @@ final class FrameReceiver {
      *
      * @throws io.tidemark.common.wire.MalformedFrame if the length is invalid
      */
-    @Nullable
-    ByteBuf nextFrame() {
+    public @Nullable ByteBuf nextFrame() {
         ByteBuf current = buffer;
         if (current == null)
             return null;
@@ -106,7 +105,7 @@ final class FrameReceiver {
      *
      * @throws io.tidemark.common.wire.MalformedFrame if the length is invalid
      */
-    boolean hasFrame() {
+    public boolean hasFrame() {
         ByteBuf current = buffer;
         if (current == null)
             return false;
@@ -115,7 +114,7 @@ final class FrameReceiver {
     }
 
     /** Returns whether the received bytes begin with a TLS handshake: its type, 22, and a version 3.x. */
-    boolean beginsWithTls() {
+    public boolean beginsWithTls() {
         ByteBuf current = buffer;
         return current != null && current.readableBytes() >= 2
                 && current.getShort(current.readerIndex()) == TLS_HANDSHAKE;
@@ -133,7 +132,7 @@ final class FrameReceiver {
     }
 
     /** Returns the received bytes of an incomplete frame. */
-    int partialBytes() {
+    public int partialBytes() {
         ByteBuf current = buffer;
         return current == null ? 0 : current.readableBytes();
     }
@@ -155,7 +154,7 @@ final class FrameReceiver {
         return larger;
     }
 
-    void release() {
+    public void release() {
         ByteBuf current = buffer;
         buffer = null;
         if (current != null)

@@ -1,4 +1,4 @@
-package io.tidemark.broker.net;
+package io.tidemark.broker.net.link;
 
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.sasl.LoginExchange;

@@ -1,0 +1,9 @@
+/**
+ * Connections that this broker opens to other brokers. Fetchers and coordinators send requests on a
+ * {@link io.tidemark.broker.net.link.RequestLink}, which a simulation can replace. A link belongs to one shard, and
+ * is connected once the TLS handshake and the login that the listener between brokers requires are complete.
+ */
+@NullMarked
+package io.tidemark.broker.net.link;
+
+import org.jspecify.annotations.NullMarked;

@@ -12,7 +12,7 @@ import io.tidemark.common.wire.ResponseDecoder;
 import io.tidemark.common.wire.WireLimits;
 import io.tidemark.replication.directory.StandaloneLog;
 import io.tidemark.replication.log.LogConfig;
-import io.tidemark.replication.log.LogEnvironment;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.record.LogRegion;

@@ -8,7 +8,7 @@ import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
-import io.tidemark.replication.log.LogEnvironment;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.ReplicaContext;

@@ -9,7 +9,7 @@ import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.directory.MetaProperties;
 import io.tidemark.replication.inspect.IoReason;
 import io.tidemark.replication.log.LogConfig;
-import io.tidemark.replication.log.LogEnvironment;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

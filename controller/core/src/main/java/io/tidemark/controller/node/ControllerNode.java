@@ -58,7 +58,7 @@ import io.tidemark.controller.rpc.TlsTransition;
 import io.tidemark.controller.service.ForwardService;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.inspect.IoReason;
-import io.tidemark.replication.log.LogEnvironment;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.controller.identity.ControllerAddresses;
 import io.tidemark.controller.rpc.RaftRpcServer;
 import io.tidemark.controller.rpc.RpcTransport;
-import io.tidemark.replication.log.LogEnvironment;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import java.util.concurrent.Executor;
 
 /**

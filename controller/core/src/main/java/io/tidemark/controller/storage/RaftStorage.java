@@ -13,7 +13,7 @@ import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.DurableDirectory;
 import io.tidemark.replication.log.LogConfig;
-import io.tidemark.replication.log.LogEnvironment;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

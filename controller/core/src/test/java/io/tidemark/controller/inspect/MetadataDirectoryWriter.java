@@ -13,7 +13,7 @@ import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.storage.ImageFile;
 import io.tidemark.controller.storage.SegmentLogStorage;
 import io.tidemark.replication.log.LogConfig;
-import io.tidemark.replication.log.LogEnvironment;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;

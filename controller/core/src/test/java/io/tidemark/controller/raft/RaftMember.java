@@ -14,7 +14,7 @@ import io.tidemark.controller.rpc.RpcCounters;
 import io.tidemark.controller.rpc.RpcTransport;
 import io.tidemark.controller.storage.SegmentLogStorage;
 import io.tidemark.replication.log.LogConfig;
-import io.tidemark.replication.log.LogEnvironment;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.sim.FailingFaultHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -20,7 +20,7 @@ import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.controller.storage.RaftStorage;
 import io.tidemark.controller.storage.SegmentLogStorage;
 import io.tidemark.replication.log.LogConfig;
-import io.tidemark.replication.log.LogEnvironment;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.sim.FailingFaultHandler;
 import java.io.IOException;
 import java.io.UncheckedIOException;

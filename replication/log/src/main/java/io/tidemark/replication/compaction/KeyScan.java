@@ -1,6 +1,6 @@
 package io.tidemark.replication.compaction;
 
-import io.tidemark.replication.log.SegmentBatchReader;
+import io.tidemark.replication.log.segment.SegmentBatchReader;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,10 +1,10 @@
 package io.tidemark.replication.compaction;
 
 import io.tidemark.replication.log.LogConfig.RecordRules;
-import io.tidemark.replication.log.SegmentBatchReader;
-import io.tidemark.replication.log.SegmentBatchReader.SourceSegment;
-import io.tidemark.replication.log.SegmentFiles;
 import io.tidemark.replication.log.SegmentReplacement;
+import io.tidemark.replication.log.segment.SegmentBatchReader;
+import io.tidemark.replication.log.segment.SegmentBatchReader.SourceSegment;
+import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.RecordBatch;

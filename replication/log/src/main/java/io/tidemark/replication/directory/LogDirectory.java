@@ -7,7 +7,7 @@ import io.tidemark.replication.checkpoint.DurableDirectory;
 import io.tidemark.replication.log.ClosedLogState;
 import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
 import io.tidemark.replication.log.PartitionLog;
-import io.tidemark.replication.log.SegmentFiles;
+import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.space.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.tidemark.replication.directory;
 
-import io.tidemark.replication.log.LogEnvironment;
 import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.tidemark.replication.inspect;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
-import io.tidemark.replication.log.OffsetIndex;
-import io.tidemark.replication.log.TimeIndex;
+import io.tidemark.replication.log.segment.OffsetIndex;
+import io.tidemark.replication.log.segment.TimeIndex;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.producer.TransactionIndex;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.tidemark.replication.inspect;
 
 import io.tidemark.replication.checkpoint.OffsetFileName;
-import io.tidemark.replication.log.SegmentFiles;
+import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.producer.TransactionIndex;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package io.tidemark.replication.log;
 
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.producer.CompletedTransaction;
 import io.tidemark.replication.producer.ProducerStates;
@@ -33,11 +34,11 @@ final class AbortedTransactions {
     static void add(LogState state, Segment segment, CompletedTransaction completed) throws IOException {
         state.hasDirectoryChanged = true;
         state.abortedCounts().set(segment.baseOffset(), expectedCount(state, segment) + 1);
-        TransactionIndexSummary known = segment.transactionIndexSummary;
+        TransactionIndexSummary known = segment.cachedTransactions();
         try {
-            index(segment).append(aborted(completed));
+            segment.transactionIndex().append(aborted(completed));
             if (known != null)
-                segment.transactionIndexSummary = known.with(aborted(completed));
+                segment.cacheTransactions(known.with(aborted(completed)));
         } catch (CorruptStateFileException e) {
             rebuildCorrupt(state, segment, e);
         }
@@ -45,8 +46,8 @@ final class AbortedTransactions {
 
     /** Removes the transactions of a segment whose markers are at {@code end} or later. */
     static void truncateTo(LogState state, Segment segment, long end) throws IOException {
-        TransactionIndex index = index(segment);
-        segment.transactionIndexSummary = null;
+        TransactionIndex index = segment.transactionIndex();
+        segment.invalidateTransactions();
         if (end <= segment.baseOffset()) {
             index.reset();
             state.abortedCounts().set(segment.baseOffset(), 0);
@@ -67,7 +68,7 @@ final class AbortedTransactions {
             Segment segment = state.segments.get(i);
             if (isComplete(state, segment))
                 continue;
-            segment.transactionIndexSummary = null;
+            segment.invalidateTransactions();
             known(state, segment);
             if (!isComplete(state, segment))
                 return false;
@@ -77,24 +78,19 @@ final class AbortedTransactions {
 
     private static boolean isComplete(LogState state, Segment segment) throws IOException {
         int expected = expectedCount(state, segment);
-        return expected == 0 || index(segment).entryCount() >= expected;
+        return expected == 0 || segment.transactionIndex().entryCount() >= expected;
     }
 
     private static void requireComplete(LogState state, Segment segment, int count)
             throws IOException, CorruptStateFileException {
         int expected = expectedCount(state, segment);
         if (count < expected)
-            throw new CorruptStateFileException(index(segment).path(),
+            throw new CorruptStateFileException(segment.transactionIndex().path(),
                     count + " entries instead of " + expected);
     }
 
     private static int expectedCount(LogState state, Segment segment) throws IOException {
         return state.abortedCounts().of(segment.baseOffset());
-    }
-
-    /** Syncs the index of a segment to disk. */
-    static void force(Segment segment) throws IOException {
-        index(segment).force();
     }
 
     /** Collects the transactions with records from {@code fetchOffset} up to {@code upTo}. */
@@ -130,24 +126,24 @@ final class AbortedTransactions {
             List<AbortedTransaction> into) throws IOException {
         int before = into.size();
         try {
-            return known(state, segment).collect(index(segment), fetchOffset, upTo, into);
+            return known(state, segment).collect(segment.transactionIndex(), fetchOffset, upTo, into);
         } catch (CorruptStateFileException e) {
             into.subList(before, into.size()).clear();
             rebuildCorrupt(state, segment, e);
         }
         try {
-            return known(state, segment).collect(index(segment), fetchOffset, upTo, into);
+            return known(state, segment).collect(segment.transactionIndex(), fetchOffset, upTo, into);
         } catch (CorruptStateFileException e) {
             throw new IOException(e);
         }
     }
 
     private static TransactionIndexSummary known(LogState state, Segment segment) throws IOException {
-        TransactionIndexSummary known = segment.transactionIndexSummary;
+        TransactionIndexSummary known = segment.cachedTransactions();
         if (known != null)
             return known;
         try {
-            known = TransactionIndexSummary.of(index(segment));
+            known = TransactionIndexSummary.of(segment.transactionIndex());
             requireComplete(state, segment, known.entryCount());
             state.abortedCounts().set(segment.baseOffset(), known.entryCount());
         } catch (CorruptStateFileException e) {
@@ -156,13 +152,13 @@ final class AbortedTransactions {
             if (hasStagedBatches(segment))
                 return known;
         }
-        segment.transactionIndexSummary = known;
+        segment.cacheTransactions(known);
         return known;
     }
 
     private static TransactionIndexSummary reread(Segment segment) throws IOException {
         try {
-            return TransactionIndexSummary.of(index(segment));
+            return TransactionIndexSummary.of(segment.transactionIndex());
         } catch (CorruptStateFileException e) {
             throw new IOException(e);
         }
@@ -187,8 +183,8 @@ final class AbortedTransactions {
      * that the index is rebuilt once more if it lacks their markers.
      */
     static void rebuild(LogState state, Segment segment) throws IOException {
-        TransactionIndex index = index(segment);
-        segment.transactionIndexSummary = null;
+        TransactionIndex index = segment.transactionIndex();
+        segment.invalidateTransactions();
         index.reset();
         ProducerStates producers = new ProducerStates();
         long from = ProducerReplay.load(state.files, producers, segment.baseOffset());
@@ -211,10 +207,6 @@ final class AbortedTransactions {
         } catch (CorruptStateFileException e) {
             throw new IOException(e);
         }
-    }
-
-    private static TransactionIndex index(Segment segment) {
-        return segment.files().transactionIndex(segment.baseOffset());
     }
 
     private static AbortedTransaction aborted(CompletedTransaction completed) {

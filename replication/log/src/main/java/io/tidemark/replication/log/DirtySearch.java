@@ -1,5 +1,6 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.log.segment.Segment;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.producer.CompletedTransaction;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
@@ -162,7 +163,8 @@ final class LogAppender {
     private boolean mustRoll(RecordBatch batch, long nowMs) throws IOException {
         Segment active = state.segments.active();
         LogConfig.Rolling rolling = state.config.rolling();
-        if (active.isFull(batch.sizeInBytes(), batch.lastOffset(), rolling))
+        if (active.isFull(batch.sizeInBytes(), batch.lastOffset(), rolling.segmentBytes(),
+                rolling.segmentIndexBytes()))
             return true;
         if (active.size() == 0)
             return false;
@@ -196,9 +198,7 @@ final class LogAppender {
     /** Closes the active segment and creates a new one at the next offset. */
     void roll() throws IOException {
         write();
-        Segment full = state.segments.active();
-        full.finish();
-        full.setVerifiedFrom(full.size());
+        state.segments.active().seal();
         state.takeSnapshot(nextOffset);
         Segment fresh = new Segment(state.files, nextOffset, 0);
         fresh.openLog(true);

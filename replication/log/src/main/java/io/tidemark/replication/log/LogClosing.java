@@ -1,5 +1,7 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.log.segment.Segment;
+import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.producer.ProducerSnapshot;
 import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.producer.TransactionIndexCounts;
@@ -25,9 +27,8 @@ public final class LogClosing {
         boolean namesChange = false;
         if (hasToBeFlushed()) {
             Segment active = state.segments.active();
-            active.offsetIndex().file().force();
-            active.timeIndex().file().force();
-            AbortedTransactions.force(active);
+            active.forceIndexes();
+            active.transactionIndex().force();
             state.takeSnapshot(state.logEndOffset);
             flushing.flush();
             namesChange = deleteObsoleteSnapshots();

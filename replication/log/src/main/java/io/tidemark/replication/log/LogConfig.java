@@ -1,5 +1,7 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.log.segment.OffsetIndex;
+import io.tidemark.replication.log.segment.TimeIndex;
 import org.apache.kafka.common.compress.Compression;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +69,8 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
      */
     public record Rolling(int segmentBytes, long segmentMs, long segmentJitterMs, int segmentIndexBytes,
             int indexIntervalBytes) {
-        public static final Rolling DEFAULT = new Rolling(1 << 30, 604_800_000L, 0, 10 << 20, 4096);
+        public static final Rolling DEFAULT = new Rolling(1 << 30, 604_800_000L, 0, 10 << 20,
+                OffsetIndex.DEFAULT_INTERVAL_BYTES);
 
         public Rolling {
             if (segmentBytes < 1)

@@ -1,5 +1,7 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.log.segment.Segment;
+import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.DamagedLogException;
@@ -12,6 +14,7 @@ import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.RecentBatches;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,11 +35,15 @@ final class LogReader {
         CONSUMING
     }
 
+    /** The number of pieces with emptied batches that one read may scan. */
+    static final int MAX_EMPTIED_PIECES = 8;
+
     private final LogState state;
 
     /** The reader of the current read, and the number of pieces with empty batches that it may still skip. */
     private Reader reader = Reader.COPYING;
-    private final EmptiedBatches.Budget budget = new EmptiedBatches.Budget();
+    private int piecesLeft;
+    private final BooleanSupplier takePiece = this::takePiece;
 
     /** The position of the current read's first batch, and its size in bytes. */
     private int position;
@@ -57,7 +64,7 @@ final class LogReader {
             return Nothing.AT_END;
         try {
             reader = newReader;
-            budget.reset();
+            piecesLeft = MAX_EMPTIED_PIECES;
             return find(offset, bound, maxBytes, atLeastOneBatch);
         } catch (DamagedLogException e) {
             return new Damaged(e.damage());
@@ -113,10 +120,14 @@ final class LogReader {
     private boolean skipEmptied(int index) throws IOException {
         Segment segment = state.segments.get(index);
         boolean isActive = index == state.segments.count() - 1;
-        BatchScanner found = segment.emptied().skipEmptied(segment, position, isActive, budget);
+        BatchScanner found = segment.skipEmptied(position, isActive, takePiece);
         if (found != null)
             setFirstBatch(found, segment);
         return found != null;
+    }
+
+    private boolean takePiece() {
+        return piecesLeft-- > 0;
     }
 
     /**
@@ -126,6 +137,7 @@ final class LogReader {
      */
     private @Nullable LogRead readSegment(int index, long offset, long bound, int maxBytes, int minBytes)
             throws IOException {
+        Segment segment = state.segments.get(index);
         int from = position;
         int end = endOf(index, bound);
         if (from >= end)
@@ -135,8 +147,8 @@ final class LogReader {
         if (bytes < firstBytes && bytes < end - from)
             return Nothing.BATCH_TOO_LARGE;
         if (reader != Reader.CHECKING)
-            bytes = intactBytes(index, from, bytes);
-        return bytes == 0 ? new Damaged(state.segments.get(index).verification().damageAt(offset))
+            bytes = segment.intactUntil(from, from + bytes, endOffset(index), state.epochs) - from;
+        return bytes == 0 ? new Damaged(segment.damageAt(offset))
                 : region(index, from, bytes, bound);
     }
 
@@ -148,12 +160,8 @@ final class LogReader {
     private void verifyGap(int index, long offset, int position) throws IOException {
         Segment segment = state.segments.get(index);
         int from = segment.offsetIndex().positionBefore(offset);
-        int unverifiedUntil = Math.min(position, segment.verifiedFrom());
-        if (from >= unverifiedUntil)
-            return;
-        SegmentVerification verification = segment.verification();
-        if (verification.intactUntil(from, unverifiedUntil, endOffset(index), state.epochs) < unverifiedUntil)
-            throw new DamagedLogException(verification.damageAt(offset));
+        if (segment.intactUntil(from, position, endOffset(index), state.epochs) < position)
+            throw new DamagedLogException(segment.damageAt(offset));
     }
 
     /** Returns the end position of a segment's batches below {@code bound}. */
@@ -165,17 +173,6 @@ final class LogReader {
     private long endOffset(int index) {
         boolean hasNext = index + 1 < state.segments.count();
         return hasNext ? state.segments.get(index + 1).baseOffset() : state.logEndOffset;
-    }
-
-    /** Returns how many of the bytes may be served: those before the first damage, possibly none. */
-    private int intactBytes(int index, int from, int bytes) throws IOException {
-        Segment segment = state.segments.get(index);
-        int unverifiedUntil = Math.min(from + bytes, segment.verifiedFrom());
-        if (from >= unverifiedUntil)
-            return bytes;
-        int goodUntil = segment.verification().intactUntil(from, unverifiedUntil, endOffset(index),
-                state.epochs);
-        return goodUntil < unverifiedUntil ? goodUntil - from : bytes;
     }
 
     private Records region(int index, int from, int bytes, long bound) throws IOException {

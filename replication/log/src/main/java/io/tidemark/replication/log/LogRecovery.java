@@ -8,6 +8,9 @@ import io.tidemark.replication.checkpoint.GaplessMarker;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.checkpoint.OffsetFileName;
 import io.tidemark.replication.checkpoint.TruncationMarker;
+import io.tidemark.replication.log.segment.Segment;
+import io.tidemark.replication.log.segment.SegmentFiles;
+import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.producer.ProducerSnapshot;
 import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.producer.ProducerStates;
@@ -296,7 +299,7 @@ public final class LogRecovery {
         long end = active.baseOffset();
         if (active.size() > 0) {
             try {
-                end = readTail(active);
+                end = active.readTail();
             } catch (DamagedLogException e) {
                 return recoverFrom(state, state.segments.count() - 1, checkpointedOffsets.recoveryPoint());
             }
@@ -312,15 +315,6 @@ public final class LogRecovery {
                 ProducerReplay.restore(state, end);
         }
         return end;
-    }
-
-    private static long readTail(Segment active) throws IOException {
-        try {
-            return SegmentRepair.readTail(active);
-        } catch (DamagedLogException indexMayBeWrong) {
-            SegmentRepair.rebuildIndexes(active);
-            return SegmentRepair.readTail(active);
-        }
     }
 
     // ---- after a crash
@@ -416,8 +410,7 @@ public final class LogRecovery {
 
     /** Completes the rolling of a segment, which a crash may have interrupted; the snapshot may have been lost. */
     private void close(LogState state, Segment closed, long nextBaseOffset) throws IOException {
-        closed.finish();
-        closed.setVerifiedFrom(closed.size());
+        closed.seal();
         if (state.producers.producerIdCount() == 0)
             return;
         new ProducerSnapshots(disk, files.directory()).write(nextBaseOffset,

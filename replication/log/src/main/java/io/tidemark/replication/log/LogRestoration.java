@@ -3,7 +3,11 @@ package io.tidemark.replication.log;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.checkpoint.OffsetFileName;
-import io.tidemark.replication.log.SegmentBatchReader.SourceSegment;
+import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.log.segment.Segment;
+import io.tidemark.replication.log.segment.SegmentBatchReader.SourceSegment;
+import io.tidemark.replication.log.segment.SegmentFiles;
+import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
 import io.tidemark.replication.record.Damage;
@@ -211,7 +215,7 @@ public final class LogRestoration {
     public void restored(Expected expected, long fromOffset) {
         Segment segment = find(expected.segment().baseOffset());
         state.doOnDisk(segment::closeFiles);
-        segment.transactionIndexSummary = null; // the damage may have prevented a rebuild
+        segment.invalidateTransactions(); // the damage may have prevented a rebuild
         if (fromOffset < state.cleanedUpTo)
             state.cleanedUpTo = Math.max(1, fromOffset);
         state.cleaningPausedUntilMs = 0;
@@ -252,7 +256,7 @@ public final class LogRestoration {
     public void restoreAbortedTransactions(long offset) {
         state.doOnDisk(() -> {
             AbortedTransactions.rebuild(state, find(offset));
-            AbortedTransactions.force(find(offset));
+            find(offset).transactionIndex().force();
         });
     }
 

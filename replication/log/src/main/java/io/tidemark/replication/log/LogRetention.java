@@ -2,6 +2,7 @@ package io.tidemark.replication.log;
 
 import io.tidemark.replication.log.LogConfig.CopyLag;
 import io.tidemark.replication.log.LogConfig.Retention;
+import io.tidemark.replication.log.segment.Segment;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

@@ -2,6 +2,10 @@ package io.tidemark.replication.log;
 
 import io.tidemark.replication.checkpoint.GaplessMarker;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
+import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.log.segment.Segment;
+import io.tidemark.replication.log.segment.SegmentFiles;
+import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.producer.CompletedTransaction;
 import io.tidemark.replication.producer.ProducerSnapshot;
 import io.tidemark.replication.producer.ProducerStates;

@@ -3,6 +3,7 @@ package io.tidemark.replication.log;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.TruncationMarker;
 import io.tidemark.replication.log.LogState.PendingSnapshot;
+import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.producer.ProducerSnapshot;
 import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.record.BatchScanner;

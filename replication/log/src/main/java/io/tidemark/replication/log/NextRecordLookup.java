@@ -1,5 +1,7 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.log.segment.Segment;
+import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
 import io.tidemark.replication.record.DamagedLogException;

@@ -3,6 +3,7 @@ package io.tidemark.replication.log;
 import io.tidemark.common.id.OffsetAndEpoch;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.log.LogReader.Reader;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.producer.ProducerState;
 import io.tidemark.replication.record.AppendOrigin;

@@ -1,6 +1,9 @@
 package io.tidemark.replication.log;
 
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.log.segment.Segment;
+import io.tidemark.replication.log.segment.SegmentFiles;
+import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.producer.CompletedTransaction;
 import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.producer.ProducerStates;

@@ -1,6 +1,8 @@
 package io.tidemark.replication.log;
 
 import io.tidemark.common.port.Disk;
+import io.tidemark.replication.log.segment.Segment;
+import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.producer.TransactionIndex;
 import java.io.IOException;

@@ -4,6 +4,8 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.replication.checkpoint.TruncationMarker;
+import io.tidemark.replication.log.segment.IndexBuilder;
+import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.producer.CompletedTransaction;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
@@ -89,15 +91,14 @@ final class SegmentRecovery {
     }
 
     void run() throws IOException {
-        segment.offsetIndex().file().truncate(0);
-        segment.timeIndex().file().truncate(0);
+        segment.clearIndexes();
         AbortedTransactions.truncateTo(state, segment, segment.baseOffset());
         try (IndexBuilder indexes = new IndexBuilder(segment, state.config.rolling().indexIntervalBytes())) {
             if (segment.writtenSize() > 0)
                 scan(indexes);
         }
         if (rot.isEmpty())
-            segment.setVerifiedFrom(0);
+            segment.markVerified();
     }
 
     private void scan(IndexBuilder indexes) throws IOException {

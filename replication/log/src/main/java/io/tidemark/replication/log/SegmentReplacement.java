@@ -2,7 +2,9 @@ package io.tidemark.replication.log;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
-import io.tidemark.replication.log.SegmentBatchReader.SourceSegment;
+import io.tidemark.replication.log.segment.Segment;
+import io.tidemark.replication.log.segment.SegmentBatchReader.SourceSegment;
+import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.producer.TransactionIndex;
 import io.tidemark.replication.record.RecordBatch;
@@ -121,8 +123,7 @@ public final class SegmentReplacement implements AutoCloseable {
         write();
         written.finish();
         written.openLog(true).file().force();
-        written.offsetIndex().file().force();
-        written.timeIndex().file().force();
+        written.forceIndexes();
         keepModified();
     }
 

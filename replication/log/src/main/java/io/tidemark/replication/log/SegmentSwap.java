@@ -3,6 +3,8 @@ package io.tidemark.replication.log;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.GaplessMarker;
 import io.tidemark.replication.checkpoint.OffsetFileName;
+import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.producer.TransactionIndex;
 import io.tidemark.replication.record.BatchScanner;

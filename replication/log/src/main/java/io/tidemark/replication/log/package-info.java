@@ -12,7 +12,7 @@
  * for it, and a {@link io.tidemark.replication.log.SegmentReplacement} puts its segments into the log.
  *
  * <p><b>Ownership.</b> A log, with everything that belongs to it, is owned by one thread, its partition's shard: there
- * are no locks and no copies. It shares a {@link io.tidemark.replication.log.LogEnvironment} (ports, scratch memory,
+ * are no locks and no copies. It shares a {@link io.tidemark.replication.log.segment.LogEnvironment} (ports, scratch memory,
  * the limit on open files) with the other logs of that thread. A {@link io.tidemark.replication.log.LogFlush} and a
  * {@link io.tidemark.replication.log.SegmentDeletion} have everything that they need, and run on an I/O thread.
  *

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.replication.log.LogConfig;
-import io.tidemark.replication.log.LogEnvironment;
 import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.sim.CrashKind;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;

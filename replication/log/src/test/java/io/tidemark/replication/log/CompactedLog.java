@@ -8,6 +8,7 @@ import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig.Compaction;
 import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Rolling;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome.Appended;
 import io.tidemark.replication.record.RecordBatch;
@@ -31,7 +32,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 
 /** A log on a simulated disk, to which a test writes keys, and which it compacts. */
-final class CompactedLog {
+public final class CompactedLog {
     static final long DELETE_RETENTION_MS = 1_000;
     static final LogConfig CONFIG = LogConfig.DEFAULT
             .with(new Rolling(2_000, Long.MAX_VALUE, 0, 10 << 20, 200))
@@ -149,7 +150,7 @@ final class CompactedLog {
         return this;
     }
 
-    static void step(LogCleaning cleaning) throws IOException {
+    public static void step(LogCleaning cleaning) throws IOException {
         if (cleaning.stage().isOnShard())
             cleaning.onShard();
         else

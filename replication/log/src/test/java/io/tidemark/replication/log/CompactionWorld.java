@@ -8,6 +8,7 @@ import io.tidemark.replication.log.CompactionModel.Entry;
 import io.tidemark.replication.log.LogConfig.Compaction;
 import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Rolling;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.AppendOutcome.Appended;

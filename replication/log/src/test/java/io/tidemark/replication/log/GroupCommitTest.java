@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.log.LogConfig.Flushing;
 import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
+import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.sim.DiskOperation;
 import io.tidemark.sim.FailingFaultHandler;

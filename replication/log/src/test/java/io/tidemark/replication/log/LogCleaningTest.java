@@ -9,6 +9,7 @@ import io.tidemark.replication.compaction.LogCleaning;
 import io.tidemark.replication.compaction.LogCleaning.Stage;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.log.LogConfig.Compaction;
+import io.tidemark.replication.log.segment.SegmentUnits;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.DamagedLogException;
@@ -198,7 +199,8 @@ class LogCleaningTest {
 
     @Test
     void aSearchBehindVeryManyEmptiedBatchesGoesOnInTheNextRead() throws IOException {
-        int count = 2 * EmptiedBatches.Budget.PIECES * EmptiedBatches.PIECE_BYTES / RecordBatch.HEADER_BYTES;
+        int count = 2 * LogReader.MAX_EMPTIED_PIECES * SegmentUnits.EMPTIED_PIECE_BYTES
+                / RecordBatch.HEADER_BYTES;
         it.log.reconfigure(LogConfig.DEFAULT);
         int next = it.put("a=1").emptied(1, count);
         it.log.appendAsFollower(Batches.placed(next, 0, 1, CompactedLog.bytes("b")));

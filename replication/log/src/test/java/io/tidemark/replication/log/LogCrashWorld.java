@@ -9,6 +9,7 @@ import io.tidemark.replication.log.LogConfig.Flushing;
 import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Rolling;
 import io.tidemark.replication.log.LogInvariants.Reopened;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.sim.CrashKind;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;

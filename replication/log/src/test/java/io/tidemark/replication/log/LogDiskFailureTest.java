@@ -10,6 +10,7 @@ import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig.Flushing;
 import io.tidemark.replication.log.LogConfig.Rolling;
 import io.tidemark.replication.log.ModelLog.Batch;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.AppendOutcome.Appended;

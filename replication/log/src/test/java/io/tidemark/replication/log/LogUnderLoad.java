@@ -2,6 +2,7 @@ package io.tidemark.replication.log;
 
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.log.ModelLog.Batch;
+import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.AppendOutcome.Appended;

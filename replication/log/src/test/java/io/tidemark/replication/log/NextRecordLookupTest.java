@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.log.LogConfig.Rolling;
 import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
+import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome.Appended;
 import io.tidemark.replication.record.NextRecordSearch;

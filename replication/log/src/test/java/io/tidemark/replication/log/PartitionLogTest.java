@@ -9,6 +9,10 @@ import io.tidemark.replication.log.LogConfig.Acceptance;
 import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Rolling;
 import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
+import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.log.segment.SegmentFiles;
+import io.tidemark.replication.log.segment.SegmentUnits;
+import io.tidemark.replication.log.segment.TimeIndex;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.AppendOutcome.Appended;
@@ -222,7 +226,7 @@ class PartitionLogTest {
             Path index = files(".index").getFirst();
             byte[] entries = Files.readAllBytes(index);
             int before = 0;
-            while (ByteBuffer.wrap(entries).getInt(before + 12) <= SegmentVerification.CHUNK_BYTES)
+            while (ByteBuffer.wrap(entries).getInt(before + 12) <= SegmentUnits.VERIFIED_CHUNK_BYTES)
                 before += 8;
             entries[before + (wrong < 0 ? 4 : 7)] ^= wrong;
             Files.write(index, entries);

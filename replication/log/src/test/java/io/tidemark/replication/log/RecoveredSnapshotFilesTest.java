@@ -7,6 +7,7 @@ import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig.Rolling;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.sim.SeededRandomness;

@@ -10,6 +10,8 @@ import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.sim.FailingFaultHandler;
 import java.nio.charset.StandardCharsets;

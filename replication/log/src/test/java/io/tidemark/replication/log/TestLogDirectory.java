@@ -7,6 +7,7 @@ import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.directory.MetaProperties;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.AppendOutcome.Appended;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.sim.CrashKind;
 import io.tidemark.sim.SeededRandomness;

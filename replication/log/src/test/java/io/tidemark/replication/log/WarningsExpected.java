@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.slf4j.LoggerFactory;
 
 /** Disables the log engine's warnings for tests that break thousands of disks. */
-final class WarningsExpected implements BeforeAllCallback, AfterAllCallback {
+public final class WarningsExpected implements BeforeAllCallback, AfterAllCallback {
     private static final Logger LOG = (Logger) LoggerFactory.getLogger("io.tidemark.replication");
 
     @Override

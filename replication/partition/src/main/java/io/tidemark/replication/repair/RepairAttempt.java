@@ -6,7 +6,7 @@ import io.tidemark.replication.log.LogRestoration;
 import io.tidemark.replication.log.LogRestoration.BatchStart;
 import io.tidemark.replication.log.LogRestoration.Expected;
 import io.tidemark.replication.log.PartitionLog;
-import io.tidemark.replication.log.SegmentFiles;
+import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.DamagedLogException;

@@ -1,6 +1,6 @@
 package io.tidemark.replication.shard;
 
-import io.tidemark.replication.log.LogEnvironment;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.repair.ScrubRun;

@@ -7,7 +7,7 @@ import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Flushing;
-import io.tidemark.replication.log.LogEnvironment;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.request.FetchPosition;
 import io.tidemark.replication.request.FetchReader;

@@ -14,7 +14,7 @@ import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.controller.storage.ImageFile;
 import io.tidemark.controller.storage.SegmentLogStorage;
-import io.tidemark.replication.log.LogEnvironment;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.SeededRandomness;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.segment;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,7 +13,7 @@ public final class SegmentList {
     private int count;
 
     /** @param segments at least one, in ascending order */
-    SegmentList(List<Segment> segments) {
+    public SegmentList(List<Segment> segments) {
         if (segments.isEmpty())
             throw new IllegalArgumentException("a log has at least one segment");
         this.segments = segments.toArray(Segment[]::new);
@@ -40,12 +40,12 @@ public final class SegmentList {
     }
 
     /** Returns the index of the segment that contains {@code offset}, or would; -1 if all begin after it. */
-    int floor(long offset) {
+    public int floor(long offset) {
         int found = Arrays.binarySearch(baseOffsets, 0, count, offset);
         return found >= 0 ? found : -found - 2;
     }
 
-    void add(Segment segment) {
+    public void add(Segment segment) {
         if (segment.baseOffset() <= active().baseOffset()) {
             throw new IllegalStateException(
                     "segment " + segment.baseOffset() + " after " + active().baseOffset());
@@ -60,7 +60,7 @@ public final class SegmentList {
     }
 
     /** Removes the first {@code n} segments, which must not be all. */
-    List<Segment> removeFirst(int n) {
+    public List<Segment> removeFirst(int n) {
         if (n >= count)
             throw new IllegalArgumentException("removing " + n + " of " + count + " segments");
         List<Segment> removed = List.of(Arrays.copyOf(segments, n));
@@ -71,7 +71,7 @@ public final class SegmentList {
     }
 
     /** Removes the segments from {@code index} on, which is at least 1; returns them newest first. */
-    List<Segment> removeFrom(int index) {
+    public List<Segment> removeFrom(int index) {
         if (index < 1)
             throw new IllegalArgumentException("removing all segments");
         List<Segment> removed = Arrays.asList(Arrays.copyOfRange(segments, index, count)).reversed();
@@ -82,7 +82,7 @@ public final class SegmentList {
     }
 
     /** Replaces {@code n} adjacent segments by one with the base offset of the first. */
-    List<Segment> replace(int index, int n, Segment segment) {
+    public List<Segment> replace(int index, int n, Segment segment) {
         if (n < 1 || index + n > count || segment.baseOffset() != baseOffsets[index])
             throw new IllegalArgumentException(segment.baseOffset() + " for " + n + " from " + index);
         List<Segment> replaced = List.of(Arrays.copyOfRange(segments, index, index + n));
@@ -95,7 +95,7 @@ public final class SegmentList {
     }
 
     /** Inserts a closed segment. */
-    void insert(Segment segment) {
+    public void insert(Segment segment) {
         int index = floor(segment.baseOffset()) + 1;
         if (index == count || (index > 0 && baseOffsets[index - 1] == segment.baseOffset()))
             throw new IllegalArgumentException(
@@ -108,14 +108,14 @@ public final class SegmentList {
     }
 
     /** Replaces all segments by one. */
-    void replaceAll(Segment segment) {
+    public void replaceAll(Segment segment) {
         segments = new Segment[] {segment};
         baseOffsets = new long[] {segment.baseOffset()};
         count = 1;
     }
 
     /** Whether a segment begins at an offset. */
-    boolean hasBaseOffset(long offset) {
+    public boolean hasBaseOffset(long offset) {
         int index = floor(offset);
         return index >= 0 && get(index).baseOffset() == offset;
     }

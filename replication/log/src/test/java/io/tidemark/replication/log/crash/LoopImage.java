@@ -1,4 +1,4 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.crash;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,9 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.segment;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
+import io.tidemark.replication.checkpoint.LeaderEpochs;
+import io.tidemark.replication.producer.TransactionIndex;
 import io.tidemark.replication.producer.TransactionIndexSummary;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
@@ -14,25 +16,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A part of a partition's log: one file of record batches from a base offset on, and its two indexes. Only a log's last
- * segment, the active one, grows. Files are opened on use, and closed by {@link OpenFiles}. Owned by one thread.
+ * segment, the active one, grows. Files are opened on use, and closed by {@code OpenFiles}. Owned by one thread.
  */
 public final class Segment {
-    // The links and the time of last use belong to OpenFiles.
-    @Nullable
-    Segment newer;
-    @Nullable
-    Segment older;
-    boolean tracked;
-    long lastUsedNanos;
-
-    /** Belongs to AbortedTransactions; null until the index is read. */
-    @Nullable
-    TransactionIndexSummary transactionIndexSummary;
-
+    private final OpenFiles.Entry lastUse = new OpenFiles.Entry(this);
     private SegmentFiles files;
     private final long baseOffset;
     private int size;
@@ -47,9 +39,10 @@ public final class Segment {
     private @Nullable SegmentVerification verification;
     private @Nullable RecentBatches recent;
     private @Nullable EmptiedBatches emptied;
+    private @Nullable TransactionIndexSummary transactionSummary;
 
     /** Creates a segment whose file has {@code size} bytes; with 0 the first write creates the file. */
-    Segment(SegmentFiles files, long baseOffset, int size) {
+    public Segment(SegmentFiles files, long baseOffset, int size) {
         this.files = files;
         this.baseOffset = baseOffset;
         this.size = size;
@@ -66,19 +59,19 @@ public final class Segment {
         return size;
     }
 
-    int writtenSize() {
+    public int writtenSize() {
         return writtenSize;
     }
 
-    Path path() {
+    public Path path() {
         return files.path(baseOffset, SegmentFiles.LOG);
     }
 
     // ---- appending
 
     /** Adds a batch to the indexes, size and timestamps; {@link #write} must write it next at the segment's end. */
-    void stage(RecordBatch batch, int indexIntervalBytes) throws IOException {
-        if (!tracked)
+    public void stage(RecordBatch batch, int indexIntervalBytes) throws IOException {
+        if (!lastUse.isLinked())
             touch(); // otherwise the next write does; reading the clock for each batch is expensive
         timestamps.onAppend(batch);
         if (bytesSinceIndexEntry > indexIntervalBytes) {
@@ -95,7 +88,7 @@ public final class Segment {
     }
 
     /** Writes staged batches, in order. */
-    void write(ByteBuffer[] batches, int count) throws IOException {
+    public void write(ByteBuffer[] batches, int count) throws IOException {
         DiskFile file = openLog(true).file();
         int bytes = 0;
         for (int i = 0; i < count; i++) bytes += batches[i].remaining();
@@ -107,16 +100,17 @@ public final class Segment {
     }
 
     /** Whether the next batch must go into a new segment (never for an empty one). */
-    boolean isFull(int batchBytes, long lastOffset, LogConfig.Rolling rolling) throws IOException {
+    public boolean isFull(int batchBytes, long lastOffset, int maxBytes, int maxIndexBytes)
+            throws IOException {
         if (size == 0)
             return false;
-        return size > rolling.segmentBytes() - batchBytes || lastOffset - baseOffset > Integer.MAX_VALUE
-                || offsetIndex().file().count() >= rolling.segmentIndexBytes() / OffsetIndex.ENTRY_BYTES
-                || timeIndex().file().count() >= rolling.segmentIndexBytes() / TimeIndex.ENTRY_BYTES - 1;
+        return size > maxBytes - batchBytes || lastOffset - baseOffset > Integer.MAX_VALUE
+                || offsetIndex().file().count() >= maxIndexBytes / OffsetIndex.ENTRY_BYTES
+                || timeIndex().file().count() >= maxIndexBytes / TimeIndex.ENTRY_BYTES - 1;
     }
 
     /** Writes the buffered index entries, and the last entry of the time index, when no batch follows. */
-    void finish() throws IOException {
+    public void finish() throws IOException {
         touch();
         if (timestamps.max() >= 0)
             timeIndex().add(timestamps.max(), timestamps.offsetOfMax());
@@ -128,6 +122,12 @@ public final class Segment {
         timeIndex().file().createIfMissing();
     }
 
+    /** Finishes the segment for good, because the log continues in the next one. */
+    public void seal() throws IOException {
+        finish();
+        trustedFrom = size;
+    }
+
     /**
      * The position from which on the bytes need no verification before they are served: this process has received,
      * checked and written them recently. Bytes that it found on disk, and those of a closed segment, may have rotted.
@@ -136,19 +136,19 @@ public final class Segment {
         return trustedFrom;
     }
 
-    /** Sets the position from which on the bytes need no verification; the written size for none. */
-    void setVerifiedFrom(int position) {
-        trustedFrom = position;
+    /** Called when a recovery has checked all batches of the segment, and found no damage. */
+    public void markVerified() {
+        trustedFrom = 0;
     }
 
-    SegmentTimestamps timestamps() {
+    public SegmentTimestamps timestamps() {
         return timestamps;
     }
 
     // ---- searching
 
     /** The position of the batch that contains {@code offset}, or of the first one after it, or the written size. */
-    int positionOf(long offset) throws IOException {
+    public int positionOf(long offset) throws IOException {
         RecentBatches known = recent;
         int index = known == null ? RecentBatches.UNKNOWN : known.indexOf(offset);
         return known == null || index == RecentBatches.UNKNOWN ? find(offset).position()
@@ -156,15 +156,14 @@ public final class Segment {
     }
 
     /** The batches that were staged last; null if there are none. */
-    @Nullable
-    RecentBatches recent() {
+    public @Nullable RecentBatches recent() {
         return recent;
     }
 
     /**
      * A scanner that has just read the batch that contains {@code offset} or the first one after it, or is at the end.
      */
-    BatchScanner find(long offset) throws IOException {
+    public BatchScanner find(long offset) throws IOException {
         touch();
         OffsetIndex index = offsetIndex();
         long entry = index.entryBefore(offset);
@@ -201,30 +200,34 @@ public final class Segment {
         }
     }
 
-    DamagedLogException damaged(BatchScanner scanner, long offset) {
+    public DamagedLogException damaged(BatchScanner scanner, long offset) {
         return new DamagedLogException(
                 new Damage(path(), scanner.position(), offset, scanner.damageReason()));
     }
 
     /** Whether compaction has left no record, as far as is known without reading the file. */
-    boolean isKnownEmpty() {
+    public boolean isKnownEmpty() {
         return writtenSize == RecordBatch.HEADER_BYTES || (emptied != null && emptied.isAllOf(writtenSize));
     }
 
-    /** The known batches without records. */
-    EmptiedBatches emptied() {
-        EmptiedBatches known = emptied;
-        if (known == null) {
-            known = new EmptiedBatches();
-            emptied = known;
-        }
-        return known;
+    /**
+     * Finds the first batch with records, from the batch at {@code position} on.
+     *
+     * @param mayGrow whether batches may still be appended to the segment
+     * @param takePiece asked before each further piece of the file is read
+     * @return a scanner that has just read its header, or is at the end; null if a piece was refused before
+     */
+    public @Nullable BatchScanner skipEmptied(int position, boolean mayGrow, BooleanSupplier takePiece)
+            throws IOException {
+        if (emptied == null)
+            emptied = new EmptiedBatches();
+        return emptied.skip(this, position, mayGrow, takePiece);
     }
 
     /**
      * The offset after the last batch that begins before {@code position}; the greatest offset if damage precedes it.
      */
-    long endOffsetBefore(int position) throws IOException {
+    public long endOffsetBefore(int position) throws IOException {
         BatchScanner scanner = headersBefore(position);
         long end = baseOffset;
         while (scanner.position() < position) {
@@ -237,7 +240,7 @@ public final class Segment {
     }
 
     /** A header scanner that begins at the last indexed batch before {@code position}, or at the first batch. */
-    BatchScanner headersBefore(int position) throws IOException {
+    public BatchScanner headersBefore(int position) throws IOException {
         OffsetIndex index = offsetIndex();
         long entry = index.entryAtOrBefore(position - 1);
         BatchScanner scanner = headers();
@@ -251,24 +254,59 @@ public final class Segment {
     }
 
     /** Returns a header scanner from the beginning up to the written size; it uses the scratch buffer. */
-    BatchScanner headers() throws IOException {
+    public BatchScanner headers() throws IOException {
         return BatchScanner.ofHeaders(openLog(false).file(), writtenSize, files.environment().scratch());
     }
 
-    /** The result of verifying the segment's bytes. */
-    SegmentVerification verification() {
-        SegmentVerification known = verification;
-        if (known == null) {
-            known = new SegmentVerification(this);
-            verification = known;
-        }
-        return known;
+    /**
+     * Verifies those of the batches from {@code from} to {@code to} that may have rotted.
+     *
+     * @param endOffset the end offset of the segment
+     * @param epochs the leader epochs of the log, which a batch's epoch must not exceed
+     * @return the position of the first damaged batch, or {@code to}
+     */
+    public int intactUntil(int from, int to, long endOffset, LeaderEpochs epochs) throws IOException {
+        int unverifiedUntil = Math.min(to, trustedFrom);
+        if (from >= unverifiedUntil)
+            return to;
+        int intactUntil = verification().intactUntil(from, unverifiedUntil, endOffset, epochs);
+        return intactUntil < unverifiedUntil ? intactUntil : to;
     }
 
-    // ---- truncation
+    /** The damage that {@link #intactUntil} has found at its first batch, which contains {@code offset}. */
+    public Damage damageAt(long offset) {
+        return verification().damageAt(offset);
+    }
+
+    private SegmentVerification verification() {
+        if (verification == null)
+            verification = new SegmentVerification(this);
+        return verification;
+    }
+
+    // ---- aborted transactions
+
+    public TransactionIndex transactionIndex() {
+        return files.transactionIndex(baseOffset);
+    }
+
+    /** The cached summary of the transaction index, or null. Unless it is empty, it is dropped with the open files. */
+    public @Nullable TransactionIndexSummary cachedTransactions() {
+        return transactionSummary;
+    }
+
+    public void cacheTransactions(TransactionIndexSummary summary) {
+        transactionSummary = summary;
+    }
+
+    public void invalidateTransactions() {
+        transactionSummary = null;
+    }
+
+    // ---- truncation and recovery
 
     /** Removes everything from the batch at {@code position} on, whose base offset is {@code offset}. */
-    void truncate(int position, long offset) throws IOException {
+    public void truncate(int position, long offset) throws IOException {
         touch();
         offsetIndex().truncateTo(offset);
         timeIndex().truncateTo(offset);
@@ -284,7 +322,7 @@ public final class Segment {
     }
 
     /** Applies a truncation of the file to {@code position}; the caller sets the timestamps. */
-    void applyTruncation(int position) {
+    public void applyTruncation(int position) {
         size = position;
         writtenSize = position;
         trustedFrom = position;
@@ -300,10 +338,24 @@ public final class Segment {
         recent = null;
     }
 
+    /**
+     * Reads the end of a segment that was closed cleanly, with rebuilt indexes if these are wrong.
+     *
+     * @return the offset after its last record
+     */
+    public long readTail() throws IOException {
+        try {
+            return SegmentRepair.readTail(this);
+        } catch (DamagedLogException indexMayBeWrong) {
+            SegmentRepair.rebuildIndexes(this);
+            return SegmentRepair.readTail(this);
+        }
+    }
+
     // ---- state between two starts
 
     /** Writes the fields that the segment's files do not have, or not without a scan; {@link #readState} reads them. */
-    void writeState(ByteBuffer into) {
+    public void writeState(ByteBuffer into) {
         timestamps.write(into);
         into.putInt(bytesSinceIndexEntry);
     }
@@ -313,37 +365,43 @@ public final class Segment {
      *
      * @param areTimesRight whether the timestamps include batches whose headers lack the greatest timestamp
      */
-    void readState(ByteBuffer from, boolean areTimesRight) {
+    public void readState(ByteBuffer from, boolean areTimesRight) {
         timestamps.read(from, areTimesRight);
         bytesSinceIndexEntry = from.getInt();
     }
 
     // ---- files
 
-    SegmentFiles files() {
+    public SegmentFiles files() {
         return files;
     }
 
-    OffsetIndex offsetIndex() throws IOException {
-        OffsetIndex index = offsetIndex;
-        if (index == null) {
-            index = new OffsetIndex(files, baseOffset);
-            offsetIndex = index;
-        }
-        return index;
+    public OffsetIndex offsetIndex() throws IOException {
+        if (offsetIndex == null)
+            offsetIndex = new OffsetIndex(files, baseOffset);
+        return offsetIndex;
     }
 
-    TimeIndex timeIndex() throws IOException {
-        TimeIndex index = timeIndex;
-        if (index == null) {
-            index = new TimeIndex(files, baseOffset);
-            timeIndex = index;
-        }
-        return index;
+    public TimeIndex timeIndex() throws IOException {
+        if (timeIndex == null)
+            timeIndex = new TimeIndex(files, baseOffset);
+        return timeIndex;
+    }
+
+    /** Syncs the offset index and the time index to disk. */
+    public void forceIndexes() throws IOException {
+        offsetIndex().file().force();
+        timeIndex().file().force();
+    }
+
+    /** Empties the offset index and the time index, for an {@link IndexBuilder}. */
+    public void clearIndexes() throws IOException {
+        offsetIndex().file().truncate(0);
+        timeIndex().file().truncate(0);
     }
 
     /** Returns the open log file; a caller that keeps it must retain it. */
-    SharedFile openLog(boolean forAppend) throws IOException {
+    public SharedFile openLog(boolean forAppend) throws IOException {
         touch();
         SharedFile file = log;
         if (file != null && forAppend && !openForAppend) {
@@ -369,12 +427,12 @@ public final class Segment {
     }
 
     /** Sets new file names after a rename; no file may be open. */
-    void renamed(SegmentFiles newNames) {
+    public void renamed(SegmentFiles newNames) {
         files = newNames;
     }
 
     /** Writes the buffered index entries, and closes all files and indexes. */
-    void closeFiles() throws IOException {
+    public void closeFiles() throws IOException {
         try {
             if (offsetIndex != null)
                 offsetIndex.file().closeFile();
@@ -386,12 +444,12 @@ public final class Segment {
     }
 
     /** Removes the segment from its owner's open files, until its next use. */
-    void untrack() {
-        files.environment().openFiles().remove(this);
+    public void untrack() {
+        files.environment().openFiles().remove(lastUse);
     }
 
     /** Closes all files and indexes without writing: for a segment that is deleted, or whose disk has failed. */
-    void release() {
+    public void release() {
         untrack();
         if (offsetIndex != null)
             offsetIndex.file().release();
@@ -404,11 +462,11 @@ public final class Segment {
         log = null;
         verification = null;
         recent = null;
-        if (transactionIndexSummary != TransactionIndexSummary.NONE)
-            transactionIndexSummary = null;
+        if (transactionSummary != TransactionIndexSummary.NONE)
+            transactionSummary = null;
     }
 
     private void touch() {
-        files.environment().openFiles().touch(this, files.environment().clock().monotonicNanos());
+        files.environment().openFiles().touch(lastUse, files.environment().clock().monotonicNanos());
     }
 }

@@ -1,8 +1,9 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tidemark.replication.log.WarningsExpected;
 import io.tidemark.sim.SeededRandomness;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,11 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.segment;
 
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.util.BitSet;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,22 +17,6 @@ final class EmptiedBatches {
     /** About 17,000 batches. */
     static final int PIECE_BYTES = 1 << 20;
 
-    /** The number of pieces that one read may still scan. */
-    static final class Budget {
-        static final int PIECES = 8;
-
-        private int left;
-
-        /** Resets the budget for the next read. */
-        void reset() {
-            left = PIECES;
-        }
-
-        private boolean take() {
-            return left-- > 0;
-        }
-    }
-
     /** The pieces in which no batch with records begins. */
     private final BitSet emptied = new BitSet();
 
@@ -40,15 +25,9 @@ final class EmptiedBatches {
         return (long) emptied.nextClearBit(0) * PIECE_BYTES >= segmentBytes;
     }
 
-    /**
-     * Finds the first batch with records.
-     *
-     * @param position the position of a batch
-     * @param mayGrow whether batches may still be appended to the segment
-     * @return a scanner that has just read its header, or is at the end; null if the budget was used up before
-     */
+    /** As {@link Segment#skipEmptied}. */
     @Nullable
-    BatchScanner skipEmptied(Segment segment, int position, boolean mayGrow, Budget budget)
+    BatchScanner skip(Segment segment, int position, boolean mayGrow, BooleanSupplier takePiece)
             throws IOException {
         BatchScanner scanner = segment.headers().seek(position);
         int size = segment.writtenSize();
@@ -60,7 +39,7 @@ final class EmptiedBatches {
                 scanner.seek(firstFrom(pieceEnd, at));
                 continue;
             }
-            if (!budget.take())
+            if (!takePiece.getAsBoolean())
                 return null;
             if (findRecords(segment, scanner, pieceEnd))
                 return scanner;

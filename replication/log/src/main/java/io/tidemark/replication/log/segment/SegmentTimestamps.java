@@ -1,4 +1,4 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.segment;
 
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
  * The timestamp of a segment's first batch, and the greatest timestamp of its records. Appends update them; those of a
  * segment that was opened are read from its files on the first use. Owned by the segment's thread.
  */
-final class SegmentTimestamps {
+public final class SegmentTimestamps {
     private static final long UNKNOWN = Long.MIN_VALUE;
 
     private final Segment segment;
@@ -24,7 +24,7 @@ final class SegmentTimestamps {
     }
 
     /** The timestamp of the first batch, from which the segment's age is computed. */
-    long first() throws IOException {
+    public long first() throws IOException {
         if (first == UNKNOWN && segment.writtenSize() > 0)
             first = readFirst();
         return first == UNKNOWN ? RecordBatch.NO_TIMESTAMP : first;
@@ -41,12 +41,12 @@ final class SegmentTimestamps {
     }
 
     /** Whether {@link #max} needs no file. */
-    boolean isMaxKnown() {
+    public boolean isMaxKnown() {
         return max != UNKNOWN;
     }
 
     /** The greatest timestamp of the segment's records, or {@link RecordBatch#NO_TIMESTAMP}. */
-    long max() throws IOException {
+    public long max() throws IOException {
         if (max == UNKNOWN)
             readMax();
         return max;
@@ -65,7 +65,7 @@ final class SegmentTimestamps {
     }
 
     /** The last offset of the batch with the greatest timestamp. */
-    long offsetOfMax() throws IOException {
+    public long offsetOfMax() throws IOException {
         max();
         return offsetOfMax;
     }
@@ -85,13 +85,13 @@ final class SegmentTimestamps {
      * The time of the newest record. If compaction has left no record, it is the timestamp in the first batch's header;
      * if no producer has set a timestamp, it is the file's modification time.
      */
-    long newestMs() throws IOException {
+    public long newestMs() throws IOException {
         long newest = max();
         return newest < 0 ? oldestMs() : newest;
     }
 
     /** The timestamp of the first batch; the file's modification time if it has none. */
-    long oldestMs() throws IOException {
+    public long oldestMs() throws IOException {
         long oldest = first();
         return oldest < 0 ? modifiedMs() : oldest;
     }

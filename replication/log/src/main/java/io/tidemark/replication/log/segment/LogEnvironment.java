@@ -1,4 +1,4 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.segment;
 
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
@@ -21,7 +21,7 @@ public final class LogEnvironment {
      * The size of the scratch buffer in bytes: a block of an index, or some batch headers of a log. With 6 KiB one read
      * usually covers the distance between two index entries, 4 KiB by default, if batches are small.
      */
-    static final int SCRATCH_BYTES = 6144;
+    public static final int SCRATCH_BYTES = 6144;
 
     private final Disk disk;
     private final Clock clock;
@@ -80,7 +80,7 @@ public final class LogEnvironment {
     }
 
     /** Returns a larger buffer for reading whole batches, allocated on first use; otherwise as {@link #scratch}. */
-    ByteBuffer window() {
+    public ByteBuffer window() {
         ByteBuffer known = window;
         if (known == null) {
             known = ByteBuffer.allocateDirect(BatchScanner.WHOLE_WINDOW_BYTES);

@@ -1,4 +1,4 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.segment;
 
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
@@ -111,10 +111,9 @@ final class SegmentRepair {
 
     /** Rebuilds both indexes from the headers of the batches, as far as these are readable. */
     static void rebuildIndexes(Segment segment) throws IOException {
-        segment.offsetIndex().file().truncate(0);
-        segment.timeIndex().file().truncate(0);
+        segment.clearIndexes();
         try (IndexBuilder builder = new IndexBuilder(segment,
-                LogConfig.Rolling.DEFAULT.indexIntervalBytes())) {
+                OffsetIndex.DEFAULT_INTERVAL_BYTES)) {
             BatchScanner scanner = BatchScanner.ofHeaders(segment.openLog(false).file(),
                     segment.writtenSize(),
                     segment.files().environment().window());

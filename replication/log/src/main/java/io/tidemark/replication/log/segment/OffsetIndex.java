@@ -1,6 +1,6 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.segment;
 
-import io.tidemark.replication.log.IndexFile.Field;
+import io.tidemark.replication.log.segment.IndexFile.Field;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -14,6 +14,9 @@ import java.nio.ByteBuffer;
  */
 public final class OffsetIndex {
     public static final int ENTRY_BYTES = 8;
+
+    /** The default of {@code index.interval.bytes}. */
+    public static final int DEFAULT_INTERVAL_BYTES = 4096;
 
     public static final Field OFFSET = new Field(0, false);
     public static final Field POSITION = new Field(Integer.BYTES, false);
@@ -75,7 +78,7 @@ public final class OffsetIndex {
     }
 
     /** Returns the position at which a scan for {@code offset} must begin. */
-    int positionBefore(long offset) throws IOException {
+    public int positionBefore(long offset) throws IOException {
         long entry = entryBefore(offset);
         return entry == NO_ENTRY ? 0 : positionOf(entry);
     }

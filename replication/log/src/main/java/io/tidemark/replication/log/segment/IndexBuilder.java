@@ -1,4 +1,4 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.segment;
 
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
@@ -6,7 +6,7 @@ import java.io.IOException;
 /**
  * Rebuilds a segment's two indexes during a scan of its batches, and sets the segment's size and timestamps at the end.
  */
-final class IndexBuilder implements AutoCloseable {
+public final class IndexBuilder implements AutoCloseable {
     private final Segment segment;
     private final int indexIntervalBytes;
     private long firstTimestamp = RecordBatch.NO_TIMESTAMP;
@@ -16,14 +16,14 @@ final class IndexBuilder implements AutoCloseable {
     private int end;
 
     /** Creates a builder for a segment whose indexes are empty. */
-    IndexBuilder(Segment segment, int indexIntervalBytes) {
+    public IndexBuilder(Segment segment, int indexIntervalBytes) {
         this.segment = segment;
         this.indexIntervalBytes = indexIntervalBytes;
         this.offsetOfMaxTimestamp = segment.baseOffset();
     }
 
     /** Adds a batch that begins at {@code position} of the segment. */
-    void add(RecordBatch batch, int position) throws IOException {
+    public void add(RecordBatch batch, int position) throws IOException {
         if (end == 0)
             firstTimestamp = batch.maxOrBaseTimestamp();
         if (batch.newestRecordMs() > maxTimestamp) {

@@ -1,4 +1,4 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.segment;
 
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -9,13 +9,27 @@ import org.jspecify.annotations.Nullable;
  * in memory, and opens its files again when it is used. Owned by one thread.
  */
 final class OpenFiles {
-    /** The maximal number of descriptors of one segment: its log and its two indexes. */
-    static final int FILES_PER_SEGMENT = 3;
+    /** A segment's place in the order. */
+    static final class Entry {
+        private final Segment segment;
+        private @Nullable Entry newer;
+        private @Nullable Entry older;
+        private boolean isLinked;
+        private long lastUsedNanos;
+
+        Entry(Segment segment) {
+            this.segment = segment;
+        }
+
+        boolean isLinked() {
+            return isLinked;
+        }
+    }
 
     private final int maxSegments;
     private int count;
-    private @Nullable Segment newest;
-    private @Nullable Segment oldest;
+    private @Nullable Entry newest;
+    private @Nullable Entry oldest;
 
     /** @param maxSegments the maximal number of segments with open files, at least 1 */
     OpenFiles(int maxSegments) {
@@ -29,22 +43,22 @@ final class OpenFiles {
     }
 
     /** Marks a segment as used at {@code nowNanos} of the monotonic clock. */
-    void touch(Segment segment, long nowNanos) {
-        segment.lastUsedNanos = nowNanos;
-        if (segment == newest)
+    void touch(Entry entry, long nowNanos) {
+        entry.lastUsedNanos = nowNanos;
+        if (entry == newest)
             return;
-        if (segment.tracked)
-            unlink(segment);
-        link(segment);
-        Segment leastRecent = oldest;
+        if (entry.isLinked)
+            unlink(entry);
+        link(entry);
+        Entry leastRecent = oldest;
         if (count > maxSegments && leastRecent != null)
-            rest(leastRecent);
+            rest(leastRecent.segment);
     }
 
     /** Removes a segment that has closed its files. */
-    void remove(Segment segment) {
-        if (segment.tracked)
-            unlink(segment);
+    void remove(Entry entry) {
+        if (entry.isLinked)
+            unlink(entry);
     }
 
     /**
@@ -54,10 +68,10 @@ final class OpenFiles {
      */
     boolean closeIdle(long nowNanos, long idleNanos, int limit) {
         for (int closed = 0; closed < limit; closed++) {
-            Segment segment = oldest;
-            if (segment == null || nowNanos - segment.lastUsedNanos < idleNanos)
+            Entry entry = oldest;
+            if (entry == null || nowNanos - entry.lastUsedNanos < idleNanos)
                 return false;
-            rest(segment);
+            rest(entry.segment);
         }
         return true;
     }
@@ -71,21 +85,21 @@ final class OpenFiles {
         }
     }
 
-    private void link(Segment segment) {
-        segment.tracked = true;
-        segment.newer = null;
-        segment.older = newest;
+    private void link(Entry entry) {
+        entry.isLinked = true;
+        entry.newer = null;
+        entry.older = newest;
         if (newest != null)
-            newest.newer = segment;
-        newest = segment;
+            newest.newer = entry;
+        newest = entry;
         if (oldest == null)
-            oldest = segment;
+            oldest = entry;
         count++;
     }
 
-    private void unlink(Segment segment) {
-        Segment newer = segment.newer;
-        Segment older = segment.older;
+    private void unlink(Entry entry) {
+        Entry newer = entry.newer;
+        Entry older = entry.older;
         if (newer == null)
             newest = older;
         else
@@ -94,9 +108,9 @@ final class OpenFiles {
             oldest = newer;
         else
             older.newer = newer;
-        segment.newer = null;
-        segment.older = null;
-        segment.tracked = false;
+        entry.newer = null;
+        entry.older = null;
+        entry.isLinked = false;
         count--;
     }
 }

@@ -1,4 +1,4 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,10 @@ import io.tidemark.common.port.OsDisk;
 import io.tidemark.replication.inspect.LogTree;
 import io.tidemark.replication.inspect.PartitionCheck;
 import io.tidemark.replication.inspect.PartitionFiles;
+import io.tidemark.replication.log.Batches;
+import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.log.TestLogDirectory;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.AppendOutcome.Appended;

@@ -1,4 +1,4 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.segment;
 
 import io.tidemark.replication.checkpoint.DeletionMarker;
 import io.tidemark.replication.checkpoint.OffsetFileName;
@@ -19,13 +19,13 @@ public final class SegmentFiles {
     public static final String TIME_INDEX = ".timeindex";
 
     /** The additional suffix of a file that will be deleted and is no longer part of the log. */
-    static final String DELETED = ".deleted";
+    public static final String DELETED = ".deleted";
 
     /** The additional suffix of a file that compaction is writing and is not yet part of the log. */
-    static final String CLEANED = ".cleaned";
+    public static final String CLEANED = ".cleaned";
 
     /** The additional suffix of a compacted segment that replaces others, until these are deleted. */
-    static final String SWAP = ".swap";
+    public static final String SWAP = ".swap";
 
     private static final List<String> SEGMENT_SUFFIXES = List.of(LOG, OFFSET_INDEX, TIME_INDEX,
             TransactionIndex.SUFFIX);
@@ -63,7 +63,7 @@ public final class SegmentFiles {
     }
 
     /** Whether a file does not belong to a log with segments at these base offsets. */
-    static boolean isLeftover(String name, Set<Long> baseOffsets) {
+    public static boolean isLeftover(String name, Set<Long> baseOffsets) {
         for (String suffix : SEGMENT_SUFFIXES) {
             long base = OffsetFileName.offsetIn(name, suffix);
             if (base >= 0)
@@ -72,12 +72,11 @@ public final class SegmentFiles {
         return name.endsWith(DELETED);
     }
 
-    void failed(IOException cause) {
+    public void failed(IOException cause) {
         failureListener.failed(directory, cause);
     }
 
-    @Nullable
-    IOException failure() {
+    public @Nullable IOException failure() {
         return failureListener.failure();
     }
 
@@ -90,7 +89,7 @@ public final class SegmentFiles {
     }
 
     /** Transfers the partition to another owner; none of its segments may have open files. */
-    void transferTo(LogEnvironment newOwner) {
+    public void transferTo(LogEnvironment newOwner) {
         environment = newOwner;
     }
 
@@ -99,11 +98,11 @@ public final class SegmentFiles {
         directory = newDirectory;
     }
 
-    Path path(long offset, String suffix) {
+    public Path path(long offset, String suffix) {
         return directory.resolve(OffsetFileName.of(offset, suffix + extraSuffix));
     }
 
-    DeletionMarker deletionMarker() {
+    public DeletionMarker deletionMarker() {
         return new DeletionMarker(environment.disk(), directory);
     }
 

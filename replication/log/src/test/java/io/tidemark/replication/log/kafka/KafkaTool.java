@@ -1,4 +1,4 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.kafka;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,7 +1,8 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.crash;
 
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.record.LogRead.Records;
 import io.tidemark.replication.record.LogRegion;
 import java.io.BufferedReader;

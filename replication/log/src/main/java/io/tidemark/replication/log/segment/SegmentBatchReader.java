@@ -1,4 +1,4 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.segment;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.record.BatchScanner;

@@ -1,4 +1,4 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.crash;
 
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.FaultHandler;
@@ -10,8 +10,13 @@ import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.log.Batches;
+import io.tidemark.replication.log.GroupCommit;
+import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Flushing;
 import io.tidemark.replication.log.LogConfig.Rolling;
+import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.sim.SeededRandomness;

@@ -1,4 +1,4 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.segment;
 
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.record.BatchOrder;
@@ -42,13 +42,7 @@ final class SegmentVerification {
         this.segment = segment;
     }
 
-    /**
-     * Verifies the batches from {@code from}, the beginning of a batch, to {@code to}.
-     *
-     * @param endOffset the end offset of the segment
-     * @param epochs the leader epochs of the log, which a batch's epoch must not exceed
-     * @return the position of the first damaged batch, or {@code to}
-     */
+    /** As {@link Segment#intactUntil}, for batches that all may have rotted. */
     int intactUntil(int from, int to, long endOffset, LeaderEpochs epochs) throws IOException {
         this.endOffset = endOffset;
         int lastEpoch = epochs.epochFor(endOffset - 1);

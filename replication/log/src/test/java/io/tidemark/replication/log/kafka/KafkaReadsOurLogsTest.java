@@ -1,11 +1,17 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.compaction.LogCleaning;
+import io.tidemark.replication.log.Batches;
+import io.tidemark.replication.log.CompactedLog;
+import io.tidemark.replication.log.DirtyPart;
+import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Acceptance;
 import io.tidemark.replication.log.LogConfig.Compaction;
 import io.tidemark.replication.log.LogConfig.Rolling;
+import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.log.TestLogDirectory;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.AppendOrigin;
 import java.nio.ByteBuffer;

@@ -1,7 +1,8 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.replication.log.WarningsExpected;
 import io.tidemark.sim.SeededRandomness;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

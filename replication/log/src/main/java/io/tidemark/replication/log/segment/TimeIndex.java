@@ -1,6 +1,6 @@
-package io.tidemark.replication.log;
+package io.tidemark.replication.log.segment;
 
-import io.tidemark.replication.log.IndexFile.Field;
+import io.tidemark.replication.log.segment.IndexFile.Field;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 
@@ -51,7 +51,7 @@ public final class TimeIndex {
     }
 
     /** Returns the offset at which a search for a record of {@code timestampMs} or later may begin. */
-    long offsetBefore(long timestampMs) throws IOException {
+    public long offsetBefore(long timestampMs) throws IOException {
         int entry = file.floor(timestampMs, TIMESTAMP);
         return entry < 0 ? baseOffset : baseOffset + file.get(entry, OFFSET);
     }

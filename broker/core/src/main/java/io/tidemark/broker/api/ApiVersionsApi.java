@@ -1,7 +1,6 @@
 package io.tidemark.broker.api;
 
 import io.tidemark.broker.net.ClientSoftware;
-import io.tidemark.broker.net.ConnectionPeer;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
@@ -63,9 +62,8 @@ final class ApiVersionsApi implements ApiHandler<ApiVersionsRequestData, ApiVers
                 || (SOFTWARE.matcher(request.body().clientSoftwareName()).matches()
                         && SOFTWARE.matcher(request.body().clientSoftwareVersion()).matches());
         if (isValid && request.version() >= FIRST_WITH_SOFTWARE)
-            ConnectionPeer.announced(request.connection(),
-                    new ClientSoftware(request.body().clientSoftwareName(),
-                            request.body().clientSoftwareVersion()));
+            request.connection().announced(new ClientSoftware(request.body().clientSoftwareName(),
+                    request.body().clientSoftwareVersion()));
         responder.respond(isValid ? withFeatures(apiVersions(), images.get(), request.version())
                 : new ApiVersionsResponseData()
                         .setErrorCode(Errors.INVALID_REQUEST.code()));

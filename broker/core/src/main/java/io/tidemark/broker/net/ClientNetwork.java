@@ -112,7 +112,7 @@ public final class ClientNetwork implements AutoCloseable {
             ResponseEncoder encoder, RequestListener requests, Supplier<ApiVersionsResponseData> unserved)
             throws IOException {
         return new ListenerContext(clientListener.listener().name(), clock, limits, memory, unsent, decoder,
-                encoder, requests, counters, unserved::get,
+                encoder, requests, counters, unserved,
                 ListenerSecurity.of(config, clientListener.listener(), security));
     }
 

@@ -51,6 +51,7 @@ final class ConnectionLogin {
     private final ListenerContext context;
     private final Shared shared;
     private final FrameReceiver receiver;
+    private final ResponseOrder responses;
     private final ConnectionAuthentication authentication;
     private final Shard.Timer timeout;
 
@@ -58,11 +59,12 @@ final class ConnectionLogin {
     private boolean isBusy;
 
     ConnectionLogin(ClientConnection connection, ListenerContext context, Shared shared,
-            FrameReceiver receiver) {
+            FrameReceiver receiver, ResponseOrder responses) {
         this.connection = connection;
         this.context = context;
         this.shared = shared;
         this.receiver = receiver;
+        this.responses = responses;
         authentication = new ConnectionAuthentication(shared.listener());
         receiver.limit(Shared.limits(shared.listener()));
         timeout = connection.shard().schedule(context.limits().maxLoginMs(), this::onTimeout);
@@ -107,7 +109,10 @@ final class ConnectionLogin {
         }
         return switch (shared.decoder().decode(frame)) {
             case DecodedRequest.Request request -> receive(request, frame);
-            case DecodedRequest.UnservedApiVersions unserved -> connection.respondUnserved(unserved, frame);
+            case DecodedRequest.UnservedApiVersions unserved -> {
+                responses.addUnserved(unserved, frame);
+                yield true;
+            }
             case DecodedRequest.NodeStatus _ -> refuseForeign("NODE_STATUS");
             case DecodedRequest.UnservedVersion unserved ->
                 refuseForeign(unserved.apiKey() + " version " + unserved.version());
@@ -128,7 +133,7 @@ final class ConnectionLogin {
 
     private Responder<ApiMessage> begin(UnansweredRequest request) {
         isBusy = true;
-        return connection.expectResponse(request);
+        return responses.add(request);
     }
 
     private boolean refuseForeign(String request) {

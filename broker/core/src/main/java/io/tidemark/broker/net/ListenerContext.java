@@ -3,6 +3,7 @@ package io.tidemark.broker.net;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.wire.RequestDecoder;
 import io.tidemark.common.wire.ResponseEncoder;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 
 /**
@@ -17,19 +18,10 @@ import org.apache.kafka.common.message.ApiVersionsResponseData;
  * @param encoder of responses
  * @param listener handles the requests
  * @param counters of the node
- * @param refusals creates the response to an ApiVersions request of a version that is not served
+ * @param unservedApiVersions creates the response to an ApiVersions request of a version that is not served
  * @param security encrypts the connections
  */
 record ListenerContext(String listenerName, Clock clock, NetLimits limits, RequestMemory memory,
         ClientMemoryLimit unsent, RequestDecoder decoder, ResponseEncoder encoder, RequestListener listener,
-        NetCounters counters, Refusals refusals, ListenerSecurity security) {
-    /** Creates a new response to an ApiVersions request of a version that is not served. */
-    @FunctionalInterface
-    interface Refusals {
-        ApiVersionsResponseData unservedApiVersions();
-    }
-
-    ApiVersionsResponseData unservedApiVersions() {
-        return refusals.unservedApiVersions();
-    }
-}
+        NetCounters counters, Supplier<ApiVersionsResponseData> unservedApiVersions,
+        ListenerSecurity security) {}

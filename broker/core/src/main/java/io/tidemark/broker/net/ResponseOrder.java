@@ -1,80 +1,153 @@
 package io.tidemark.broker.net;
 
+import io.netty.buffer.ByteBuf;
+import io.tidemark.broker.net.NetCounters.CloseReason;
+import io.tidemark.common.wire.DecodedRequest;
+import io.tidemark.common.wire.RecordsRegion;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.function.Consumer;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The pending requests of one connection, oldest first. A response is sent when all responses before it have been
- * sent. Owned by the connection's shard.
- *
- * @param <T> the data of a request
+ * The pending requests of one connection, oldest first. A response is encoded and written when all responses before it
+ * have been, and the frame of its request is released then. Owned by the connection's shard.
  */
-final class ResponseOrder<T> {
-    /** A pending request. */
-    static final class PendingRequest<T> {
-        private final T request;
-        private @Nullable ApiMessage response;
-        private boolean done;
+final class ResponseOrder {
+    private static final Logger LOG = LoggerFactory.getLogger(ResponseOrder.class);
 
-        PendingRequest(T request) {
+    /** A request's place in the order. Takes its response on any thread, and passes it to the shard. */
+    private final class PendingRequest implements Responder<ApiMessage> {
+        private final UnansweredRequest request;
+        private boolean isComplete;
+
+        /** Null if none is to be sent. */
+        private @Nullable ApiMessage response;
+
+        PendingRequest(UnansweredRequest request) {
             this.request = request;
         }
 
-        T request() {
-            return request;
+        @Override
+        public void respond(ApiMessage message) {
+            onShard(() -> complete(this, message));
         }
 
-        /** Returns the response; null if none is to be sent. */
-        @Nullable
-        ApiMessage response() {
-            return response;
+        @Override
+        public void respondNothing() {
+            onShard(() -> complete(this, null));
+        }
+
+        @Override
+        public void closeConnection() {
+            onShard(() -> {
+                connection.close(CloseReason.NO_ANSWER, request.toString());
+                complete(this, null);
+            });
         }
     }
 
-    private final Deque<PendingRequest<T>> places = new ArrayDeque<>();
+    private final ClientConnection connection;
+    private final ListenerContext context;
+    private final ConnectionMemory memory;
+    private final UnsentResponses unsent;
+    private final ConnectionTimeouts timeouts;
+    private final Deque<PendingRequest> pending = new ArrayDeque<>();
+    private boolean isEnded;
 
-    /** Adds a request behind all others. */
-    PendingRequest<T> add(T request) {
-        PendingRequest<T> pendingRequest = new PendingRequest<>(request);
-        places.add(pendingRequest);
-        return pendingRequest;
+    ResponseOrder(ClientConnection connection, ListenerContext context, ConnectionMemory memory,
+            UnsentResponses unsent, ConnectionTimeouts timeouts) {
+        this.connection = connection;
+        this.context = context;
+        this.memory = memory;
+        this.unsent = unsent;
+        this.timeouts = timeouts;
     }
 
-    /**
-     * Completes a request.
-     *
-     * @param response null if none is to be sent
-     * @param leaves is called with each request whose response can be sent now, in order
-     * @throws IllegalStateException if the request was completed before
-     */
-    void complete(PendingRequest<T> pendingRequest, @Nullable ApiMessage response,
-            Consumer<PendingRequest<T>> leaves) {
-        if (pendingRequest.done)
-            throw new IllegalStateException("answered twice: " + pendingRequest.request);
-        pendingRequest.done = true;
-        pendingRequest.response = response;
-        for (PendingRequest<T> first = places.peek(); first != null && first.done; first = places.peek())
-            leaves.accept(places.remove());
+    /** Adds a request behind all others, and takes ownership of its frame. */
+    Responder<ApiMessage> add(UnansweredRequest request) {
+        PendingRequest added = new PendingRequest(request);
+        pending.add(added);
+        return added;
+    }
+
+    /** Adds an ApiVersions request of a version that is not served, with its response in version 0. */
+    void addUnserved(DecodedRequest.UnservedApiVersions request, ByteBuf frame) {
+        add(new UnansweredRequest.OfKafka(frame, ApiKeys.API_VERSIONS, (short) 0, request.correlationId()))
+                .respond(context.unservedApiVersions().get());
     }
 
     int size() {
-        return places.size();
+        return pending.size();
     }
 
-    /**
-     * Removes all requests; no response is sent any more.
-     *
-     * @param answered is called with the requests whose responses were waiting. A request that is not completed yet
-     *     keeps using its resources, and completes later
-     */
-    void end(Consumer<PendingRequest<T>> answered) {
-        for (PendingRequest<T> pendingRequest = places.poll(); pendingRequest != null; pendingRequest = places
-                .poll()) {
-            if (pendingRequest.done)
-                answered.accept(pendingRequest);
+    private void onShard(Runnable task) {
+        connection.shard().dispatch(task,
+                () -> LOG.debug("Dropped a response to {}: its shard has stopped",
+                        connection.socketAddress()));
+    }
+
+    private void complete(PendingRequest completed, @Nullable ApiMessage response) {
+        if (isEnded) {
+            discard(completed.request, response);
+            return;
+        }
+        if (completed.isComplete)
+            throw new IllegalStateException("answered twice: " + completed.request);
+        completed.isComplete = true;
+        completed.response = response;
+        while (!pending.isEmpty() && pending.getFirst().isComplete) {
+            PendingRequest first = pending.removeFirst();
+            write(first.request, first.response);
+        }
+        connection.onRequestComplete();
+    }
+
+    private void write(UnansweredRequest request, @Nullable ApiMessage response) {
+        long nowNanos = timeouts.markActive();
+        request.addTo(context.counters().requestsOf(connection.shard()), nowNanos, response);
+        try {
+            if (response != null)
+                unsent.add(request.encode(response, context.encoder()));
+        } catch (IOException e) {
+            LOG.error("Failed to read the records for {}", connection.socketAddress(), e);
+            connection.close(CloseReason.NO_ANSWER, request.toString());
+        } catch (RuntimeException e) {
+            releaseRegions(response);
+            LOG.error("Failed to encode the response to {} of {}", request, connection.socketAddress(), e);
+            connection.close(CloseReason.NO_ANSWER, request.toString());
+        } finally {
+            memory.release(request.frame());
+        }
+    }
+
+    /** Drops all responses from now on. A request that is not complete yet keeps its frame until it is. */
+    void end() {
+        isEnded = true;
+        for (PendingRequest each = pending.poll(); each != null; each = pending.poll()) {
+            if (each.isComplete)
+                discard(each.request, each.response);
+        }
+    }
+
+    private void discard(UnansweredRequest request, @Nullable ApiMessage response) {
+        releaseRegions(response);
+        memory.release(request.frame());
+    }
+
+    private static void releaseRegions(@Nullable ApiMessage response) {
+        if (!(response instanceof FetchResponseData fetch))
+            return;
+        for (FetchResponseData.FetchableTopicResponse topic : fetch.responses()) {
+            for (FetchResponseData.PartitionData partition : topic.partitions()) {
+                if (partition.records() instanceof RecordsRegion region)
+                    region.release();
+            }
         }
     }
 }

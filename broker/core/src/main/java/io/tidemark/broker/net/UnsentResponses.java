@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.wire.OutgoingFrame;
 import io.tidemark.common.wire.SendPart;
@@ -20,11 +21,11 @@ import org.slf4j.LoggerFactory;
 final class UnsentResponses {
     private static final Logger LOG = LoggerFactory.getLogger(UnsentResponses.class);
 
+    private final ClientConnection connection;
     private final Channel channel;
     private final Shard shard;
     private final ListenerContext context;
     private final ClientMemoryLimit.Share held;
-    private final Runnable onChange;
 
     /** Null on a connection without TLS, whose records the kernel sends. */
     private final @Nullable EncryptedResponses encrypted;
@@ -34,20 +35,13 @@ final class UnsentResponses {
     /** Whether any response had file regions. */
     private boolean hadRecords;
 
-    /**
-     * Creates an empty queue.
-     *
-     * @param letGo is called on any thread when memory is short ({@link ClientMemoryLimit#share})
-     * @param onChange is called when the socket does not accept all bytes, and when it can take more responses again
-     */
-    UnsentResponses(Channel channel, Shard shard, ListenerContext context, Runnable letGo,
-            Runnable onChange) {
+    UnsentResponses(ClientConnection connection, Channel channel, ListenerContext context) {
+        this.connection = connection;
         this.channel = channel;
-        this.shard = shard;
         this.context = context;
-        this.onChange = onChange;
+        shard = connection.shard();
         encrypted = context.security().isEncrypted() ? new EncryptedResponses(channel) : null;
-        held = context.unsent().share(letGo);
+        held = context.unsent().share(() -> shard.dispatch(this::evict, () -> {}));
     }
 
     /**
@@ -121,7 +115,7 @@ final class UnsentResponses {
         channel.flush();
         recount();
         if (!channel.isWritable() || (wasWaiting && isWritable()))
-            onChange.run();
+            connection.regulate();
         continueSoon();
     }
 
@@ -151,17 +145,16 @@ final class UnsentResponses {
 
     /** Called when {@link Channel#isWritable} has changed. */
     void onWritabilityChanged() {
+        // The flush at the end of this turn may make it writable again, and regulates if it does not.
+        if (isFlushDue && !channel.isWritable())
+            return;
         recount();
         continueSoon();
-    }
-
-    /** Returns whether written responses are still to be flushed in this turn. */
-    boolean isFlushDue() {
-        return isFlushDue;
+        connection.regulate();
     }
 
     /** Updates the number of unsent bytes, without those that every connection may have. */
-    void recount() {
+    private void recount() {
         ChannelOutboundBuffer waiting = isEnded ? null : channel.unsafe().outboundBuffer();
         long now = waiting == null ? 0
                 : waiting.totalPendingWriteBytes() + (encrypted == null ? 0 : encrypted.bytesInMemory());
@@ -174,16 +167,15 @@ final class UnsentResponses {
             context.unsent().closeStalled(shard, nowNanos);
     }
 
-    /** Returns the counted bytes. */
-    long bytes() {
-        return held.bytes();
-    }
-
-    /**
-     * Keeps the connection open, since the client has read some bytes ({@link ClientMemoryLimit.Share#cancelClose}).
-     */
-    void cancelClose() {
-        held.cancelClose();
+    /** Called when memory is short: closes the connection unless the client has read some responses meanwhile. */
+    private void evict() {
+        long before = held.bytes();
+        recount();
+        if (before == 0 || held.bytes() != before)
+            held.cancelClose();
+        else
+            connection.close(CloseReason.NOT_READING,
+                    before + " bytes of responses, and request memory is low");
     }
 
     /** Stops counting, since the connection has closed. */

@@ -3,7 +3,7 @@
  *
  * <pre>
  *   accept   -> {@link io.tidemark.broker.net.ClientListener}: within the connection limits? -> a shard's event loop
- *   bytes    -> {@link io.tidemark.broker.net.frame.FrameReceiver} -> frame -> RequestDecoder -> {@link io.tidemark.broker.net.RequestListener}
+ *   bytes    -> {@link io.tidemark.broker.net.frame.FrameReceiver} -> frame -> RequestDispatch -> {@link io.tidemark.broker.net.RequestListener}
  *   response -> {@link io.tidemark.broker.net.ResponseOrder} -> bytes and file regions, in the order of the requests
  * </pre>
  *

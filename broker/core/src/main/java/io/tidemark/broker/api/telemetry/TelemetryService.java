@@ -2,7 +2,6 @@ package io.tidemark.broker.api.telemetry;
 
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
-import io.tidemark.broker.net.ConnectionPeer;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.telemetry.ClientDescription;
@@ -57,8 +56,8 @@ public final class TelemetryService implements BrokerService {
 
     static ClientDescription describe(ApiRequest<?> request, Uuid instanceId) {
         return new ClientDescription(instanceId, Objects.requireNonNullElse(request.clientId(), ""),
-                ConnectionPeer.software(request.connection()),
+                request.connection().software(),
                 request.connection().remoteAddress().getHostAddress(),
-                ConnectionPeer.port(request.connection()));
+                request.connection().remotePort());
     }
 }

@@ -1,0 +1,93 @@
+package io.tidemark.broker.net;
+
+import io.netty.buffer.ByteBuf;
+import io.tidemark.broker.net.NetCounters.CloseReason;
+import io.tidemark.broker.net.frame.FrameReceiver;
+import io.tidemark.common.wire.DecodedRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decodes the frames of one connection and passes the requests to the {@link RequestListener}; while the client has
+ * to log in, its frames go to the {@link ConnectionLogin} instead. Owned by the connection's shard.
+ */
+final class RequestDispatch {
+    private final ClientConnection connection;
+    private final ListenerContext context;
+    private final ConnectionMemory memory;
+    private final ResponseOrder responses;
+
+    /** Null on a listener without authentication. */
+    private @Nullable ConnectionLogin login;
+
+    RequestDispatch(ClientConnection connection, ListenerContext context, ConnectionMemory memory,
+            ResponseOrder responses) {
+        this.connection = connection;
+        this.context = context;
+        this.memory = memory;
+        this.responses = responses;
+    }
+
+    /** Starts the login if the listener requires one; it limits the receiver's frames until it has succeeded. */
+    void start(FrameReceiver receiver) {
+        ConnectionLogin.Shared logins = context.security().logins();
+        if (logins != null)
+            login = new ConnectionLogin(connection, context, logins, receiver, responses);
+    }
+
+    boolean canReceive() {
+        return responses.size() < NetLimits.MAX_UNANSWERED && (login == null || !login.isBusy());
+    }
+
+    /**
+     * Handles a frame, and takes ownership of it.
+     *
+     * @throws io.tidemark.common.wire.MalformedFrame if it cannot be parsed
+     */
+    void receive(ByteBuf frame, long nowNanos) {
+        memory.take(frame);
+        boolean isKept = false;
+        try {
+            isKept = (login == null || login.admits(frame)) ? dispatch(frame, nowNanos)
+                    : login.receive(frame);
+        } finally {
+            if (!isKept)
+                memory.release(frame);
+        }
+    }
+
+    /** Returns whether the frame is kept until the response is written. */
+    private boolean dispatch(ByteBuf frame, long nowNanos) {
+        switch (context.decoder().decode(frame)) {
+            case DecodedRequest.Request request -> context.listener().onRequest(connection, request,
+                    responses.add(UnansweredRequest.OfKafka.of(frame, request, nowNanos)));
+            case DecodedRequest.NodeStatus request ->
+                context.listener().onNodeStatus(connection, request.body(),
+                        responses.add(new UnansweredRequest.OfNodeStatus(frame, request.correlationId())));
+            case DecodedRequest.UnservedApiVersions unserved -> responses.addUnserved(unserved, frame);
+            case DecodedRequest.UnservedVersion unserved -> {
+                return refuse(unserved.apiKey() + " version " + unserved.version());
+            }
+            case DecodedRequest.UnknownApi unknown -> {
+                return refuse("API key " + unknown.apiKey() + " version " + unknown.version());
+            }
+        }
+        return true;
+    }
+
+    private boolean refuse(String request) {
+        connection.close(CloseReason.NOT_SERVED, request);
+        return false;
+    }
+
+    /** Called before the connection is closed for a frame that is too large, or cannot be parsed. */
+    void onMalformed(@Nullable String what) {
+        if (login != null)
+            login.onMalformed(what);
+    }
+
+    /** Called when the connection has closed. */
+    void end() {
+        if (login != null)
+            login.end();
+    }
+}

@@ -47,6 +47,12 @@
     <impsort.goal>sort</impsort.goal>
     <!-- Test classes are shared out over this many JVMs, each class to one that is free. -->
     <surefire.forkCount>2</surefire.forkCount>
+    <!-- Tests on the distribution wait for their nodes half of the time, so they get more. -->
+    <it.forkCount>4</it.forkCount>
+    <surefire.memory>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${huge.pages}</surefire.memory>
+    <huge.pages></huge.pages>
+    <!-- How many of its last uses the report of a leaked buffer shows. With any, each use takes a stack trace. -->
+    <leak.records>0</leak.records>
     <!-- The JVM's last compiler: C2 takes more time than it saves in tests that are over within a minute. -->
     <surefire.compiler>1</surefire.compiler>
     <!-- Tests on the distribution, by their names: only these run then. -->
@@ -413,7 +419,7 @@
           </execution>
         </executions>
         <configuration>
-          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${surefire.compiler} -Dtidemark.fork=${surefire.forkNumber} -Dio.netty.leakDetection.level=paranoid --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Djava.io.tmpdir=${project.build.directory}"</argLine>
+          <argLine>${surefire.memory} -XX:TieredStopAtLevel=${surefire.compiler} -Dtidemark.fork=${surefire.forkNumber} -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=${leak.records} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Djava.io.tmpdir=${project.build.directory}"</argLine>
           <forkCount>${surefire.forkCount}</forkCount>
           <!-- The classes that take longest come early, so that no JVM is left alone with one at the end. -->
           <runOrder>reversealphabetical</runOrder>
@@ -608,6 +614,18 @@
       </build>
     </profile>
     <profile>
+      <!-- A JVM on another system does not start with this flag. -->
+      <id>linux</id>
+      <activation>
+        <os>
+          <name>linux</name>
+        </os>
+      </activation>
+      <properties>
+        <huge.pages>-XX:+UseTransparentHugePages</huge.pages>
+      </properties>
+    </profile>
+    <profile>
       <id>distribution-tests-alone</id>
       <activation>
         <property>
@@ -628,6 +646,7 @@
       </activation>
       <properties>
         <surefire.forkCount>1</surefire.forkCount>
+        <it.forkCount>1</it.forkCount>
         <surefire.compiler>4</surefire.compiler>
       </properties>
     </profile>

@@ -36,6 +36,7 @@
             </goals>
             <configuration>
               <test>${it.test}</test>
+              <forkCount>${it.forkCount}</forkCount>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
               <!-- Of these, too, the longest come early so. -->
               <runOrder>alphabetical</runOrder>

@@ -3,6 +3,8 @@
 
 root=$(cd -- "${BASH_SOURCE[0]%/*}/../.." && pwd)
 distribution=$root/deploy/target/tidemark
+# Exists if classes were compiled without the linters.
+unlinted=$root/target/unlinted
 
 # shellcheck source=../../deploy/app/src/main/dist/bin/java-home.sh
 source "$root/deploy/app/src/main/dist/bin/java-home.sh"
@@ -27,7 +29,9 @@ run_maven() {
   need_jdk
   # Maven itself warns about its own libraries on a new Java; .mvn/jvm.config has the rest of its flags.
   local quiet="--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
-  MAVEN_OPTS="$quiet ${MAVEN_OPTS:-}" \
+  local memory="-Xms1g -Xmn600m"
+  [[ $OSTYPE != linux* ]] || memory+=" -XX:+UseTransparentHugePages"
+  MAVEN_OPTS="$quiet $memory ${MAVEN_OPTS:-}" \
     mvn --batch-mode --no-transfer-progress -Dstyle.color=never --file "$root/pom.xml" "$@"
 }
 
@@ -36,7 +40,7 @@ run_maven() {
 build_product() {
   # What an earlier build left would stay: a jar of an older version, a cache of another Java.
   rm -rf -- "$distribution" "$root"/deploy/target/tidemark-*.tar.gz
-  run_maven -Dmaven.test.skip -Dlint.skip --threads 1C package "$@" | show_progress >&2
+  build_without_lint -Dmaven.test.skip "$@"
   touch -- "$distribution/bin"
 }
 
@@ -46,12 +50,17 @@ build_harness() {
   if newer_sources "$target/classpath" "$root"/{common/sim,testing} || newer_sources "$distribution/bin"; then
     echo "${0##*/}: building first." >&2
     rm -rf -- "$distribution"
-    run_maven -DskipTests -Dlint.skip --threads 1C --projects "testing/$1" --also-make package | show_progress >&2
+    build_without_lint -DskipTests --projects "testing/$1" --also-make
     touch -- "$target/classpath" "$distribution/bin"
   fi
   need_jdk
   [[ -e $distribution/lib/node.aot ]] || make_class_cache
   class_path=$target/classes:$(< "$target/classpath")
+}
+
+build_without_lint() {
+  mkdir -p -- "${unlinted%/*}" && touch -- "$unlinted"
+  run_maven -Dlint.skip --threads 1C package "$@" | show_progress >&2
 }
 
 make_class_cache() {

@@ -7,9 +7,9 @@ import java.util.List;
 /** A file system for each node, which can become full or fail. */
 public abstract sealed class NodeDisks permits LoopDisks, MemoryDisks {
     static final int MEGABYTES = 1_024;
-    /** A node may write or delete files meanwhile, and the file system needs some blocks itself. */
+    /** Allocates in steps, since a node writes meanwhile, and a tmpfs frees all pages of an allocation that fails. */
     private static final String FILL = """
-            size=$(($(stat -f -c '%a * %S' "$1"))) file=0
+            size=$((32 << 20)) file=0
             while ((size >= 4096)); do
               if fallocate -l $size "$1/ballast-$file"; then file=$((file + 1)); else size=$((size / 2)); fi
             done

@@ -46,6 +46,27 @@ class ContainerFaultsIT {
     }
 
     @Test
+    void aDiskThatIsWrittenToDoesNotBecomeEmptyAgainWhileItIsFilled() throws Exception {
+        NodeDisks disks = hosts.createDisks();
+        try (ServerProcess writer = hosts.start(1, List.of("bash", "-c",
+                "while sleep 0.02; do stat -f -c %a /disk; printf %4096s >> /disk/log; done 2> /dev/null"),
+                Map.of(), directory.resolve("out"))) {
+            disks.fill(1);
+
+            List<Long> freePages = writer.output().lines().filter(each -> each.matches("[0-9]+"))
+                    .map(Long::valueOf).toList();
+            assertThat(freePages).isNotEmpty();
+            long fewest = Long.MAX_VALUE;
+            for (long free : freePages) {
+                fewest = Math.min(fewest, free);
+                assertThat((free - fewest) * 4_096).isLessThanOrEqualTo(32 << 20);
+            }
+        } finally {
+            disks.clear(1);
+        }
+    }
+
+    @Test
     void aFailedDiskRefusesWritesToOpenFilesAndLosesNothing() throws Exception {
         NodeDisks disks = hosts.createDisks();
         ServerProcess writer = hosts.start(1, List.of("bash", "-c",

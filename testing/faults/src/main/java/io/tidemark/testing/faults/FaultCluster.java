@@ -39,7 +39,7 @@ public final class FaultCluster implements AutoCloseable {
         this.run = run;
     }
 
-    /** Starts the nodes and the workloads, and returns once each workload has completed an operation. */
+    /** Starts the nodes and the workloads, and returns once each workload has written or read a record. */
     public static FaultCluster start(List<FaultWorkload> workloads, Equipment... equipment) throws Exception {
         RunOptions options = new RunOptions(NodeSoftware.BUILT, assumePlatform(), NODES, Duration.ZERO,
                 List.of(),

@@ -12,6 +12,9 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -24,6 +27,7 @@ final class FaultRounds {
     private final TestBed bed;
     private final RunLog log;
     private final RunDirectory directory;
+    private final Set<FaultKind> injected = ConcurrentHashMap.newKeySet();
 
     FaultRounds(RoundSchedule schedule, TestBed bed, RunLog log, RunDirectory directory) {
         this.schedule = schedule;
@@ -33,7 +37,8 @@ final class FaultRounds {
     }
 
     /**
-     * Returns after the first round that ends later than {@code duration}; all faults have ended then.
+     * Returns after the first round that ends later than {@code duration}; all faults have ended then. A run
+     * with an upgrade lasts until that has come, or it would test the earlier release only.
      *
      * @param isPossible which kinds are injected; others are left out of their rounds
      * @return a sentence for each promise of the product that was seen to be broken
@@ -43,7 +48,7 @@ final class FaultRounds {
         long end = System.nanoTime() + duration.toNanos();
         try (Writer written = Files.newBufferedWriter(directory.file("schedule.txt"));
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            while (System.nanoTime() < end) {
+            while (System.nanoTime() < end || schedule.owesUpgrade()) {
                 Round round = schedule.next();
                 write(round, written);
                 List<Planned> possible = round.faults().stream().filter(each -> isPossible.test(each.kind()))
@@ -54,7 +59,7 @@ final class FaultRounds {
                         ? bed.health().await(ClusterHealth.RECOVERS_WITHIN)
                         : null;
                 if (problem != null) {
-                    findings.add("the cluster is not whole %d s after the end of round %d: %s".formatted(
+                    findings.add("the cluster is not healthy %d s after the end of round %d: %s".formatted(
                             ClusterHealth.RECOVERS_WITHIN.toSeconds(), round.number() - 1, problem));
                     break;
                 }
@@ -64,6 +69,11 @@ final class FaultRounds {
             }
         }
         return findings;
+    }
+
+    /** Whether a fault of a kind has taken effect. */
+    boolean hasInjected(FaultKind kind) {
+        return injected.contains(kind);
     }
 
     /** Injects faults that overlap, and returns when all have ended. */
@@ -88,8 +98,14 @@ final class FaultRounds {
 
     private void inject(Planned planned) throws Exception {
         Pause.ms(planned.beginMs());
+        Optional<String> obstacle = planned.fault().obstacle(bed);
+        if (obstacle.isPresent()) {
+            log.event("skips " + planned.fault() + ": " + obstacle.get());
+            return;
+        }
         long number = log.begin(planned.kind().option(), planned.fault());
         planned.fault().inject(bed);
+        injected.add(planned.kind());
         Pause.ms(planned.lastsMs());
         planned.fault().heal(bed);
         log.end(number, planned.fault());
@@ -99,7 +115,7 @@ final class FaultRounds {
         try {
             fault.get();
         } catch (ExecutionException e) {
-            findings.add("a fault cannot be injected or removed: " + e.getCause());
+            findings.add("failed to inject or heal a fault: " + e.getCause());
         }
     }
 }

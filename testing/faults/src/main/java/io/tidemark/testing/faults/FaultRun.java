@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -68,6 +69,7 @@ final class FaultRun implements AutoCloseable {
     private final ClientProcesses clients;
     private final ClusterHealth health;
     private final List<String> findings = new ArrayList<>();
+    private final Map<String, String> coverage = new LinkedHashMap<>();
     private boolean isClosed;
 
     private FaultRun(RunOptions wanted, RunDirectory directory, RunLog log, Machines machines) {
@@ -84,9 +86,12 @@ final class FaultRun implements AutoCloseable {
     /**
      * Creates the machines of a run, and its directory below {@code parent}.
      *
-     * @throws IOException if the platform is not available, with the reason
+     * @throws IOException if the platform is not available or the workloads cannot run, with the reason
      */
     static FaultRun create(RunOptions options, Set<Equipment> equipment, Path parent) throws Exception {
+        if (FaultWorkload.lackWriter(options.workloads()))
+            throw new IOException("The workloads " + options.workloadNames()
+                    + " have nothing to read: add one that writes, such as idempotent");
         boolean needsFlush = options.faults().stream().filter(options::isPossible)
                 .anyMatch(FaultKind::needsFlush);
         String settings = SETTINGS + WORKLOAD_SETTINGS
@@ -100,6 +105,7 @@ final class FaultRun implements AutoCloseable {
                             options.workloads().contains(FaultWorkload.TIERED))));
         } catch (Exception e) {
             log.close();
+            DirectoryTree.delete(directory.path());
             throw e;
         }
     }
@@ -117,7 +123,7 @@ final class FaultRun implements AutoCloseable {
         return log;
     }
 
-    /** Starts the nodes and the clients, and returns once each client has completed an operation. */
+    /** Starts the nodes and the clients, and returns once each workload has written or read a record. */
     void start() throws Exception {
         directory.describe(options);
         log.event("starts " + options.nodes() + " nodes in "
@@ -126,51 +132,65 @@ final class FaultRun implements AutoCloseable {
             nodes.release(node);
         String problem = health.await(STARTS_WITHIN);
         if (problem != null)
-            throw new IllegalStateException("the cluster does not start: " + problem);
+            throw new IOException("The cluster failed to start: " + problem + "; see " + directory.nodes());
         CreatedTopics.createAll(machines.outsideServers(), FaultWorkload.allTopics(options.workloads()),
                 Map.of());
         clients.start();
-        if (!clients.awaitBegun(STARTS_WITHIN))
-            throw new IllegalStateException("not all clients can begin; see clients.txt");
+        List<String> idle = clients.awaitProgress(STARTS_WITHIN);
+        if (!idle.isEmpty())
+            throw new IOException("The workloads " + idle + " have neither written nor read a record; see "
+                    + directory.file("clients.txt"));
+        log.event("all workloads run");
     }
 
     /** Injects the rounds of faults that the seed determines. */
     void injectRounds() throws Exception {
         RoundSchedule schedule = new RoundSchedule(options.seed(), options.faults(), machines.nodes(),
                 machines.clientMachines());
-        findings.addAll(new FaultRounds(schedule, bed(), log, directory).run(options.duration(),
-                options::isPossible));
+        FaultRounds rounds = new FaultRounds(schedule, bed(), log, directory);
+        findings.addAll(rounds.run(options.duration(), options::isPossible));
+        List<String> omitted = options.faults().stream()
+                .filter(each -> options.isPossible(each) && !rounds.hasInjected(each))
+                .map(FaultKind::option).toList();
+        if (!omitted.isEmpty())
+            coverage.put("Faults not injected", String.join(", ", omitted));
     }
 
     /** Waits until the cluster has recovered, reads everything, removes the machines, and judges the run. */
     RunResult finish() throws Exception {
-        boolean isWhole = recover();
+        boolean isHealthy = recover();
+        if (isHealthy) {
+            for (String each : clients.awaitProgress(ClusterHealth.RECOVERS_WITHIN))
+                findings.add("the workload " + each + " has made no progress within "
+                        + ClusterHealth.RECOVERS_WITHIN.toSeconds()
+                        + " s after the recovery; see clients.txt");
+        }
         findings.addAll(clients.stop());
         log.event("the clients have ended");
-        if (isWhole) {
+        if (isHealthy) {
             if (!clients.readAll())
-                findings.add("not all partitions can be read to their ends; see clients.txt");
+                findings.add("failed to read all partitions to their ends; see clients.txt");
             compare();
         }
         for (UnexpectedEnd each : nodes.unexpectedEnds())
             findings.add(
                     "node %d ended by itself, with exit code %d".formatted(each.node(), each.exitCode()));
         close();
-        RunVerdict verdict = RunVerdict.of(directory, findings);
+        RunVerdict verdict = RunVerdict.of(directory, coverage, findings);
         verdict.write(directory);
         return new RunResult(options, directory, verdict);
     }
 
-    /** Waits until the cluster is whole, and says what its own diagnosis is if it is not. */
+    /** Waits until the cluster is healthy, and says what its own diagnosis is if it is not. */
     private boolean recover() throws Exception {
         long begin = System.nanoTime();
         String problem = health.await(ClusterHealth.RECOVERS_WITHIN);
         if (problem == null) {
-            log.event("the cluster is whole %.1f s after the last fault"
+            log.event("the cluster is healthy %.1f s after the last fault"
                     .formatted((System.nanoTime() - begin) / 1e9));
             return true;
         }
-        findings.add("the cluster is not whole " + ClusterHealth.RECOVERS_WITHIN.toSeconds()
+        findings.add("the cluster is not healthy " + ClusterHealth.RECOVERS_WITHIN.toSeconds()
                 + " s after the last fault: " + problem);
         log.event("the cluster does not recover: " + problem);
         log.event("its status: " + machines.run(1,
@@ -181,6 +201,8 @@ final class FaultRun implements AutoCloseable {
     private void compare() throws Exception {
         IntFunction<Path> logs = node -> directory.nodes().resolve("logs-" + node);
         FinalState state = FinalState.read(machines, logs);
+        if (options.workloads().contains(FaultWorkload.TIERED))
+            coverage.put("Only in the object store", FinalState.tieredShare(machines));
         stopAll();
         for (int node = 1; node <= machines.nodes(); node++)
             machines.collect(node, machines.logDirectory(node), logs.apply(node));

@@ -6,6 +6,10 @@ import io.tidemark.testing.faults.machine.NodeSoftware;
 import io.tidemark.testing.faults.machine.Platform;
 import io.tidemark.testing.faults.machine.Product;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,13 +26,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/** The command line of {@code scripts/faults}. Its exit code is 1 if Tidemark has broken a promise. */
-@Command(name = "scripts/faults", sortOptions = false, mixinStandardHelpOptions = true, description = "Runs a cluster under faults, with clients that write down all that they do, and judges the result.")
+/** The command line of {@code scripts/faults}. Its exit code is 1 only if Tidemark has broken a promise. */
+@Command(name = "scripts/faults", sortOptions = false, abbreviateSynopsis = true, description = "Runs a cluster under faults, with clients that record each operation, and checks their history. Exits with 0 if all promises were kept, with 1 if one was broken, and with 2 if the run has no verdict.")
 final class FaultsMain implements Callable<Integer> {
     private static final int MAX_MINUTES = 24 * 60;
+    private static final int NO_VERDICT = 2;
 
     @Spec
     private CommandSpec spec;
@@ -39,10 +43,10 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--nodes", paramLabel = "3|5", defaultValue = "3", description = "The number of nodes (default: 3).")
     private int nodes;
 
-    @Option(names = "--faults", split = ",", paramLabel = "NAME[,..]", description = "The kinds of faults; by default all but power and upgrade that the machines support.")
+    @Option(names = "--faults", split = ",", paramLabel = "NAME", description = "The kinds of faults; by default all but power and upgrade that the machines support.")
     private List<String> faults = List.of();
 
-    @Option(names = "--workload", split = ",", paramLabel = "NAME[,..]", description = "Of plain, idempotent, transactions, assign, subscribe, topics, consumer, share, compacted and tiered; all by default.")
+    @Option(names = "--workload", split = ",", paramLabel = "NAME", description = "Of plain, idempotent, transactions, assign, subscribe, topics, consumer, share, compacted and tiered; all by default.")
     private List<String> workloads = List.of();
 
     @Option(names = "--seed", paramLabel = "S", description = "Repeats the faults of another run.")
@@ -63,24 +67,49 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--insert-bug", description = "Runs a build whose high watermark ignores a follower, to see that the checker finds it.")
     private boolean insertsBug;
 
-    @Option(names = "--dir", paramLabel = "DIR", required = true, description = "The directory for the directories of runs.")
+    @Option(names = "--dir", paramLabel = "DIR", defaultValue = "${sys:tidemark.root}/deploy/target/faults", description = "Where each run gets a directory (default: deploy/target/faults).")
     private Path directory;
 
+    @Option(names = {"-h", "--help"}, usageHelp = true, description = "Shows this help.")
+    boolean showsHelp;
+
     public static void main(String[] arguments) {
+        Thread interruption = new Thread(FaultsMain::announceInterruption);
+        Runtime.getRuntime().addShutdownHook(interruption);
+        int exitCode;
+        try {
+            exitCode = commandLine().execute(arguments);
+        } catch (AssertionError | OutOfMemoryError e) {
+            exitCode = explain(e, new PrintWriter(System.err, true, Charset.defaultCharset()));
+        }
+        Runtime.getRuntime().removeShutdownHook(interruption);
+        System.exit(exitCode);
+    }
+
+    /** The machines are removed while the run's threads still use them, and what those report then is noise. */
+    private static void announceInterruption() {
+        System.err.println("faults: Interrupted. Removing the machines; the run has no verdict.");
+        System.setErr(new PrintStream(OutputStream.nullOutputStream(), false, Charset.defaultCharset()));
+    }
+
+    static CommandLine commandLine() {
         CommandLine command = new CommandLine(new FaultsMain())
-                .setExecutionExceptionHandler(FaultsMain::explain);
+                .setParameterExceptionHandler(
+                        (failure, _) -> explain(failure, failure.getCommandLine().getErr()))
+                .setExecutionExceptionHandler((failure, line, _) -> explain(failure, line.getErr()));
         command.getCommandSpec().usageMessage().footer(Arrays.stream(FaultKind.values())
                 .map(each -> "  %-14s %s".formatted(each.option(), each.about())).toArray(String[]::new))
                 .footerHeading("%nFaults:%n");
-        System.exit(command.execute(arguments));
+        return command;
     }
 
-    /** Prints the sentence of an expected failure, such as a missing program. */
-    private static int explain(Exception failure, CommandLine command, ParseResult result) throws Exception {
-        if (!(failure instanceof IOException))
-            throw failure;
-        System.err.println("faults: " + failure.getMessage());
-        return CommandLine.ExitCode.USAGE;
+    /** Prints the message of an expected failure, such as a missing program, and the stack trace of any other. */
+    private static int explain(Throwable failure, PrintWriter err) {
+        if (failure instanceof IOException || failure instanceof ParameterException)
+            err.println("faults: " + failure.getMessage());
+        else
+            failure.printStackTrace(err);
+        return NO_VERDICT;
     }
 
     @Override
@@ -122,8 +151,12 @@ final class FaultsMain implements Callable<Integer> {
     private Platform platform() {
         if (inContainers)
             return Platform.CONTAINERS;
-        return inNamespaces || against != null || kinds().contains(FaultKind.POWER) ? Platform.NAMESPACES
-                : Platform.available();
+        if (inNamespaces || against != null || kinds().contains(FaultKind.POWER))
+            return Platform.NAMESPACES;
+        Platform available = Platform.available();
+        if (available == Platform.NAMESPACES)
+            System.err.println(Platform.NO_ENGINE + ". Falling back to network namespaces.");
+        return available;
     }
 
     private RunResult run(RunOptions wanted) throws Exception {

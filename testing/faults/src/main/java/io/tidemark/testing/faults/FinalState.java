@@ -1,6 +1,7 @@
 package io.tidemark.testing.faults;
 
 import io.tidemark.testing.cluster.DirectoryTree;
+import io.tidemark.testing.faults.machine.FaultWorkload;
 import io.tidemark.testing.faults.machine.Machines;
 import io.tidemark.testing.faults.machine.ReportedCluster;
 import io.tidemark.testing.faults.machine.ReportedCluster.PartitionView;
@@ -11,12 +12,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
@@ -48,6 +51,22 @@ record FinalState(List<ReplicaLogs> replicas) {
             });
             return new FinalState(all);
         }
+    }
+
+    /** Describes how much of the tiered topic the leaders' disks no longer have. */
+    static String tieredShare(Machines machines) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", machines.outsideServers()))) {
+            return String.format(Locale.ROOT, "%,d of %,d offsets",
+                    sumOfTieredOffsets(admin, OffsetSpec.earliestLocal()),
+                    sumOfTieredOffsets(admin, OffsetSpec.latest()));
+        }
+    }
+
+    private static long sumOfTieredOffsets(Admin admin, OffsetSpec which) throws Exception {
+        return admin.listOffsets(IntStream.range(0, FaultWorkload.PARTITIONS).boxed().collect(
+                Collectors.toMap(each -> new TopicPartition(FaultWorkload.TIERED_TOPIC, each), _ -> which)))
+                .all().get(TIMEOUT_S, TimeUnit.SECONDS).values().stream()
+                .mapToLong(ListOffsetsResultInfo::offset).sum();
     }
 
     private static Map<Integer, Path> directories(IntFunction<Path> logs, String name,

@@ -22,6 +22,9 @@ final class RoundSchedule {
     private static final int SHORTEST_QUIET_MS = 2_000;
     private static final int LONGEST_QUIET_MS = 8_000;
 
+    /** The upgrade comes early, so that most faults meet the built release. */
+    private static final int MOST_BEFORE_UPGRADE = 4;
+
     /**
      * A fault of a round.
      *
@@ -40,9 +43,11 @@ final class RoundSchedule {
     private final Random random;
     private final List<FaultKind> next = new ArrayList<>();
     private int rounds;
+    private boolean owesUpgrade;
 
     RoundSchedule(long seed, List<FaultKind> kinds, int nodes, int clientMachines) {
         this.kinds = List.copyOf(kinds);
+        owesUpgrade = kinds.contains(FaultKind.UPGRADE);
         random = new Random(seed);
         choices = new Choices(nodes, clientMachines, random);
     }
@@ -59,15 +64,23 @@ final class RoundSchedule {
                 continue;
             isDamaging |= kind.damagesData();
             each.remove();
+            owesUpgrade &= kind != FaultKind.UPGRADE;
             faults.add(new Planned(kind, faults.isEmpty() ? 0 : random.nextInt(LATEST_BEGIN_MS),
                     between(SHORTEST_MS, LONGEST_MS), kind.choose(choices)));
         }
         return new Round(++rounds, faults, between(SHORTEST_QUIET_MS, LONGEST_QUIET_MS));
     }
 
+    /** Whether the kinds include the upgrade, and no round has had it yet. */
+    boolean owesUpgrade() {
+        return owesUpgrade;
+    }
+
     private void shuffle() {
         next.addAll(kinds);
         Collections.shuffle(next, random);
+        if (owesUpgrade && next.indexOf(FaultKind.UPGRADE) > MOST_BEFORE_UPGRADE)
+            Collections.swap(next, next.indexOf(FaultKind.UPGRADE), MOST_BEFORE_UPGRADE);
     }
 
     private int between(int least, int most) {

@@ -43,6 +43,7 @@ record RunResult(RunOptions options, RunDirectory directory, RunVerdict verdict)
         facts.put("Operations", number(verdict.history().operations()));
         facts.put("Records confirmed", number(verdict.history().confirmed()));
         facts.put("Records read", number(verdict.history().read()));
+        facts.putAll(verdict.coverage());
         return ReportedRun.read(directory.history(), verdict.history(),
                 system + " " + options.product().version(),
                 facts, options.command(), verdict.findings());

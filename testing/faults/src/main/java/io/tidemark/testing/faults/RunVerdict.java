@@ -7,35 +7,45 @@ import io.tidemark.cli.verify.check.CheckResult;
 import io.tidemark.cli.verify.check.CheckResult.Finding;
 import io.tidemark.cli.verify.check.HistoryChecker;
 import io.tidemark.cli.verify.history.HistoryReader;
+import io.tidemark.testing.faults.result.WorkloadTotals;
 import io.tidemark.testing.faults.result.WritePauses;
 import io.tidemark.testing.faults.result.WritePauses.WritePause;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * The result of a run.
  *
+ * @param coverage what the run has exercised, as headings with their figures
  * @param findings a sentence for each promise that the cluster has broken, apart from those of the history
  */
-record RunVerdict(CheckResult history, List<WritePause> pauses, List<String> findings) {
+record RunVerdict(CheckResult history, List<WritePause> pauses, Map<String, String> coverage,
+        List<String> findings) {
     private static final int SHOWN_EXAMPLES = 3;
 
     RunVerdict {
         findings = List.copyOf(findings);
     }
 
-    static RunVerdict of(RunDirectory directory, List<String> findings) throws CommandException {
+    static RunVerdict of(RunDirectory directory, Map<String, String> coverage, List<String> findings)
+            throws CommandException {
         WritePauses pauses = new WritePauses();
         HistoryReader.read(directory.history(), pauses);
+        WorkloadTotals totals = new WorkloadTotals();
+        HistoryReader.read(directory.history(), totals);
+        Map<String, String> figures = new LinkedHashMap<>(totals.figures());
+        figures.putAll(coverage);
         CheckResult history = HistoryChecker.check(directory.history());
         List<String> all = new ArrayList<>(findings);
         if (history.confirmed() == 0)
             all.add("the cluster has confirmed no record");
-        return new RunVerdict(history, pauses.pauses(), all);
+        return new RunVerdict(history, pauses.pauses(), figures, all);
     }
 
     /** The number of broken promises. */
@@ -49,6 +59,7 @@ record RunVerdict(CheckResult history, List<WritePause> pauses, List<String> fin
         lines.add("Longest time without a confirmed write:");
         for (WritePause each : pauses)
             lines.add(String.format(Locale.ROOT, "%8.2f s  %s", each.nanos() / 1e9, each.fault()));
+        coverage.forEach((heading, figures) -> lines.add(heading + ": " + figures));
         lines.add(String.format(Locale.ROOT, "%,d operations, %,d records confirmed, %,d read",
                 history.operations(), history.confirmed(), history.read()));
         for (Finding each : history.findings()) {

@@ -27,6 +27,13 @@ class RoundScheduleTest {
     }
 
     @Test
+    void theUpgradeComesWithinTheFirstFiveRounds() {
+        for (long seed = 0; seed < 50; seed++)
+            assertThat(rounds(seed, 3).subList(0, 5)).as("seed %d", seed).flatMap(Round::faults)
+                    .map(Planned::kind).contains(FaultKind.UPGRADE);
+    }
+
+    @Test
     void atMostOneFaultOfARoundDamagesData() {
         for (Round each : rounds(3, 5))
             assertThat(each.faults().stream().filter(fault -> fault.kind().damagesData()).count())

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 
 /**
@@ -53,6 +54,12 @@ record DamagedSegment(Damage damage, int node, long seed) implements ClusterFaul
 
     static DamagedSegment choose(Damage damage, Choices choices) {
         return new DamagedSegment(damage, choices.node(), choices.random().nextLong());
+    }
+
+    @Override
+    public Optional<String> obstacle(TestBed bed) throws IOException {
+        return closedSegments(bed.machines()).isEmpty() ? Optional.of("the node has no closed segment yet")
+                : Optional.empty();
     }
 
     @Override

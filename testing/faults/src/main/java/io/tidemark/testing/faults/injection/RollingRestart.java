@@ -3,7 +3,7 @@ package io.tidemark.testing.faults.injection;
 import java.time.Duration;
 import java.util.List;
 
-/** Stops and starts one node after the other, each when the cluster is whole again, or after a while. */
+/** Stops and starts one node after the other, each when the cluster is healthy again, or after a while. */
 record RollingRestart(List<Integer> nodes) implements ClusterFault {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 

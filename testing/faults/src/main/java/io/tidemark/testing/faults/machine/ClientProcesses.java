@@ -21,8 +21,18 @@ public final class ClientProcesses implements AutoCloseable {
     private static final int MAX_STARTS = 900;
 
     private static final int POLL_MS = 500;
-    /** Prints the files that have no completed operation yet. */
-    private static final String NOT_BEGUN = "for file; do grep -qs '\"result\":\"ok\"' \"$file\" || echo \"$file\"; done";
+
+    /** Prints FILE:SIZE for each file. */
+    private static final String SIZES = "for file; do stat -c %n:%s \"$file\" 2> /dev/null || echo \"$file:0\"; done";
+
+    /** Prints each argument FILE:SIZE whose history has no confirmed or received record after that size. */
+    static final String IDLE = """
+            for each; do
+              tail -c "+$((${each##*:} + 1))" "${each%:*}" 2> /dev/null |
+                grep -qE '"result":"ok".*("send":|"records":\\[[0-9])' || echo "$each"
+            done
+            """;
+
     private static final Duration ENDS_WITHIN = Duration.ofMinutes(1);
     private static final Duration READS_WITHIN = Duration.ofSeconds(150);
 
@@ -32,12 +42,14 @@ public final class ClientProcesses implements AutoCloseable {
         private final int machine;
         private final String name;
         private ServerProcess process;
+        private Path history;
 
-        Part(FaultWorkload workload, int machine, String name, ServerProcess process) {
+        Part(FaultWorkload workload, int machine, String name, ServerProcess process, Path history) {
             this.workload = workload;
             this.machine = machine;
             this.name = name;
             this.process = process;
+            this.history = history;
         }
     }
 
@@ -65,7 +77,7 @@ public final class ClientProcesses implements AutoCloseable {
         for (FaultWorkload workload : workloads) {
             int machine = firstMachine() + parts.size() % machines.clientMachines();
             String name = workload.option() + "-" + (parts.size() + 1);
-            parts.add(new Part(workload, machine, name, launch(workload, machine, name)));
+            parts.add(new Part(workload, machine, name, launch(workload, machine, name), written.getLast()));
         }
     }
 
@@ -73,15 +85,23 @@ public final class ClientProcesses implements AutoCloseable {
         return machines.nodes() + 1;
     }
 
-    /** Waits until each process has completed an operation; returns whether all have. */
-    public synchronized boolean awaitBegun(Duration patience) throws IOException, InterruptedException {
+    /**
+     * Waits until each workload has had a further record confirmed, or has received one. An empty poll is no progress.
+     *
+     * @return the workloads that have made none within {@code patience}
+     */
+    public synchronized List<String> awaitProgress(Duration patience)
+            throws IOException, InterruptedException {
         long end = System.nanoTime() + patience.toNanos();
-        while (!machines.shell(firstMachine(), NOT_BEGUN, written.toArray()).isEmpty()) {
-            if (System.nanoTime() > end)
-                return false;
+        String idle = machines.shell(firstMachine(), SIZES,
+                parts.stream().map(each -> each.history).toArray());
+        while (!idle.isEmpty() && System.nanoTime() < end) {
             Pause.ms(POLL_MS);
+            idle = machines.shell(firstMachine(), IDLE, idle.lines().toArray());
         }
-        return true;
+        String stillIdle = idle;
+        return parts.stream().filter(each -> stillIdle.contains(each.history + ":"))
+                .map(each -> each.workload.option()).toList();
     }
 
     /** Moves the histories from the machines into a directory of this one. */
@@ -101,11 +121,13 @@ public final class ClientProcesses implements AutoCloseable {
         Part part = parts.get(index);
         part.process.kill();
         part.process = launch(part.workload, part.machine, part.name);
+        part.history = written.getLast();
     }
 
     private ServerProcess launch(FaultWorkload workload, int machine, String name) throws IOException {
         return launch(machine, name, workload.topics(workloads),
-                List.of("client", "--workload", workload.clients(), "--name", name, "--seed",
+                List.of("client", "--workload", workload.clients(), "--clients",
+                        String.valueOf(workload.clientCount()), "--name", name, "--seed",
                         String.valueOf(seed)));
     }
 
@@ -135,9 +157,9 @@ public final class ClientProcesses implements AutoCloseable {
             each.process.closeInput();
         for (Part each : parts) {
             if (!each.process.endsWithin(ENDS_WITHIN))
-                failures.add("the clients " + each.name + " do not end");
+                failures.add("the clients " + each.name + " failed to stop");
             else if (each.process.exitCode() != 0)
-                failures.add("the clients " + each.name + " ended with " + each.process.exitCode()
+                failures.add("the clients " + each.name + " exited with " + each.process.exitCode()
                         + "; see " + output.getFileName());
         }
         close();

@@ -8,11 +8,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a cluster is whole: every node answers and reports the same, all brokers are there, and each partition
+ * Checks that a cluster is healthy: every node answers and reports the same, all brokers are there, and each partition
  * has a leader and all replicas in sync. One node's report is not enough, since it may be outdated.
  */
 public final class ClusterHealth {
-    /** How long a cluster may take until it is whole again once all faults have ended. */
+    /** How long a cluster may take until it is healthy again once all faults have ended. */
     public static final Duration RECOVERS_WITHIN = Duration.ofMinutes(2);
 
     private static final int POLL_MS = 100;
@@ -23,7 +23,7 @@ public final class ClusterHealth {
         this.machines = machines;
     }
 
-    /** Waits until the cluster is whole. Returns null, or what is still wrong after {@code patience}. */
+    /** Waits until the cluster is healthy. Returns null, or what is still wrong after {@code patience}. */
     public @Nullable String await(Duration patience) throws InterruptedException {
         long end = System.nanoTime() + patience.toNanos();
         while (true) {

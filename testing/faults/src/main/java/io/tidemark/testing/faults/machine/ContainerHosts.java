@@ -40,9 +40,12 @@ final class ContainerHosts implements Hosts {
     private static final Path SHARED = Path.of("/shared");
     private static final int OUTSIDE_PORT = 9094;
     private static final List<String> INSTALLED = List.of("bin", "config", "lib");
-    /** The tests compile with C1 only, here as in the processes of this machine. */
+    /**
+     * The tests compile with C1 only, here as in the processes of this machine. No class cache fits the image's Java, so
+     * they also skip the verification of bytecode, which is an eighth of a start.
+     */
     private static final String JVM_OPTIONS = Optional.ofNullable(Integer.getInteger("tidemark.compiler"))
-            .map(level -> "-XX:TieredStopAtLevel=" + level).orElse("");
+            .map(level -> "-XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=" + level).orElse("");
 
     private final Network network = Network.newNetwork();
     private final List<GenericContainer<?>> containers = new ArrayList<>();
@@ -53,7 +56,7 @@ final class ContainerHosts implements Hosts {
     /** @throws IOException if no engine answers, or it fails to start the containers */
     static ContainerHosts create(int nodes, int machines, boolean hasDisks) throws IOException {
         if (Platform.available() != Platform.CONTAINERS)
-            throw new IOException("No Docker engine answers: start one, or set DOCKER_HOST");
+            throw new IOException(Platform.NO_ENGINE);
         ContainerHosts hosts = new ContainerHosts();
         try {
             hosts.startAll(nodes, machines, hasDisks);

@@ -34,8 +34,11 @@ public enum FaultWorkload {
     public static final String TOPIC = "faults-a";
     public static final String TIERED_TOPIC = "faults-tiered";
     public static final String COMPACTED_TOPIC = "faults-compacted";
+    /** The number of partitions of each of these topics. */
+    public static final int PARTITIONS = 4;
+
     private static final String SECOND_TOPIC = "faults-b";
-    private static final int PARTITIONS = 4;
+    private static final int GROUP_MEMBERS = 3;
     private static final short REPLICAS = 3;
     private static final String SHORT_SEGMENT_MS = "5000";
 
@@ -53,6 +56,21 @@ public enum FaultWorkload {
     /** The workload of its process. */
     String clients() {
         return clients.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The number of clients in its process. With more members than groups, some members share partitions. */
+    int clientCount() {
+        return this == SUBSCRIBE || this == CONSUMER || this == SHARE ? GROUP_MEMBERS : 1;
+    }
+
+    /** Returns whether some workloads include readers, but none that writes to their topics. */
+    public static boolean lackWriter(List<FaultWorkload> all) {
+        return all.stream().anyMatch(FaultWorkload::onlyReads)
+                && all.stream().allMatch(each -> each.onlyReads() || each == TOPICS);
+    }
+
+    private boolean onlyReads() {
+        return this == ASSIGN || this == SUBSCRIBE || this == CONSUMER || this == SHARE;
     }
 
     /** Returns the topics of a run with some workloads. */

@@ -149,7 +149,7 @@ public final class NodeSupervisor implements AutoCloseable {
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         } catch (Exception e) {
-            throw new IllegalStateException("a node cannot be started again", e);
+            throw new IllegalStateException("Failed to restart a node", e);
         }
     }
 

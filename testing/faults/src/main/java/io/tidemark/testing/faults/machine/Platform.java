@@ -13,6 +13,9 @@ public enum Platform {
     /** Network namespaces of this machine. They need root, {@code ip}, {@code nsenter} and {@code iptables}. */
     NAMESPACES;
 
+    /** The cause and the remedy if containers are not available. */
+    public static final String NO_ENGINE = "No Docker engine answers: start one, check that you may use its socket, or set DOCKER_HOST";
+
     /** Returns containers if an engine answers, and namespaces otherwise. */
     public static Platform available() {
         return DockerClientFactory.instance().isDockerAvailable() ? CONTAINERS : NAMESPACES;

@@ -44,7 +44,7 @@ final class Removal implements AutoCloseable {
         try {
             if (!shell.waitFor(ENDS_WITHIN_S, TimeUnit.SECONDS))
                 throw new IOException(
-                        "What the run has created cannot be removed within " + ENDS_WITHIN_S + " s");
+                        "Failed to remove the machines within " + ENDS_WITHIN_S + " s");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

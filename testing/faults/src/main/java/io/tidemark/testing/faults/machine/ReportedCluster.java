@@ -52,7 +52,7 @@ public record ReportedCluster(Set<Integer> brokers, Map<String, PartitionView> p
         return new ReportedCluster(brokers, partitions);
     }
 
-    /** Returns what keeps the cluster from being whole, or null. */
+    /** Returns what keeps the cluster from being healthy, or null. */
     @Nullable
     String problem(int nodes) {
         if (brokers.size() < nodes)

@@ -1,0 +1,70 @@
+package io.tidemark.testing.faults.result;
+
+import io.tidemark.cli.verify.history.HistoryVisitor;
+import io.tidemark.cli.verify.history.Operation;
+import io.tidemark.cli.verify.history.OperationResult;
+import io.tidemark.cli.verify.history.OperationStep;
+import io.tidemark.testing.faults.machine.FaultWorkload;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Counts the records of each workload, which shows how much the checker had to work with. */
+public final class WorkloadTotals implements HistoryVisitor {
+    private static final class Totals {
+        private long confirmed;
+        private long read;
+    }
+
+    private final Map<String, Totals> workloads = new TreeMap<>();
+    private long compactedOffsets;
+    private long compactedRecords;
+
+    @Override
+    public void ended(Operation operation) {
+        if (operation.result() != OperationResult.OK)
+            return;
+        switch (operation.kind()) {
+            case SEND, TRANSACTION, POLL, ACQUIRE -> count(operation);
+            case FINAL_READ -> operation.steps().forEach(this::countCompacted);
+            default -> {
+                // The others neither write nor receive records.
+            }
+        }
+    }
+
+    /** The name of a client begins with that of its workload. */
+    private void count(Operation operation) {
+        String client = operation.client().name();
+        Totals totals = workloads.computeIfAbsent(client.substring(0, client.indexOf('-')),
+                _ -> new Totals());
+        for (OperationStep step : operation.steps()) {
+            if (step instanceof OperationStep.Sent)
+                totals.confirmed++;
+            else if (step instanceof OperationStep.Polled polled)
+                totals.read += polled.records().size();
+        }
+    }
+
+    private void countCompacted(OperationStep step) {
+        if (step instanceof OperationStep.Polled polled
+                && polled.topic().equals(FaultWorkload.COMPACTED_TOPIC)
+                && !polled.records().isEmpty()) {
+            compactedOffsets += polled.records().getLast().offset() + 1;
+            compactedRecords += polled.records().size();
+        }
+    }
+
+    /** Returns a heading and the figures for each workload, and for compaction if the run had a compacted topic. */
+    public Map<String, String> figures() {
+        Map<String, String> figures = new LinkedHashMap<>();
+        workloads.forEach((name, totals) -> figures.put("Workload " + name,
+                String.format(Locale.ROOT, "%,d records confirmed, %,d read", totals.confirmed,
+                        totals.read)));
+        if (compactedOffsets > 0)
+            figures.put("Removed by compaction", String.format(Locale.ROOT, "%,d of %,d records",
+                    compactedOffsets - compactedRecords, compactedOffsets));
+        return figures;
+    }
+}

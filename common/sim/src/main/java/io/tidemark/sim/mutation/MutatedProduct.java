@@ -15,20 +15,30 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
-/** Loads the product and its simulations in a new class loader, with one source file changed by a {@link Mutation}. */
+/**
+ * Loads the product and its simulations in a new class loader, with one source file changed by a {@link Mutation}. The
+ * layers below that file cannot refer to it, so they come from the parent, which has already loaded and compiled them.
+ */
 public final class MutatedProduct extends ClassLoader {
     private static final String OURS = "io.tidemark.";
+    /** The lower layers, each of which depends only on those before it. */
+    private static final List<String> LAYERS = List.of(OURS + "common.", OURS + "sim.", OURS + "replication.",
+            OURS + "controller.");
     private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
 
     /** Shared, since it reads the class path once. */
     private static final StandardJavaFileManager FILES = COMPILER.getStandardFileManager(null, null, null);
 
     private final Path patched;
+    private final List<String> sharedLayers;
 
     /** @param patched directory for the compiled classes; must be empty, and used only for this */
     public MutatedProduct(@Nullable Mutation mutation, Path patched) throws IOException {
         super(MutatedProduct.class.getClassLoader());
         this.patched = patched;
+        sharedLayers = LAYERS.stream()
+                .takeWhile(each -> mutation == null || !mutation.type().startsWith(each))
+                .toList();
         setDefaultAssertionStatus(true);
         if (mutation != null)
             compile(mutation);
@@ -51,14 +61,14 @@ public final class MutatedProduct extends ClassLoader {
             throw new IllegalStateException("\"" + mutation + "\" does not compile: " + diagnostics);
     }
 
-    /** Creates a simulation, whose class is loaded anew. */
+    /** Creates a simulation, whose class is loaded again. */
     public LongConsumer simulation(Class<? extends LongConsumer> like) throws ReflectiveOperationException {
         return (LongConsumer) loadClass(like.getName()).getDeclaredConstructor().newInstance();
     }
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!name.startsWith(OURS))
+        if (!name.startsWith(OURS) || sharedLayers.stream().anyMatch(name::startsWith))
             return super.loadClass(name, resolve);
         Class<?> known = findLoadedClass(name);
         return known == null ? define(name) : known;

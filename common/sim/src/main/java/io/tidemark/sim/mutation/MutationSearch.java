@@ -48,11 +48,20 @@ public final class MutationSearch {
         try {
             simulation.accept(seed);
         } catch (AssertionError found) {
+            requireNoLinkageError(found);
             if (caught++ == 0) {
                 // A seed that fails without the bug too would prove nothing.
                 unchanged.accept(seed);
                 System.err.println(mutation + ": caught by seed " + seed + ": " + firstLine(found));
             }
+        }
+    }
+
+    /** A simulation reports any error of a task as a failure, also one of class loading, which detects nothing. */
+    private void requireNoLinkageError(AssertionError found) {
+        for (Throwable cause = found; cause != null; cause = cause.getCause()) {
+            if (cause instanceof LinkageError)
+                throw new IllegalStateException("Failed to load the classes for \"" + mutation + "\"", found);
         }
     }
 

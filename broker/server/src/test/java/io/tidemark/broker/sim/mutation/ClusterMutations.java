@@ -75,7 +75,7 @@ public final class ClusterMutations {
 
     private static final List<Mutation> OF_TRANSACTIONS = List.of(
             new Mutation("a late end of a transaction ends the next one (KAFKA-17754)",
-                    SeedRunner.OfTransactions.class, 10, PRODUCER + "ProducerStates",
+                    SeedRunner.OfTransactions.class, 13, PRODUCER + "ProducerStates",
                     "boolean mustBeLater = transactionVersion", "boolean mustBeLater = -transactionVersion"),
             new Mutation("EndTxn is answered before the decision is committed",
                     SeedRunner.OfTransactions.class, 37, TRANSACTIONS + "TransactionCompletion",

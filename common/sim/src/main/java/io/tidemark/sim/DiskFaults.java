@@ -99,6 +99,8 @@ public final class DiskFaults {
 
     /** The directory whose capacity applies to a path; the root if there is none. */
     synchronized Path limitedDirectory(Path path) {
+        if (capacities.isEmpty())
+            return SimulatedNamespace.ROOT;
         Path directory = SimulatedNamespace.absolute(path);
         for (Path up = directory.getParent(); !capacities.containsKey(directory)
                 && up != null; up = up.getParent()) {

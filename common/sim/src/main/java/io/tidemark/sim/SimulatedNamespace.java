@@ -36,7 +36,7 @@ final class SimulatedNamespace {
         }
     }
 
-    private static final Path ROOT = Path.of("/");
+    static final Path ROOT = Path.of("/");
 
     private final SimulatedDirectory root = new SimulatedDirectory();
 
@@ -44,21 +44,23 @@ final class SimulatedNamespace {
     private List<List<Binding>> unsynced = new ArrayList<>();
 
     static Path absolute(Path path) {
-        return ROOT.resolve(path).normalize();
+        Path absolute = ROOT.resolve(path);
+        // Every operation comes here, and normalize() is slow even if it finds nothing to do.
+        return absolute.toString().contains("/.") ? absolute.normalize() : absolute;
     }
 
     /** The node at a path, or null; throws if a parent of the path is a file. */
     @Nullable
     SimulatedInode find(Path path) throws IOException {
         SimulatedInode inode = root;
-        for (Path part : absolute(path)) {
-            switch (inode) {
-                case null -> {
-                    return null;
-                }
-                case SimulatedFile file -> throw new NotDirectoryException(path.toString());
-                case SimulatedDirectory directory -> inode = directory.names.get(part.toString());
-            }
+        String text = absolute(path).toString();
+        for (int start = 1; inode != null && start < text.length();) {
+            if (!(inode instanceof SimulatedDirectory directory))
+                throw new NotDirectoryException(path.toString());
+            int slash = text.indexOf('/', start);
+            int end = slash < 0 ? text.length() : slash;
+            inode = directory.names.get(text.substring(start, end));
+            start = end + 1;
         }
         return inode;
     }
@@ -99,9 +101,11 @@ final class SimulatedNamespace {
         List<List<Binding>> synced = new ArrayList<>();
         List<List<Binding>> others = new ArrayList<>();
         for (List<Binding> change : unsynced.reversed()) {
-            if (change.stream()
-                    .anyMatch(b -> b.name.directory == directory || dependencies.contains(b.name))) {
-                change.forEach(b -> dependencies.add(b.name));
+            if (isNeeded(change, directory, dependencies)) {
+                for (Binding binding : change) {
+                    if (binding.name.directory != directory)
+                        dependencies.add(binding.name);
+                }
                 synced.add(change);
             } else {
                 others.add(change);
@@ -109,6 +113,15 @@ final class SimulatedNamespace {
         }
         synced.reversed().forEach(SimulatedNamespace::makeDurable);
         unsynced = new ArrayList<>(others.reversed());
+    }
+
+    private static boolean isNeeded(List<Binding> change, SimulatedDirectory directory,
+            Set<Name> dependencies) {
+        for (Binding binding : change) {
+            if (binding.name.directory == directory || dependencies.contains(binding.name))
+                return true;
+        }
+        return false;
     }
 
     /** Makes all names durable, and the bytes of all files. */

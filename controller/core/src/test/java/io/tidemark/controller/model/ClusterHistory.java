@@ -97,10 +97,10 @@ final class ClusterHistory implements CommittedLog.Observer {
                 image.endOffset(),
                 newest().endOffset());
         ClusterImage expected = images.get((int) index);
-        ReplayedEntry.require(expected.equals(image),
-                "%s has at %d another image than the log makes: %s, not %s: %s",
-                node,
-                image.endOffset(), image, expected, ClusterDelta.between(expected, image));
+        if (!expected.equals(image))
+            throw new AssertionError("%s has at %d another image than the log makes: %s, not %s: %s"
+                    .formatted(node, image.endOffset(), image, expected,
+                            ClusterDelta.between(expected, image)));
     }
 
     private static void requireSameFromSnapshot(ClusterImage image) {

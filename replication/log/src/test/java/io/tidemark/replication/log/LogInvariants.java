@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 
 /** The invariants of a log that was opened again after a crash, each with a name. */
@@ -40,6 +41,12 @@ final class LogInvariants {
 
         boolean isEmpty() {
             return log.segmentCount() == 1 && log.sizeInBytes() == 0;
+        }
+
+        /** For a message that is expensive to build. */
+        void require(boolean holds, Supplier<String> what) {
+            if (!holds)
+                require(false, what.get());
         }
 
         void require(boolean holds, String what) {
@@ -154,17 +161,20 @@ final class LogInvariants {
         @Override
         public void check(Reopened it) throws IOException {
             PartitionLog log = it.log();
-            for (long offset = log.logStartOffset(); offset < log.logEndOffset(); offset++) {
-                Batch first = read(it, offset, 1).getFirst();
-                it.require(first.baseOffset() <= offset && offset < first.nextOffset(),
-                        "the batch at " + first.baseOffset() + " was found for offset " + offset);
-                LogRead bounded = log.read(offset, first.nextOffset(), 1, true);
-                it.require(bounded instanceof Records(LogRegion region)
-                        && region.bytes() == first.bytes().remaining(),
-                        "not one batch at " + offset + ": " + bounded);
-                if (bounded instanceof Records(LogRegion region))
-                    region.release();
-            }
+            for (long offset = log.logStartOffset(); offset < log.logEndOffset(); offset++)
+                check(it, offset);
+        }
+
+        private static void check(Reopened it, long offset) throws IOException {
+            Batch first = read(it, offset, 1).getFirst();
+            it.require(first.baseOffset() <= offset && offset < first.nextOffset(),
+                    () -> "the batch at " + first.baseOffset() + " was found for offset " + offset);
+            LogRead bounded = it.log().read(offset, first.nextOffset(), 1, true);
+            it.require(bounded instanceof Records(LogRegion region)
+                    && region.bytes() == first.bytes().remaining(),
+                    () -> "not one batch at " + offset + ": " + bounded);
+            if (bounded instanceof Records(LogRegion region))
+                region.release();
         }
     }
 
@@ -184,19 +194,20 @@ final class LogInvariants {
             List<AbortedTransaction> aborted = new ArrayList<>();
             ProducerStates producers = it.model().producersAt(end, aborted);
             it.require(state.producers.hasSameStateAs(producers),
-                    "producers:\n" + state.producers + "instead of\n" + producers);
+                    () -> "producers:\n" + state.producers + "instead of\n" + producers);
             LeaderEpochs epochs = it.model().epochs(state.logStartOffset, end);
             it.require(state.logStartOffset == end || state.epochs.hasSameEntriesAs(epochs),
-                    state.epochs + " instead of " + epochs);
+                    () -> state.epochs + " instead of " + epochs);
             aborted.removeIf(transaction -> transaction.lastOffset() < state.logStartOffset);
             List<AbortedTransaction> found = it.log().abortedTransactions(state.logStartOffset, end);
-            it.require(found.equals(aborted), "aborted transactions " + found + " instead of " + aborted);
+            it.require(found.equals(aborted),
+                    () -> "aborted transactions " + found + " instead of " + aborted);
         }
     }
 
     private static List<Batch> read(Reopened it, long offset, int maxBytes) throws IOException {
         List<Batch> batches = read(it.log(), offset, maxBytes);
-        it.require(!batches.isEmpty(), "a read at " + offset + " gives no whole batch");
+        it.require(!batches.isEmpty(), () -> "a read at " + offset + " gives no whole batch");
         return batches;
     }
 

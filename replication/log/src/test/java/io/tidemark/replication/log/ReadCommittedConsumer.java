@@ -17,6 +17,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
+import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a log as a consumer with read_committed does, with small fetches. */
@@ -27,6 +29,7 @@ final class ReadCommittedConsumer {
     private final PartitionLog log;
     private final int maxBytes;
     private final boolean isCommittedOnly;
+    private final BufferSupplier buffers = BufferSupplier.create();
     final TreeMap<Long, Seen> seen = new TreeMap<>();
 
     ReadCommittedConsumer(PartitionLog log, int maxBytes, boolean isCommittedOnly) {
@@ -67,7 +70,9 @@ final class ReadCommittedConsumer {
                     aborted.remove(batch.producerId());
             } else if (!isCommittedOnly || !batch.isTransactional()
                     || !aborted.contains(batch.producerId())) {
-                for (Record record : batch) take(record, fetchOffset);
+                try (CloseableIterator<Record> each = batch.streamingIterator(buffers)) {
+                    each.forEachRemaining(record -> take(record, fetchOffset));
+                }
             }
         }
         return next;

@@ -6,11 +6,15 @@ import io.tidemark.replication.record.LogRead.Records;
 import io.tidemark.replication.record.LogRegion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
+import org.apache.kafka.common.utils.internals.CloseableIterator;
 
 /**
  * Reads a log as kafkajs, Sarama and other clients do: they continue after the last record that they have received, or
@@ -19,6 +23,7 @@ import org.apache.kafka.common.record.internal.Record;
 final class ThirdPartyConsumer {
     private final PartitionLog log;
     private final int maxBytes;
+    private final BufferSupplier buffers = BufferSupplier.create();
     private final Set<Long> seen = new TreeSet<>();
 
     ThirdPartyConsumer(PartitionLog log, int maxBytes) {
@@ -50,17 +55,25 @@ final class ThirdPartyConsumer {
         int records = 0;
         long next = offset + 1;
         for (MutableRecordBatch batch : MemoryRecords.readableRecords(bytes.flip()).batches()) {
-            for (Record record : batch) {
+            for (long each : offsets(batch)) {
                 records++;
-                if (record.offset() < offset)
+                if (each < offset)
                     continue;
                 if (!batch.isControlBatch())
-                    seen.add(record.offset());
-                next = record.offset() + 1;
+                    seen.add(each);
+                next = each + 1;
             }
         }
         if (records == 0)
             throw new AssertionError("an answer without records at " + offset);
         return next;
+    }
+
+    private List<Long> offsets(MutableRecordBatch batch) {
+        List<Long> offsets = new ArrayList<>();
+        try (CloseableIterator<Record> records = batch.streamingIterator(buffers)) {
+            records.forEachRemaining(each -> offsets.add(each.offset()));
+        }
+        return offsets;
     }
 }

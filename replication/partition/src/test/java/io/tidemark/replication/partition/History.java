@@ -121,7 +121,7 @@ public final class History {
                 throw new AssertionError(
                         log.directory() + " at " + next + " of " + log.logStartOffset() + " to "
                                 + log.logEndOffset() + ": " + read);
-            ByteBuffer bytes = bytes(records.region());
+            ByteBuffer bytes = read(records.region(), ByteBuffer.allocate(records.region().bytes()));
             if (!bytes.hasRemaining())
                 return found;
             for (ObservedRecord observedRecord : parse(bytes)) {
@@ -142,8 +142,11 @@ public final class History {
      * closes the connection.
      */
     public static ByteBuffer bytes(LogRegion region) {
+        return read(region, ByteBuffer.allocateDirect(region.bytes()));
+    }
+
+    private static ByteBuffer read(LogRegion region, ByteBuffer bytes) {
         try {
-            ByteBuffer bytes = ByteBuffer.allocateDirect(region.bytes());
             region.read(bytes);
             return bytes.flip();
         } catch (EOFException truncated) {

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 class ClientMemoryLimitTest {
     private static final NetLimits LIMITS = new NetLimits(1 << 20, 4 << 20, 0, 60_000);
     private static final int MANY = Integer.MAX_VALUE;
-    private static final int TOPICS = 200_000;
+    private static final int TOPICS = 2_000;
+    private static final int NAME_BYTES = 10_000;
 
     private static byte[] metadata(int correlationId) {
         return RawClient.frame(ApiKeys.METADATA, (short) 12, correlationId, new MetadataRequestData());
@@ -43,8 +44,7 @@ class ClientMemoryLimitTest {
     private static MetadataResponseData hugeResponse() {
         MetadataResponseData response = new MetadataResponseData();
         for (int i = 0; i < TOPICS; i++)
-            response.topics().add(new MetadataResponseTopic()
-                    .setName("a topic whose name is long enough for many of them to take some MiB " + i));
+            response.topics().add(new MetadataResponseTopic().setName(i + "x".repeat(NAME_BYTES)));
         return response;
     }
 

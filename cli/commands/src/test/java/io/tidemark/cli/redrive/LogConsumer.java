@@ -2,6 +2,7 @@ package io.tidemark.cli.redrive;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -40,11 +41,12 @@ final class LogConsumer extends MockConsumer<byte[], byte[]> {
         polls++;
         Map<TopicPartition, Long> next = new HashMap<>();
         for (TopicPartition partition : assignment()) {
-            NavigableMap<Long, ConsumerRecord<byte[], byte[]>> log = logs
-                    .getOrDefault(partition, new TreeMap<>())
-                    .tailMap(position(partition), true);
-            log.values().stream().limit(MAX_POLL_RECORDS).forEach(this::addRecord);
-            if (log.size() <= MAX_POLL_RECORDS)
+            // An iterator, since both a stream and size() would count the whole rest of the log in each poll.
+            Iterator<ConsumerRecord<byte[], byte[]>> rest = logs.getOrDefault(partition, new TreeMap<>())
+                    .tailMap(position(partition), true).values().iterator();
+            for (int i = 0; i < MAX_POLL_RECORDS && rest.hasNext(); i++)
+                addRecord(rest.next());
+            if (!rest.hasNext())
                 next.putAll(endOffsets(List.of(partition)));
         }
         ConsumerRecords<byte[], byte[]> records = super.poll(timeout);

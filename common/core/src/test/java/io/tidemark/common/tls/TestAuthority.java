@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
@@ -21,6 +22,21 @@ public final class TestAuthority {
 
     /** Long enough that no node warns of the end. */
     private static final long VALID_DAYS = 60;
+
+    /** The RSA key of all certificates, generated on first use: the search for its primes takes seconds without C2. */
+    private static final class SharedRsaKey {
+        static final KeyPair PAIR = generate();
+
+        private static KeyPair generate() {
+            try {
+                KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+                generator.initialize(2048);
+                return generator.generateKeyPair();
+            } catch (GeneralSecurityException e) {
+                throw new AssertionError(e);
+            }
+        }
+    }
 
     private final X509Bundle authority;
 
@@ -47,11 +63,15 @@ public final class TestAuthority {
 
     /** Issues a certificate for this machine with a key such as {@code RSA}, {@code Ed25519} or {@code secp521r1}. */
     public X509Bundle issueWithKey(String subject, String kind) throws GeneralSecurityException {
+        return issue(subject, Instant.now().plusSeconds(VALID_DAYS * DAY_SECONDS),
+                new CertificateBuilder().keyPair(kind.equals("RSA") ? SharedRsaKey.PAIR : generate(kind)));
+    }
+
+    private static KeyPair generate(String kind) throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(kind.startsWith("secp") ? "EC" : kind);
         if (kind.startsWith("secp"))
             generator.initialize(new ECGenParameterSpec(kind));
-        return issue(subject, Instant.now().plusSeconds(VALID_DAYS * DAY_SECONDS),
-                new CertificateBuilder().keyPair(generator.generateKeyPair()));
+        return generator.generateKeyPair();
     }
 
     private X509Bundle issue(String subject, Instant end, CertificateBuilder withKey) {

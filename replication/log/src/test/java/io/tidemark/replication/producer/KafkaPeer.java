@@ -11,7 +11,11 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 public final class KafkaPeer {
     private static final ClassLoader LOADER = loader(
             Path.of(System.getProperty("tidemark.root", "../.."), "testing/kafka-peer/target/lib"));
+
+    /** The methods of each class by name; reflection copies all of them each time it is asked. */
+    private static final Map<Class<?>, Map<String, List<Method>>> METHODS = new ConcurrentHashMap<>();
 
     private KafkaPeer() {}
 
@@ -52,15 +59,15 @@ public final class KafkaPeer {
 
     public static Object call(Object target, String method, @Nullable Object... arguments) {
         for (Class<?> type = target.getClass(); type != null; type = type.getSuperclass())
-            for (Method candidate : type.getDeclaredMethods())
-                if (candidate.getName().equals(method) && fits(candidate, arguments))
+            for (Method candidate : declared(type, method))
+                if (fits(candidate, arguments))
                 return invoke(() -> candidate.invoke(target, arguments), candidate);
         throw new IllegalStateException("no method " + method + " of " + target.getClass() + " fits");
     }
 
     public static Object callStatic(String type, String method, @Nullable Object... arguments) {
-        for (Method candidate : type(type).getDeclaredMethods())
-            if (candidate.getName().equals(method) && fits(candidate, arguments))
+        for (Method candidate : declared(type(type), method))
+            if (fits(candidate, arguments))
             return invoke(() -> candidate.invoke(null, arguments), candidate);
         throw new IllegalStateException("no method " + method + " of " + type + " fits");
     }
@@ -72,6 +79,12 @@ public final class KafkaPeer {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    private static List<Method> declared(Class<?> type, String name) {
+        return METHODS.computeIfAbsent(type,
+                _ -> Arrays.stream(type.getDeclaredMethods()).collect(Collectors.groupingBy(Method::getName)))
+                .getOrDefault(name, List.of());
     }
 
     private static boolean fits(Executable executable, @Nullable Object[] arguments) {

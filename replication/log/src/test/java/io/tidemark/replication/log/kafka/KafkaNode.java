@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class KafkaNode implements AutoCloseable {
     private static final int TIMEOUT_S = 60;
     private static final String CLUSTER_ID = "4L6g3nShT-eMCtK--X86sw";
+    /** For a short life, much of which is the loading of classes. */
     private static final List<String> JVM = List.of("-Xmx384m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-            "-Xshare:auto");
+            "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
 
     private final Path home;
     private final Path properties;
@@ -52,6 +53,8 @@ final class KafkaNode implements AutoCloseable {
                 transaction.state.log.replication.factor=1
                 transaction.state.log.min.isr=1
                 transaction.state.log.num.partitions=1
+                log.cleaner.dedupe.buffer.size=4194304
+                broker.heartbeat.interval.ms=200
                 group.initial.rebalance.delay.ms=0
                 """.formatted(ports[0], ports[1], home.resolve("logs")));
         KafkaNode node = new KafkaNode(home, properties, "127.0.0.1:" + ports[0]);

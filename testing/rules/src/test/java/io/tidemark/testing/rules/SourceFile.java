@@ -28,7 +28,10 @@ record SourceFile(String path, String text) {
 
     /** The number, from 1, of the line that contains the character at {@code position}. */
     int lineAt(int position) {
-        return 1 + (int) text.substring(0, position).chars().filter(c -> c == '\n').count();
+        int line = 1;
+        for (int at = text.indexOf('\n'); at >= 0 && at < position; at = text.indexOf('\n', at + 1))
+            line++;
+        return line;
     }
 
     /** The position in the format {@code path:line}, which editors recognize. */

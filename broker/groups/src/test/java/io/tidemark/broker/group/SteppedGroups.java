@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.coordinator.SteppedMachine;
 import io.tidemark.broker.group.share.ShareStateRequest;
+import io.tidemark.broker.group.state.GroupKeys;
 import io.tidemark.broker.group.state.GroupLogFormat;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.replica.MetadataCache;
-import io.tidemark.common.config.key.GroupKeys;
 import io.tidemark.sim.SeededRandomness;
 import java.util.List;
 import java.util.function.Consumer;

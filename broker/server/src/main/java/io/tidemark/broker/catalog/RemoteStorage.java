@@ -4,7 +4,6 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.CompactionKeys;
 import io.tidemark.common.config.key.ConfigKey;
-import io.tidemark.common.config.key.RemoteStorageUrl;
 import io.tidemark.common.config.key.TieringKeys;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
@@ -16,6 +15,8 @@ import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.RemoteStorageKeys;
+import io.tidemark.replication.objectstore.RemoteStorageUrl;
 import io.tidemark.replication.objectstore.StoreHealth;
 import io.tidemark.replication.objectstore.Transfers;
 import io.tidemark.replication.partition.ReplicaContext;
@@ -68,17 +69,17 @@ public final class RemoteStorage implements MetricSource {
         this.uploads = new BoundedPool("remote-copy", UPLOADS, MAX_WAITING, faults);
         this.downloads = new BoundedPool("remote-read", DOWNLOADS, MAX_WAITING, faults);
         this.copies = new BackgroundCopyThrottle(
-                () -> setting(TieringKeys.REMOTE_LOG_MANAGER_COPIER_THREAD_POOL_SIZE),
-                () -> setting(TieringKeys.REMOTE_LOG_MANAGER_COPY_MAX_BYTES_PER_SECOND),
+                () -> setting(RemoteStorageKeys.REMOTE_LOG_MANAGER_COPIER_THREAD_POOL_SIZE),
+                () -> setting(RemoteStorageKeys.REMOTE_LOG_MANAGER_COPY_MAX_BYTES_PER_SECOND),
                 clock.monotonicNanos());
         this.compactions = new BackgroundCopyThrottle(COMPACTIONS, () -> Long.MAX_VALUE,
                 clock.monotonicNanos());
         this.reads = new RemoteReads.Settings(new LazyStore(opener), new StoreHealth(clock), downloads,
                 new CacheFiles(disk, cache(config)),
-                () -> setting(TieringKeys.REMOTE_LOG_INDEX_FILE_CACHE_TOTAL_SIZE_BYTES)
+                () -> setting(RemoteStorageKeys.REMOTE_LOG_INDEX_FILE_CACHE_TOTAL_SIZE_BYTES)
                         / ShardGroup.defaultShards(),
                 new BackgroundCopyThrottle(1,
-                        () -> setting(TieringKeys.REMOTE_LOG_MANAGER_FETCH_MAX_BYTES_PER_SECOND),
+                        () -> setting(RemoteStorageKeys.REMOTE_LOG_MANAGER_FETCH_MAX_BYTES_PER_SECOND),
                         clock.monotonicNanos()));
         this.writer = new StoreRegistration(new Catalog(store()), new WriterFiles(disk, config.logDirs()),
                 images,
@@ -99,10 +100,10 @@ public final class RemoteStorage implements MetricSource {
             FaultHandler faults) {
         if (!config.get(TieringKeys.REMOTE_LOG_STORAGE_SYSTEM_ENABLE))
             return Optional.empty();
-        Optional<RemoteStorageUrl> url = config.get(TieringKeys.REMOTE_LOG_STORAGE_URL);
+        Optional<RemoteStorageUrl> url = config.get(RemoteStorageKeys.REMOTE_LOG_STORAGE_URL);
         if (url.isEmpty()) {
             LOG.warn("{} is true, but no remote storage is configured: set {}",
-                    TieringKeys.REMOTE_LOG_STORAGE_SYSTEM_ENABLE, TieringKeys.REMOTE_LOG_STORAGE_URL);
+                    TieringKeys.REMOTE_LOG_STORAGE_SYSTEM_ENABLE, RemoteStorageKeys.REMOTE_LOG_STORAGE_URL);
             return Optional.empty();
         }
         return Optional.of(new RemoteStorage(config, images, disk, clock, randomness, faults, () -> {
@@ -112,9 +113,9 @@ public final class RemoteStorage implements MetricSource {
     }
 
     private static S3Connection s3(NodeConfig config) {
-        return new S3Connection(config.get(TieringKeys.REMOTE_LOG_STORAGE_S3_ENDPOINT),
-                config.get(TieringKeys.REMOTE_LOG_STORAGE_S3_REGION),
-                config.get(TieringKeys.REMOTE_LOG_STORAGE_S3_PATH_STYLE_ACCESS));
+        return new S3Connection(config.get(RemoteStorageKeys.REMOTE_LOG_STORAGE_S3_ENDPOINT),
+                config.get(RemoteStorageKeys.REMOTE_LOG_STORAGE_S3_REGION),
+                config.get(RemoteStorageKeys.REMOTE_LOG_STORAGE_S3_PATH_STYLE_ACCESS));
     }
 
     /** Adds the remote storage to the context of the replicas of a shard. */
@@ -145,7 +146,7 @@ public final class RemoteStorage implements MetricSource {
 
     /** How often something is looked for that must be uploaded or deleted, in milliseconds. */
     public long intervalMs() {
-        return config.get(TieringKeys.REMOTE_LOG_MANAGER_TASK_INTERVAL_MS);
+        return config.get(RemoteStorageKeys.REMOTE_LOG_MANAGER_TASK_INTERVAL_MS);
     }
 
     @Override

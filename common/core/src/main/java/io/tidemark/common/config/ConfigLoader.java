@@ -136,7 +136,7 @@ public final class ConfigLoader {
                     Stream.concat(state.problems.stream(), state.suspicious.stream()).toList());
         state.finish(values, listeners);
         return new Loaded(
-                new NodeConfig(values, listeners, voters, state.overrides, state.plugins, providers),
+                new NodeConfig(values, listeners, voters, state.overrides, providers),
                 bounded(state.warnings));
     }
 
@@ -151,7 +151,7 @@ public final class ConfigLoader {
     /** Collects the values, problems and warnings of one file. */
     private static final class ParseState {
         final Map<String, Object> set = new HashMap<>();
-        final Map<String, String> plugins = new HashMap<>();
+        final Map<String, String> otherLines = new TreeMap<>();
         final ListenerOverrides overrides = new ListenerOverrides();
         final List<String> problems = new ArrayList<>();
         final List<String> warnings = new ArrayList<>();
@@ -196,7 +196,7 @@ public final class ConfigLoader {
             boolean ofListener = name.startsWith(ListenerOverrides.PREFIX)
                     && overrides.read(name, text, problems);
             (ofListener ? overriddenListeners : unread).add(name);
-            plugins.put(name, text.strip());
+            otherLines.put(name, text.strip());
         }
 
         private void value(ConfigKey<?> key, String text) {
@@ -270,15 +270,13 @@ public final class ConfigLoader {
         void refuseIgnoredRestrictions(ConfigValues values, Listeners listeners) {
             IgnoredRestrictions ignored = new IgnoredRestrictions(listeners,
                     values.get(ListenerKeys.LISTENER_SECURITY_PROTOCOL_MAP));
-            new TreeMap<>(plugins)
-                    .forEach((name, value) -> ignored.inFile(name, value).ifPresent(problems::add));
+            otherLines.forEach((name, value) -> ignored.inFile(name, value).ifPresent(problems::add));
         }
 
         void finish(ConfigValues values, Listeners listeners) {
             List<String> prefixes = List.of(values.get(TieringKeys.REMOTE_LOG_STORAGE_MANAGER_IMPL_PREFIX),
                     values.get(TieringKeys.REMOTE_LOG_METADATA_MANAGER_IMPL_PREFIX));
-            plugins.keySet().removeIf(name -> prefixes.stream().noneMatch(name::startsWith));
-            unread.removeIf(plugins::containsKey);
+            unread.removeIf(name -> prefixes.stream().anyMatch(name::startsWith));
             warnings.addAll(suspicious);
             warnOfUnmatchableSuperUsers(values.get(SecurityKeys.SUPER_USERS));
             unread.forEach(name -> warnings.add(UnknownKey.message(name)));

@@ -14,82 +14,23 @@ import static io.tidemark.common.config.key.ReplicationKeys.REPLICA_SOCKET_TIMEO
 
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.ConfigValues;
-import io.tidemark.common.config.key.GroupKeys;
+import io.tidemark.common.config.key.DynamicConfigKeys;
+import io.tidemark.common.config.key.FeatureKeys.Order;
+import io.tidemark.common.config.key.InternalTopicKeys;
 import io.tidemark.common.config.key.LogKeys;
+import io.tidemark.common.config.key.NodeKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
-import io.tidemark.common.config.key.ShareGroupKeys;
 import io.tidemark.common.config.key.TieringKeys;
-import io.tidemark.common.config.key.TransactionKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Checks the constraints between the values of a node's file. Used once, on one thread. */
 final class CrossChecks {
-    /** Two keys; the value of the first must not exceed that of the second. */
-    private record Order(ConfigKey<? extends Number> low, ConfigKey<? extends Number> high) {}
-
     private static final List<Order> ORDERS = List.of(
             new Order(LOG_CLEANER_MIN_COMPACTION_LAG_MS, LOG_CLEANER_MAX_COMPACTION_LAG_MS),
             new Order(REPLICA_FETCH_WAIT_MAX_MS, REPLICA_LAG_TIME_MAX_MS),
-            new Order(REPLICA_FETCH_WAIT_MAX_MS, REPLICA_SOCKET_TIMEOUT_MS),
-            new Order(GroupKeys.GROUP_MIN_SESSION_TIMEOUT_MS, GroupKeys.GROUP_MAX_SESSION_TIMEOUT_MS),
-            new Order(ShareGroupKeys.GROUP_STREAMS_NUM_STANDBY_REPLICAS,
-                    ShareGroupKeys.GROUP_STREAMS_MAX_STANDBY_REPLICAS),
-            new Order(ShareGroupKeys.GROUP_STREAMS_NUM_WARMUP_REPLICAS,
-                    ShareGroupKeys.GROUP_STREAMS_MAX_WARMUP_REPLICAS),
-            new Order(ShareGroupKeys.GROUP_STREAMS_MIN_TASK_OFFSET_INTERVAL_MS,
-                    ShareGroupKeys.GROUP_STREAMS_TASK_OFFSET_INTERVAL_MS));
-
-    /** The default of a setting that a group may override, and the bounds for it. */
-    private record Bounds(ConfigKey<Integer> min, ConfigKey<Integer> value, ConfigKey<Integer> max) {}
-
-    private static final List<Bounds> BOUNDS = List.of(
-            new Bounds(GroupKeys.GROUP_CONSUMER_MIN_SESSION_TIMEOUT_MS,
-                    GroupKeys.GROUP_CONSUMER_SESSION_TIMEOUT_MS,
-                    GroupKeys.GROUP_CONSUMER_MAX_SESSION_TIMEOUT_MS),
-            new Bounds(GroupKeys.GROUP_CONSUMER_MIN_HEARTBEAT_INTERVAL_MS,
-                    GroupKeys.GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS,
-                    GroupKeys.GROUP_CONSUMER_MAX_HEARTBEAT_INTERVAL_MS),
-            new Bounds(GroupKeys.GROUP_CONSUMER_MIN_ASSIGNMENT_INTERVAL_MS,
-                    GroupKeys.GROUP_CONSUMER_ASSIGNMENT_INTERVAL_MS,
-                    GroupKeys.GROUP_CONSUMER_MAX_ASSIGNMENT_INTERVAL_MS),
-            new Bounds(ShareGroupKeys.GROUP_SHARE_MIN_SESSION_TIMEOUT_MS,
-                    ShareGroupKeys.GROUP_SHARE_SESSION_TIMEOUT_MS,
-                    ShareGroupKeys.GROUP_SHARE_MAX_SESSION_TIMEOUT_MS),
-            new Bounds(ShareGroupKeys.GROUP_SHARE_MIN_HEARTBEAT_INTERVAL_MS,
-                    ShareGroupKeys.GROUP_SHARE_HEARTBEAT_INTERVAL_MS,
-                    ShareGroupKeys.GROUP_SHARE_MAX_HEARTBEAT_INTERVAL_MS),
-            new Bounds(ShareGroupKeys.GROUP_SHARE_MIN_ASSIGNMENT_INTERVAL_MS,
-                    ShareGroupKeys.GROUP_SHARE_ASSIGNMENT_INTERVAL_MS,
-                    ShareGroupKeys.GROUP_SHARE_MAX_ASSIGNMENT_INTERVAL_MS),
-            new Bounds(ShareGroupKeys.GROUP_SHARE_MIN_RECORD_LOCK_DURATION_MS,
-                    ShareGroupKeys.GROUP_SHARE_RECORD_LOCK_DURATION_MS,
-                    ShareGroupKeys.GROUP_SHARE_MAX_RECORD_LOCK_DURATION_MS),
-            new Bounds(ShareGroupKeys.GROUP_SHARE_MIN_DELIVERY_COUNT_LIMIT,
-                    ShareGroupKeys.GROUP_SHARE_DELIVERY_COUNT_LIMIT,
-                    ShareGroupKeys.GROUP_SHARE_MAX_DELIVERY_COUNT_LIMIT),
-            new Bounds(ShareGroupKeys.GROUP_SHARE_MIN_PARTITION_MAX_RECORD_LOCKS,
-                    ShareGroupKeys.GROUP_SHARE_PARTITION_MAX_RECORD_LOCKS,
-                    ShareGroupKeys.GROUP_SHARE_MAX_PARTITION_MAX_RECORD_LOCKS),
-            new Bounds(ShareGroupKeys.GROUP_STREAMS_MIN_SESSION_TIMEOUT_MS,
-                    ShareGroupKeys.GROUP_STREAMS_SESSION_TIMEOUT_MS,
-                    ShareGroupKeys.GROUP_STREAMS_MAX_SESSION_TIMEOUT_MS),
-            new Bounds(ShareGroupKeys.GROUP_STREAMS_MIN_HEARTBEAT_INTERVAL_MS,
-                    ShareGroupKeys.GROUP_STREAMS_HEARTBEAT_INTERVAL_MS,
-                    ShareGroupKeys.GROUP_STREAMS_MAX_HEARTBEAT_INTERVAL_MS),
-            new Bounds(ShareGroupKeys.GROUP_STREAMS_MIN_ASSIGNMENT_INTERVAL_MS,
-                    ShareGroupKeys.GROUP_STREAMS_ASSIGNMENT_INTERVAL_MS,
-                    ShareGroupKeys.GROUP_STREAMS_MAX_ASSIGNMENT_INTERVAL_MS));
-
-    /** Heartbeat intervals, which must be shorter than the session timeout. */
-    private static final List<Order> HEARTBEATS = List.of(
-            new Order(GroupKeys.GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS,
-                    GroupKeys.GROUP_CONSUMER_SESSION_TIMEOUT_MS),
-            new Order(ShareGroupKeys.GROUP_SHARE_HEARTBEAT_INTERVAL_MS,
-                    ShareGroupKeys.GROUP_SHARE_SESSION_TIMEOUT_MS),
-            new Order(ShareGroupKeys.GROUP_STREAMS_HEARTBEAT_INTERVAL_MS,
-                    ShareGroupKeys.GROUP_STREAMS_SESSION_TIMEOUT_MS));
+            new Order(REPLICA_FETCH_WAIT_MAX_MS, REPLICA_SOCKET_TIMEOUT_MS));
 
     private final ConfigValues values;
     private final List<String> problems;
@@ -102,8 +43,10 @@ final class CrossChecks {
 
     void run() {
         ORDERS.forEach(this::checkOrder);
-        BOUNDS.forEach(this::checkBounds);
-        HEARTBEATS.forEach(this::checkHeartbeat);
+        NodeKeys.features().forEach(feature -> feature.orders().forEach(this::checkOrder));
+        List<ConfigKey<?>> ofGroups = DynamicConfigKeys.GROUP.all();
+        ofGroups.forEach(key -> key.limits().ifPresent(limits -> checkLimits(nodeKey(key), limits)));
+        ofGroups.forEach(key -> key.below().ifPresent(high -> checkBelow(nodeKey(key), nodeKey(high))));
         checkBrokerHeartbeat();
         checkRequestMemory();
         checkConnections();
@@ -121,18 +64,23 @@ final class CrossChecks {
                     + ": lower the first or raise the second.");
     }
 
-    private void checkBounds(Bounds bounds) {
-        checkOrder(new Order(bounds.min(), bounds.value()));
-        checkOrder(new Order(bounds.value(), bounds.max()));
+    /** The node's key that is the default of a group's key. */
+    @SuppressWarnings("unchecked") // Only numbers have limits.
+    private static ConfigKey<Integer> nodeKey(ConfigKey<?> ofGroup) {
+        return (ConfigKey<Integer>) ofGroup.synonym().orElseThrow();
     }
 
-    private void checkHeartbeat(Order order) {
-        long heartbeatMs = values.get(order.low()).longValue();
-        long sessionMs = values.get(order.high()).longValue();
-        if (heartbeatMs >= sessionMs)
-            problems.add(
-                    order.low() + " is " + heartbeatMs + ", but must be below " + order.high() + ", which is "
-                            + sessionMs + ": lower the first or raise the second.");
+    private void checkLimits(ConfigKey<Integer> key, ConfigKey.Limits limits) {
+        limits.min().ifPresent(min -> {
+            checkOrder(new Order(min, key));
+            checkOrder(new Order(key, limits.max()));
+        });
+    }
+
+    private void checkBelow(ConfigKey<Integer> low, ConfigKey<Integer> high) {
+        if (values.get(low) >= values.get(high))
+            problems.add(low + " is " + values.get(low) + ", but must be below " + high + ", which is "
+                    + values.get(high) + ": lower the first or raise the second.");
     }
 
     private void checkBrokerHeartbeat() {
@@ -160,22 +108,18 @@ final class CrossChecks {
     }
 
     private void checkReplicas() {
-        ConfigKey<Optional<Integer>> minInsync = ReplicationKeys.MIN_INSYNC_REPLICAS;
-        if (values.isSet(minInsync))
-            checkMinInsync(minInsync, values.get(minInsync).orElse(1),
-                    ReplicationKeys.DEFAULT_REPLICATION_FACTOR);
-        ConfigKey<Integer> transactions = TransactionKeys.TRANSACTION_STATE_LOG_MIN_ISR;
-        if (values.isSet(transactions))
-            checkMinInsync(transactions, values.get(transactions),
-                    TransactionKeys.TRANSACTION_STATE_LOG_REPLICATION_FACTOR);
-        ConfigKey<Integer> shares = ShareGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR;
-        if (values.isSet(shares))
-            checkMinInsync(shares, values.get(shares),
-                    ShareGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR);
+        ConfigKey<Optional<Integer>> topics = ReplicationKeys.MIN_INSYNC_REPLICAS;
+        checkMinInsync(topics, values.get(topics).orElse(1), ReplicationKeys.DEFAULT_REPLICATION_FACTOR);
+        ConfigKey<Integer> transactions = InternalTopicKeys.TRANSACTION_STATE_LOG_MIN_ISR;
+        checkMinInsync(transactions, values.get(transactions),
+                InternalTopicKeys.TRANSACTION_STATE_LOG_REPLICATION_FACTOR);
+        ConfigKey<Integer> shares = InternalTopicKeys.SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR;
+        checkMinInsync(shares, values.get(shares),
+                InternalTopicKeys.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR);
     }
 
     private void checkMinInsync(ConfigKey<?> minInsync, int min, ConfigKey<Integer> factor) {
-        if (values.isSet(factor) && min > values.get(factor))
+        if (values.isSet(minInsync) && values.isSet(factor) && min > values.get(factor))
             problems.add(minInsync + " is " + min + ", but must be at most " + factor + ", which is "
                     + values.get(factor)
                     + ", or no write with acks=all succeeds: lower the first or raise the second.");

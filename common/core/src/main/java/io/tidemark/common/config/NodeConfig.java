@@ -13,10 +13,8 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** The static configuration of a node: its file, parsed and checked. Immutable; safe on any thread. */
 public final class NodeConfig {
@@ -29,16 +27,14 @@ public final class NodeConfig {
     private final Listeners listeners;
     private final List<Voter> voters;
     private final ListenerOverrides overrides;
-    private final Map<String, String> plugins;
     private final ConfigProviders providers;
 
     NodeConfig(ConfigValues values, Listeners listeners, List<Voter> voters, ListenerOverrides overrides,
-            Map<String, String> plugins, ConfigProviders providers) {
+            ConfigProviders providers) {
         this.values = values;
         this.listeners = listeners;
         this.voters = List.copyOf(voters);
         this.overrides = overrides;
-        this.plugins = Map.copyOf(plugins);
         this.providers = providers;
     }
 
@@ -123,16 +119,6 @@ public final class NodeConfig {
     public boolean usesRackAwareSelector() {
         return get(ReplicationKeys.REPLICA_SELECTOR_CLASS).filter(ReplicationKeys.RACK_AWARE_SELECTOR::equals)
                 .isPresent();
-    }
-
-    /** The unparsed lines that begin with {@code prefix}, without it; they may contain secrets. */
-    public Map<String, String> withPrefix(String prefix) {
-        Map<String, String> found = new TreeMap<>();
-        plugins.forEach((name, value) -> {
-            if (name.startsWith(prefix))
-                found.put(name.substring(prefix.length()), value);
-        });
-        return found;
     }
 
     ConfigValues values() {

@@ -19,13 +19,13 @@ import java.util.Set;
  * @param entries the values by name; the last of several lines with one name counts, as in Kafka
  * @param repeated the names that the file contains more than once
  */
-record PropertiesText(Map<String, String> entries, Set<String> repeated) {
+public record PropertiesText(Map<String, String> entries, Set<String> repeated) {
     /** The bound on the size of a file. */
-    static final int MAX_FILE_BYTES = 1 << 20;
+    public static final int MAX_FILE_BYTES = 1 << 20;
     /** The bound on the number of names. */
-    static final int MAX_ENTRIES = 10_000;
+    public static final int MAX_ENTRIES = 10_000;
     /** The bound on the value of a known key, which may be a certificate in PEM. */
-    static final int MAX_VALUE_CHARS = 1 << 16;
+    public static final int MAX_VALUE_CHARS = 1 << 16;
 
     /**
      * Parses the syntax of {@link Properties}. Bytes that are invalid in the file's encoding become

@@ -141,7 +141,7 @@ class ConfigLoaderTest {
         "log.cleanup.policy,'compact , delete'", "log.cleanup.policy,'delete,delete'",
         "process.roles,'broker,controller,broker'", "num.partitions,+3", "queued.max.request.bytes,0",
         "metrics.recording.level,debug", "max.connections.per.ip.overrides,'127.0.0.1:5, ::1:6,localhost:7,'",
-        "group.consumer.migration.policy,Upgrade", "log.cleanup.policy,''", "broker.rack,''"})
+        "log.cleanup.policy,''", "broker.rack,''"})
     void whatIsAllowedIsTakenWithOrWithoutItsUnit(String key, String value) throws Exception {
         load(key + "=" + value);
     }
@@ -179,7 +179,7 @@ class ConfigLoaderTest {
                 .isEqualTo(SECRET);
         assertThat(loaded.config().forMechanism("PLAINTEXT", "SCRAM-SHA-256", SecurityKeys.SASL_JAAS_CONFIG))
                 .contains(new Secret(SECRET));
-        assertThat(loaded.config().withPrefix("rsm.config.")).containsEntry("secret", SECRET);
+        assertThat(loaded.warnings()).noneMatch(warning -> warning.contains("rsm.config."));
     }
 
     @Test

@@ -31,9 +31,6 @@ class CrossChecksTest {
             min.insync.replicas=3;default.replication.factor=2 | min.insync.replicas is 3, but must be at most default.replication.factor, which is 2
             transaction.state.log.min.isr=2;transaction.state.log.replication.factor=1 | transaction.state.log.min.isr is 2
             queued.max.request.bytes=1MiB | queued.max.request.bytes is 1048576, but must be -1 or at least socket.request.max.bytes
-            group.min.session.timeout.ms=10s;group.max.session.timeout.ms=5s | group.min.session.timeout.ms is 10000, but must be at most group.max.session.timeout.ms
-            group.consumer.heartbeat.interval.ms=20s | group.consumer.heartbeat.interval.ms is 20000, but must be at most group.consumer.max.heartbeat.interval.ms
-            group.consumer.heartbeat.interval.ms=46s;group.consumer.max.heartbeat.interval.ms=50s | group.consumer.heartbeat.interval.ms is 46000, but must be below group.consumer.session.timeout.ms
             cordoned.log.dirs=/c;log.dirs=/a,/b | cordoned.log.dirs has "/c", but may only have directories of log.dirs (/a, /b)
             remote.log.storage.system.enable=true;log.local.retention.ms=8d | log.local.retention.ms is 691200000, but must be at most log.retention.ms
             """)

@@ -5,7 +5,6 @@ import static io.tidemark.common.config.key.TopicKeys.RETENTION_MS;
 import static io.tidemark.common.config.key.TopicKeys.SEGMENT_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.config.key.GroupConfigKeys;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
@@ -104,18 +103,6 @@ class TopicConfigTest {
         assertThat(
                 ConfigSynonyms.ofBroker(ListenerKeys.LISTENERS, node, Map.of(), Map.of()).getLast().value())
                 .containsExactly("PLAINTEXT://:9092", "CONTROLLER://:9093");
-    }
-
-    @Test
-    void whatNobodySetsForAGroupTheBrokersKeyOfTheSameMeaningSays() {
-        NodeConfig node = NodeConfigs.of("group.consumer.session.timeout.ms=50000");
-        assertThat(ConfigSynonyms.ofResource(GroupConfigKeys.CONSUMER_SESSION_TIMEOUT_MS, node,
-                ConfigSource.GROUP_CONFIG, Map.of("consumer.session.timeout.ms", "55000"), Map.of(),
-                Map.of()))
-                .containsExactly(origin(ConfigSource.GROUP_CONFIG, "consumer.session.timeout.ms", 55_000),
-                        origin(ConfigSource.STATIC_BROKER_CONFIG, "group.consumer.session.timeout.ms",
-                                50_000),
-                        origin(ConfigSource.DEFAULT_CONFIG, "group.consumer.session.timeout.ms", 45_000));
     }
 
     @Test

@@ -27,7 +27,7 @@ final class RandomRequests {
             "x y", "__consumer_offsets", "__cluster_metadata", "deep.er_name", "deep_er.name");
     private static final List<String> KEYS = List.of("retention.ms", "cleanup.policy", "min.insync.replicas",
             "segment.bytes", "log.retention.ms", "node.id", "ssl.keystore.location", "match", "metrics",
-            "interval.ms", "consumer.session.timeout.ms", "share.auto.offset.reset", "key.1", "", "retention",
+            "interval.ms", "example.timeout.ms", "example.reset", "key.1", "", "retention",
             "listener.name.x.ssl.keystore.location", "leader.replication.throttled.replicas");
     private static final List<String> VALUES = List.of("1", "2", "3", "50000", "-1", "delete", "compact",
             "compact,delete", "1048576", "", "latest", "/path", "client_id=a", "0:1,1:2", "soon");

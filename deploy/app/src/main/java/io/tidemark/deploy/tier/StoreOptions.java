@@ -4,12 +4,12 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.Parsed;
-import io.tidemark.common.config.key.RemoteStorageUrl;
-import io.tidemark.common.config.key.TieringKeys;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.RemoteStorageKeys;
+import io.tidemark.replication.objectstore.RemoteStorageUrl;
 import io.tidemark.replication.s3.ObjectStores;
 import io.tidemark.replication.s3.S3Connection;
 import java.io.IOException;
@@ -36,15 +36,17 @@ final class StoreOptions {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, broker.idString());
         Config config = cluster.await(cluster.admin().describeConfigs(List.of(resource)).all()).values()
                 .iterator().next();
-        if (value(TieringKeys.REMOTE_LOG_STORAGE_URL, null, config).flatMap(each -> each).isEmpty())
+        if (value(RemoteStorageKeys.REMOTE_LOG_STORAGE_URL, null, config).flatMap(each -> each).isEmpty())
             throw new CommandException("Broker " + broker.id() + " has no remote storage: set "
                     + "remote.log.storage.system.enable and remote.log.storage.url on all brokers, and restart them");
-        RemoteStorageUrl place = value(TieringKeys.REMOTE_LOG_STORAGE_URL, url, config).flatMap(each -> each)
+        RemoteStorageUrl place = value(RemoteStorageKeys.REMOTE_LOG_STORAGE_URL, url, config)
+                .flatMap(each -> each)
                 .orElseThrow(() -> new CommandException("--url is empty"));
         S3Connection s3 = new S3Connection(
-                value(TieringKeys.REMOTE_LOG_STORAGE_S3_ENDPOINT, endpoint, config).flatMap(each -> each),
-                value(TieringKeys.REMOTE_LOG_STORAGE_S3_REGION, null, config).flatMap(each -> each),
-                value(TieringKeys.REMOTE_LOG_STORAGE_S3_PATH_STYLE_ACCESS, null, config).orElse(false));
+                value(RemoteStorageKeys.REMOTE_LOG_STORAGE_S3_ENDPOINT, endpoint, config)
+                        .flatMap(each -> each),
+                value(RemoteStorageKeys.REMOTE_LOG_STORAGE_S3_REGION, null, config).flatMap(each -> each),
+                value(RemoteStorageKeys.REMOTE_LOG_STORAGE_S3_PATH_STYLE_ACCESS, null, config).orElse(false));
         return ObjectStores.open(place, s3, OsDisk.INSTANCE, SystemClock.INSTANCE, SystemRandomness.INSTANCE);
     }
 

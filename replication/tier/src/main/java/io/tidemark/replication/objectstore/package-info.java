@@ -1,6 +1,6 @@
 /**
  * Access to an object store, whatever the objects mean. The segments of partitions ({@code replication.tier}) and the
- * catalog of a cluster build on it.
+ * catalog of a cluster build on it. {@code RemoteStorageKeys} defines its configuration.
  *
  * <p><b>Structure.</b> {@link io.tidemark.replication.objectstore.ObjectStore} is the port. {@link
  * io.tidemark.replication.objectstore.DirectoryStore} implements it on a shared directory, and {@code replication.s3}

@@ -1,11 +1,11 @@
 package io.tidemark.replication.s3;
 
-import io.tidemark.common.config.key.RemoteStorageUrl;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.replication.objectstore.DirectoryStore;
 import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.RemoteStorageUrl;
 import java.io.IOException;
 
 /** Opens the store that an address names. */

@@ -1,7 +1,7 @@
 package io.tidemark.replication.s3;
 
-import io.tidemark.common.config.key.RemoteStorageUrl;
 import io.tidemark.replication.objectstore.ObjectStore.StoredObject;
+import io.tidemark.replication.objectstore.RemoteStorageUrl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

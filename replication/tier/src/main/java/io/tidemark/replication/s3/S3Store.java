@@ -1,7 +1,7 @@
 package io.tidemark.replication.s3;
 
-import io.tidemark.common.config.key.RemoteStorageUrl;
 import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.RemoteStorageUrl;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;

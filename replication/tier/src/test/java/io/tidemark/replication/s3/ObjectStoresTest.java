@@ -2,11 +2,11 @@ package io.tidemark.replication.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.config.key.RemoteStorageUrl;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.replication.objectstore.BytesContent;
 import io.tidemark.replication.objectstore.DirectoryStore;
 import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.RemoteStorageUrl;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.tidemark.replication.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.config.key.RemoteStorageUrl;
 import io.tidemark.replication.objectstore.Contents;
 import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.RemoteStorageUrl;
 import io.tidemark.replication.s3.ScriptedServer.Response;
 import java.io.IOException;
 import java.nio.ByteBuffer;

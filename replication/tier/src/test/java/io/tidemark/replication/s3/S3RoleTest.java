@@ -3,8 +3,8 @@ package io.tidemark.replication.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.common.config.key.RemoteStorageUrl;
 import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.RemoteStorageUrl;
 import io.tidemark.replication.s3.ScriptedServer.Response;
 import java.io.IOException;
 import java.nio.file.Files;

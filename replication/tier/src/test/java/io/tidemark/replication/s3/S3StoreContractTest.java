@@ -3,11 +3,11 @@ package io.tidemark.replication.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.tidemark.common.config.key.RemoteStorageUrl;
 import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.objectstore.ObjectStore.IncompleteUpload;
 import io.tidemark.replication.objectstore.ObjectStore.StoredObject;
 import io.tidemark.replication.objectstore.ObjectStoreContract;
+import io.tidemark.replication.objectstore.RemoteStorageUrl;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

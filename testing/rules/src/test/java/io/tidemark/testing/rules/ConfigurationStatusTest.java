@@ -56,19 +56,21 @@ class ConfigurationStatusTest {
         for (ParsedSource source : ParsedSource.parse(files))
             USES.addAll(KeyUse.in(source));
         for (SourceFile file : files) {
-            if (file.path().matches(".*/common/config/key/\\w+Keys\\.java"))
-                addKeys(file.path().replaceAll(".*/(\\w+)\\.java", "$1"));
+            if (KeyUse.definesKeys(file))
+                addKeys(file);
         }
     }
 
-    private static void addKeys(String definer) throws ReflectiveOperationException {
-        Class<?> type = Class.forName("io.tidemark.common.config.key." + definer);
+    private static void addKeys(SourceFile definer) throws ReflectiveOperationException {
+        Class<?> type = Class
+                .forName(definer.path().replaceAll(".*/main/java/|\\.java$", "").replace('/', '.'));
         for (Field field : type.getFields()) {
             if (field.get(null) instanceof ConfigKey<?> key)
-                KEYS.put(definer + "." + field.getName(), key);
+                KEYS.put(definer.name() + "." + field.getName(), key);
         }
     }
 
+    /** Also fails for a feature's keys that are missing in the list of {@code FeatureKeys}. */
     @Test
     void everyKeyOfTheReferencePageIsFound() {
         Set<ConfigKey<?>> documented = new HashSet<>();
@@ -92,13 +94,16 @@ class ConfigurationStatusTest {
         assertThat(wrong).isEmpty();
     }
 
-    /** Returns the keys that are read outside the checks, and the older names that provide such a key's value. */
+    /** Returns the keys that are read outside the checks, and those that provide or limit such a key's value. */
     private static Set<ConfigKey<?>> read() {
         Set<ConfigKey<?>> read = USES.stream().filter(use -> !CHECKS.contains(use.source()))
                 .filter(use -> KEYS.containsKey(use.key())).map(use -> KEYS.get(use.key()))
                 .collect(Collectors.toCollection(HashSet::new));
-        for (ConfigKey<?> key : List.copyOf(read))
+        for (ConfigKey<?> key : List.copyOf(read)) {
             key.synonym().ifPresent(read::add);
+            key.limits().map(ConfigKey.Limits::max).ifPresent(read::add);
+            key.limits().flatMap(ConfigKey.Limits::min).ifPresent(read::add);
+        }
         for (ConfigKey<?> key : List.copyOf(read)) {
             if (key.defaultValue() instanceof DefaultValue.Derived<?> derived)
                 read.addAll(derived.fallbacks());

@@ -1,5 +1,6 @@
 package io.tidemark.testing.rules;
 
+import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
@@ -25,9 +26,11 @@ import javax.lang.model.element.Modifier;
  * @param at the path and line
  */
 record KeyUse(String key, String source, String call, String at) {
-    private static final String CONFIG = "io.tidemark.common.config.key";
+    static boolean definesKeys(SourceFile file) {
+        return file.name().endsWith("Keys") && file.text().contains("KeyTable.of");
+    }
 
-    /** Finds all uses in one source. In a class that defines keys only public methods count, not the definitions. */
+    /** Finds all uses in one source. In a class that defines keys only public static methods count. */
     static List<KeyUse> in(ParsedSource source) {
         Finder finder = new Finder(source);
         finder.scan(source.unit(), null);
@@ -43,16 +46,15 @@ record KeyUse(String key, String source, String call, String at) {
 
         Finder(ParsedSource source) {
             this.source = source;
-            String file = source.file().path();
-            name = file.substring(file.lastIndexOf('/') + 1, file.length() - ".java".length());
-            definesKeys = name.endsWith("Keys") && file.contains("/common/config/key/");
+            name = source.file().name();
+            definesKeys = definesKeys(source.file());
         }
 
         @Override
         public Void visitImport(ImportTree tree, Void unused) {
             if (tree.isStatic() && tree.getQualifiedIdentifier() instanceof MemberSelectTree constant
                     && constant.getExpression() instanceof MemberSelectTree owner
-                    && owner.getExpression().toString().equals(CONFIG))
+                    && owner.getIdentifier().toString().endsWith("Keys"))
                 imported.put(constant.getIdentifier().toString(),
                         owner.getIdentifier() + "." + constant.getIdentifier());
             return null;
@@ -75,8 +77,14 @@ record KeyUse(String key, String source, String call, String at) {
         }
 
         @Override
+        public Void visitBlock(BlockTree tree, Void unused) {
+            return definesKeys && tree.isStatic() ? null : super.visitBlock(tree, null);
+        }
+
+        @Override
         public Void visitMethod(MethodTree tree, Void unused) {
-            boolean isCounted = !definesKeys || tree.getModifiers().getFlags().contains(Modifier.PUBLIC);
+            boolean isCounted = !definesKeys
+                    || tree.getModifiers().getFlags().containsAll(List.of(Modifier.PUBLIC, Modifier.STATIC));
             return isCounted ? super.visitMethod(tree, null) : null;
         }
 

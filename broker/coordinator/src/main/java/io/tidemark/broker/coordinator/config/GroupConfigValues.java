@@ -3,7 +3,6 @@ package io.tidemark.broker.coordinator.config;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ConfigKey;
-import io.tidemark.common.config.key.DefaultValue;
 import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.record.ConfigResourceType;
@@ -25,19 +24,14 @@ public final class GroupConfigValues {
         if (text != null && key.parse(text) instanceof Parsed.Good<T>(T value))
             return value;
         return key.synonym().map(each -> metadata.settings().broker().currentValue(each))
-                .orElseGet(() -> fixedDefault(key));
-    }
-
-    private static <T> T fixedDefault(ConfigKey<T> key) {
-        if (key.defaultValue() instanceof DefaultValue.Fixed<T> fixed)
-            return fixed.value();
-        throw new IllegalArgumentException(key.name() + " has no default value");
+                .orElseGet(() -> metadata.settings().broker().file().get(key));
     }
 
     /** Returns a value within the broker's bounds, which may have changed since it was set. */
-    public int bounded(String groupId, ConfigKey<Integer> key, ConfigKey<Integer> min,
-            ConfigKey<Integer> max) {
+    public int bounded(String groupId, ConfigKey<Integer> key) {
+        ConfigKey.Limits limits = key.limits().orElseThrow();
         NodeConfig broker = metadata.settings().broker().file();
-        return Math.clamp(get(groupId, key), broker.get(min), broker.get(max));
+        return Math.clamp(get(groupId, key), limits.min().map(broker::get).orElse(0),
+                broker.get(limits.max()));
     }
 }

@@ -10,6 +10,7 @@ import io.tidemark.broker.group.classic.GroupClient;
 import io.tidemark.broker.group.classic.JoinReply;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.member.SenderIdentity;
+import io.tidemark.broker.group.state.GroupKeys;
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupMembers;
 import io.tidemark.broker.group.state.GroupMembers.Committer;
@@ -18,7 +19,6 @@ import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredConsumerGroup;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.config.key.GroupKeys;
 import io.tidemark.common.port.Randomness;
 import java.util.List;
 import java.util.Objects;
@@ -69,7 +69,8 @@ public final class ConsumerGroups implements GroupMembers {
         List<String> names = config.get(GroupKeys.GROUP_CONSUMER_ASSIGNORS);
         GroupAdmission admission = new GroupAdmission(metadata, classic.settings());
         fields = new HeartbeatFields(names);
-        GroupConfigs configs = GroupConfigs.ofConsumers(metadata);
+        GroupConfigs configs = new GroupConfigs(metadata, GroupKeys.CONSUMER_SESSION_TIMEOUT_MS,
+                GroupKeys.CONSUMER_HEARTBEAT_INTERVAL_MS, GroupKeys.CONSUMER_ASSIGNMENT_INTERVAL_MS);
         sessions = new ConsumerSessions(configs, classic);
         GroupRebalance rebalance = new GroupRebalance(metadata, configs,
                 names.stream().map(ConsumerGroups::assignor).toList());

@@ -12,8 +12,8 @@ import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.PartitionSet;
 import io.tidemark.broker.group.state.StoredShareGroup;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.broker.share.ShareKeys;
 import io.tidemark.broker.share.SharePartitionId;
-import io.tidemark.common.config.key.ShareGroupKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -46,13 +46,14 @@ public final class ShareGroups {
      */
     public ShareGroups(MetadataCache metadata, ClassicGroups classic, Consumer<ShareStateRequest> store) {
         this.classic = classic;
-        GroupConfigs configs = GroupConfigs.ofShares(metadata);
+        GroupConfigs configs = new GroupConfigs(metadata, ShareKeys.SHARE_SESSION_TIMEOUT_MS,
+                ShareKeys.SHARE_HEARTBEAT_INTERVAL_MS, ShareKeys.SHARE_ASSIGNMENT_INTERVAL_MS);
         sessions = new ShareMemberSessions(configs);
         jobs = new StateJobs(store);
         states = new PartitionStates(metadata, jobs);
         ShareRebalance rebalance = new ShareRebalance(metadata, configs);
         heartbeats = new ShareHeartbeats(metadata, configs, sessions, rebalance, states, jobs,
-                metadata.settings().broker().file().get(ShareGroupKeys.GROUP_SHARE_MAX_SIZE));
+                metadata.settings().broker().file().get(ShareKeys.GROUP_SHARE_MAX_SIZE));
         departures = new ShareDepartures(sessions, rebalance);
         offsets = new ShareOffsets(sessions, rebalance, states, jobs);
         offsetRequests = new OffsetRequests(metadata, offsets);

@@ -1,7 +1,6 @@
 package io.tidemark.broker.group.state;
 
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.config.key.GroupKeys;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -4,15 +4,17 @@ import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.coordinator.CoordinatorTopic;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.broker.share.ShareKeys;
 import io.tidemark.broker.share.ShareStateStore;
 import io.tidemark.broker.share.deadletter.DeadLetterWriter;
 import io.tidemark.broker.share.partition.SharePartitions;
 import io.tidemark.broker.share.session.ShareSessions;
+import io.tidemark.broker.share.state.ShareCoordinatorKeys;
 import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.broker.share.store.CoordinatedStateStore;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.InternalTopicKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
-import io.tidemark.common.config.key.ShareGroupKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.status.NodeStatusRequest;
@@ -39,8 +41,8 @@ public final class ShareService implements BrokerService {
         NodeConfig config = context.config();
         // Not compacted: the coordinators delete obsolete records themselves.
         context.topics().defineInternal(Topic.SHARE_GROUP_STATE_TOPIC_NAME,
-                new CoordinatorTopic(config, ShareGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_SEGMENT_BYTES)
-                        .withMinIsr(ShareGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR)
+                new CoordinatorTopic(config, ShareCoordinatorKeys.SHARE_COORDINATOR_STATE_TOPIC_SEGMENT_BYTES)
+                        .withMinIsr(InternalTopicKeys.SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR)
                         .with(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE)
                         .with(TopicConfig.RETENTION_MS_CONFIG, "-1").configs());
         coordinators = new ShareCoordinators(config, context.replicas(), context.images(), context.clock(),
@@ -52,7 +54,7 @@ public final class ShareService implements BrokerService {
                 context.topics(), context.peers().get(), context.clock(), context.io());
         partitions = new SharePartitions(context.replicas(), context.images(), context.clock(),
                 context.randomness(), states, deadLetters);
-        sessions = new ShareSessions(partitions, config.get(ShareGroupKeys.GROUP_SHARE_MAX_SHARE_SESSIONS));
+        sessions = new ShareSessions(partitions, config.get(ShareKeys.GROUP_SHARE_MAX_SHARE_SESSIONS));
     }
 
     /** Returns the access to the states of all share partitions in the cluster. */

@@ -3,10 +3,9 @@ package io.tidemark.broker.share.deadletter;
 import io.tidemark.broker.coordinator.config.GroupConfigValues;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.share.DeadLetters.GivenUp;
+import io.tidemark.broker.share.ShareKeys;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.TopicConfig;
-import io.tidemark.common.config.key.GroupConfigKeys;
-import io.tidemark.common.config.key.ShareGroupKeys;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -41,7 +40,7 @@ final class DeadLetterTopics {
     }
 
     private String nameOf(String groupId) {
-        return groups.get(groupId, GroupConfigKeys.ERRORS_DEADLETTERQUEUE_TOPIC_NAME);
+        return groups.get(groupId, ShareKeys.ERRORS_DEADLETTERQUEUE_TOPIC_NAME);
     }
 
     /**
@@ -57,7 +56,7 @@ final class DeadLetterTopics {
             return new Destination.None();
         String name = nameOf(groupId);
         DynamicBrokerConfig broker = images.settings().broker();
-        String prefix = broker.currentValue(ShareGroupKeys.ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX);
+        String prefix = broker.currentValue(ShareKeys.ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX);
         if (!name.startsWith(prefix))
             return new Destination.Unusable(
                     ("The name of %s does not start with %s. Choose another topic, or change"
@@ -66,7 +65,7 @@ final class DeadLetterTopics {
         TopicImage topic = image.topics().topic(name);
         if (topic != null)
             return in(topic, records);
-        return broker.currentValue(ShareGroupKeys.ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE)
+        return broker.currentValue(ShareKeys.ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE)
                 ? new Destination.Missing(name)
                 : new Destination.Unusable(("The topic %s does not exist. Create it with %s, or set"
                         + " errors.deadletterqueue.auto.create.topics.enable=true for the brokers.")
@@ -89,6 +88,6 @@ final class DeadLetterTopics {
         int partition = records.partition().partition() % topic.partitions().size();
         return new Destination.Found(new TopicIdPartition(topic.id(), partition, topic.name()),
                 config.get(TopicKeys.MAX_MESSAGE_BYTES), groups.get(records.partition().groupId(),
-                        GroupConfigKeys.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE));
+                        ShareKeys.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE));
     }
 }

@@ -3,8 +3,7 @@ package io.tidemark.broker.share.partition;
 import io.tidemark.broker.coordinator.config.GroupConfigValues;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.share.DeadLetters;
-import io.tidemark.common.config.key.GroupConfigKeys;
-import io.tidemark.common.config.key.ShareGroupKeys;
+import io.tidemark.broker.share.ShareKeys;
 import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.replication.request.PartitionFetch;
 import java.time.Duration;
@@ -26,39 +25,33 @@ final class ShareGroupConfigs implements ShareGroupRules {
     @Override
     public DeliveryRules of(String groupId) {
         return new DeliveryRules(
-                values.bounded(groupId, GroupConfigKeys.SHARE_RECORD_LOCK_DURATION_MS,
-                        ShareGroupKeys.GROUP_SHARE_MIN_RECORD_LOCK_DURATION_MS,
-                        ShareGroupKeys.GROUP_SHARE_MAX_RECORD_LOCK_DURATION_MS),
-                values.bounded(groupId, GroupConfigKeys.SHARE_DELIVERY_COUNT_LIMIT,
-                        ShareGroupKeys.GROUP_SHARE_MIN_DELIVERY_COUNT_LIMIT,
-                        ShareGroupKeys.GROUP_SHARE_MAX_DELIVERY_COUNT_LIMIT),
-                values.bounded(groupId, GroupConfigKeys.SHARE_PARTITION_MAX_RECORD_LOCKS,
-                        ShareGroupKeys.GROUP_SHARE_MIN_PARTITION_MAX_RECORD_LOCKS,
-                        ShareGroupKeys.GROUP_SHARE_MAX_PARTITION_MAX_RECORD_LOCKS),
-                values.get(groupId, GroupConfigKeys.SHARE_RENEW_ACKNOWLEDGE_ENABLE),
+                values.bounded(groupId, ShareKeys.SHARE_RECORD_LOCK_DURATION_MS),
+                values.bounded(groupId, ShareKeys.SHARE_DELIVERY_COUNT_LIMIT),
+                values.bounded(groupId, ShareKeys.SHARE_PARTITION_MAX_RECORD_LOCKS),
+                values.get(groupId, ShareKeys.SHARE_RENEW_ACKNOWLEDGE_ENABLE),
                 deadLetters.hasTopic(groupId), backoff(groupId));
     }
 
     private ReleaseBackoff backoff(String groupId) {
-        ReleaseBackoff.Mode mode = switch (values.get(groupId, GroupConfigKeys.SHARE_RELEASE_BACKOFF_MODE)) {
+        ReleaseBackoff.Mode mode = switch (values.get(groupId, ShareKeys.SHARE_RELEASE_BACKOFF_MODE)) {
             case "fixed" -> ReleaseBackoff.Mode.FIXED;
             case "exponential" -> ReleaseBackoff.Mode.EXPONENTIAL;
             default -> ReleaseBackoff.Mode.OFF;
         };
         int longestMs = metadata.settings().broker()
-                .currentValue(ShareGroupKeys.GROUP_SHARE_MAX_RELEASE_BACKOFF_MS);
-        return new ReleaseBackoff(mode, values.get(groupId, GroupConfigKeys.SHARE_RELEASE_BACKOFF_MS),
-                Math.min(longestMs, values.get(groupId, GroupConfigKeys.SHARE_RELEASE_BACKOFF_MAX_MS)));
+                .currentValue(ShareKeys.GROUP_SHARE_MAX_RELEASE_BACKOFF_MS);
+        return new ReleaseBackoff(mode, values.get(groupId, ShareKeys.SHARE_RELEASE_BACKOFF_MS),
+                Math.min(longestMs, values.get(groupId, ShareKeys.SHARE_RELEASE_BACKOFF_MAX_MS)));
     }
 
     @Override
     public boolean isReadCommitted(String groupId) {
-        return values.get(groupId, GroupConfigKeys.SHARE_ISOLATION_LEVEL).equals("read_committed");
+        return values.get(groupId, ShareKeys.SHARE_ISOLATION_LEVEL).equals("read_committed");
     }
 
     @Override
     public OffsetQuery begin(String groupId, long wallMs) {
-        String reset = values.get(groupId, GroupConfigKeys.SHARE_AUTO_OFFSET_RESET);
+        String reset = values.get(groupId, ShareKeys.SHARE_AUTO_OFFSET_RESET);
         if (reset.startsWith(BY_DURATION))
             return at(Math.max(0, wallMs - Duration.parse(reset.substring(BY_DURATION.length())).toMillis()));
         return reset.equals("earliest") ? at(OffsetQuery.EARLIEST) : LATEST;

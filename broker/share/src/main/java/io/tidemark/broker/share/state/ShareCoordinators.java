@@ -7,7 +7,6 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.config.key.ShareGroupKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Clock;
@@ -46,13 +45,13 @@ public final class ShareCoordinators {
         rounds = new RequestRounds(broker -> brokerEpoch((int) broker));
         ShareCoordinatorSettings settings = ShareCoordinatorSettings.of(config);
         CompressionType compression = CompressionType
-                .forId(config.get(ShareGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_COMPRESSION_CODEC));
+                .forId(config.get(ShareCoordinatorKeys.SHARE_COORDINATOR_STATE_TOPIC_COMPRESSION_CODEC));
         runtime = new CoordinatorRuntime<>(
                 new CoordinatorKind<>(Topic.SHARE_GROUP_STATE_TOPIC_NAME, new ShareLogFormat(),
                         leaderEpoch -> new ShareStateMachine(settings, leaderEpoch, new Metadata()),
                         Compression.of(compression).build(),
-                        config.get(ShareGroupKeys.SHARE_COORDINATOR_WRITE_TIMEOUT_MS),
-                        config.get(ShareGroupKeys.SHARE_COORDINATOR_LOAD_BUFFER_SIZE)),
+                        config.get(ShareCoordinatorKeys.SHARE_COORDINATOR_WRITE_TIMEOUT_MS),
+                        config.get(ShareCoordinatorKeys.SHARE_COORDINATOR_LOAD_BUFFER_SIZE)),
                 replicas, images, clock, io);
     }
 

@@ -6,10 +6,10 @@ import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareStateStore;
 import io.tidemark.broker.share.StateUpdate;
 import io.tidemark.broker.share.state.GroupLeadership;
+import io.tidemark.broker.share.state.ShareCoordinatorKeys;
 import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.broker.share.state.StateRequest;
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.config.key.ShareGroupKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Clock;
@@ -42,7 +42,7 @@ public final class CoordinatedStateStore implements ShareStateStore {
         this.shard = shard;
         this.images = images;
         CoordinatorLink link = new ClusterCoordinatorLink(shard, images, here, peers, topicCreation,
-                config.get(ShareGroupKeys.SHARE_COORDINATOR_WRITE_TIMEOUT_MS) + RESPONSE_MARGIN_MS);
+                config.get(ShareCoordinatorKeys.SHARE_COORDINATOR_WRITE_TIMEOUT_MS) + RESPONSE_MARGIN_MS);
         initializations = new CoordinatorCalls<>(shard, clock, link, new InitializeMessages(),
                 (request, error) -> error == Errors.UNKNOWN_TOPIC_OR_PARTITION
                         && exists(request.partition()));

@@ -5,6 +5,7 @@ import io.tidemark.broker.coordinator.CoordinatorTopic;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.broker.transaction.TransactionKeys;
 import io.tidemark.broker.transaction.coordinator.TransactionCoordinators;
 import io.tidemark.broker.transaction.partition.MarkerAppends;
 import io.tidemark.broker.transaction.partition.MarkerSender;
@@ -12,7 +13,7 @@ import io.tidemark.broker.transaction.partition.OffsetTransactionCompletion;
 import io.tidemark.broker.transaction.partition.TransactionVerifier;
 import io.tidemark.broker.transactional.TransactionVerification;
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.config.key.TransactionKeys;
+import io.tidemark.common.config.key.InternalTopicKeys;
 import java.util.List;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
@@ -32,7 +33,7 @@ public final class TransactionService implements BrokerService {
         MetadataCache images = context.images();
         context.topics().defineInternal(Topic.TRANSACTION_STATE_TOPIC_NAME,
                 new CoordinatorTopic(config, TransactionKeys.TRANSACTION_STATE_LOG_SEGMENT_BYTES)
-                        .withMinIsr(TransactionKeys.TRANSACTION_STATE_LOG_MIN_ISR)
+                        .withMinIsr(InternalTopicKeys.TRANSACTION_STATE_LOG_MIN_ISR)
                         .with(TopicConfig.COMPRESSION_TYPE_CONFIG, "uncompressed")
                         .with(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false").configs());
         producerIds = new ProducerIdBlocks(context.firstShard(), config.nodeId(), images::ownBrokerEpoch,

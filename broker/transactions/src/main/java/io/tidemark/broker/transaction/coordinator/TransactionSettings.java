@@ -1,7 +1,7 @@
 package io.tidemark.broker.transaction.coordinator;
 
+import io.tidemark.broker.transaction.TransactionKeys;
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.config.key.TransactionKeys;
 
 /**
  * The settings of a transaction coordinator; see {@link TransactionKeys}.

@@ -41,10 +41,14 @@ public final class ConfigKey<T> {
      */
     record Traits<T>(Status status, Scope scope, Optional<ChangedDefault> changed,
             Optional<String> replacedBy,
-            Optional<ConfigKey<T>> synonym, boolean perListener, boolean own, boolean hidden) {}
+            Optional<ConfigKey<T>> synonym, Optional<Limits> limits, Optional<ConfigKey<Integer>> below,
+            boolean perListener, boolean own, boolean hidden) {}
 
     /** Kafka's default, and one sentence on why the default here differs. */
     public record ChangedDefault(String kafkaDefault, String reason) {}
+
+    /** The node's keys that limit a key of a group; without {@code min}, the minimum is 0. */
+    public record Limits(Optional<ConfigKey<Integer>> min, ConfigKey<Integer> max) {}
 
     public String name() {
         return name;
@@ -80,6 +84,15 @@ public final class ConfigKey<T> {
 
     public Optional<ConfigKey<T>> synonym() {
         return traits.synonym();
+    }
+
+    public Optional<Limits> limits() {
+        return traits.limits();
+    }
+
+    /** The key of a group whose value must be greater than this one's. */
+    public Optional<ConfigKey<Integer>> below() {
+        return traits.below();
     }
 
     public boolean isPerListener() {

@@ -1,7 +1,6 @@
 package io.tidemark.common.config.key;
 
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,31 +11,32 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The keys of each type of resource that has dynamic configs (KIP-226). */
+@SuppressWarnings("ImmutableEnumChecker") // The collections are unmodifiable, and keys are immutable.
 public enum DynamicConfigKeys {
     TOPIC("a topic's key", TopicKeys.TABLE.keys().stream()),
     BROKER("a broker's key", brokerKeys()),
     /** The default for all brokers. */
     CLUSTER_DEFAULT("a broker's key", brokerKeys()),
-    GROUP("a group's key", GroupConfigKeys.TABLE.keys().stream()),
+    GROUP("a group's key", NodeKeys.ofFeatures(Scope.GROUP).flatMap(table -> table.keys().stream())),
     CLIENT_METRICS("a key of client metrics subscriptions", ClientMetricsKeys.TABLE.keys().stream());
 
     private final String noun;
-    @SuppressWarnings("ImmutableEnumChecker") // An unmodifiable copy, of keys that are immutable.
+    private final List<ConfigKey<?>> all;
     private final Map<String, ConfigKey<?>> byName;
 
     DynamicConfigKeys(String noun, Stream<ConfigKey<?>> keys) {
         this.noun = noun;
-        byName = keys.collect(Collectors.toUnmodifiableMap(ConfigKey::name, Function.identity()));
+        all = keys.toList();
+        byName = all.stream().collect(Collectors.toUnmodifiableMap(ConfigKey::name, Function.identity()));
     }
 
     private static Stream<ConfigKey<?>> brokerKeys() {
-        return Stream.concat(NodeKeys.tables().stream(), Stream.of(ThrottleKeys.TABLE))
-                .flatMap(table -> table.keys().stream());
+        return Stream.concat(NodeKeys.BY_NAME.values().stream(), ThrottleKeys.TABLE.keys().stream());
     }
 
-    /** All keys, those that cannot be changed at run time included. */
-    public Collection<ConfigKey<?>> all() {
-        return byName.values();
+    /** All keys, those that cannot be changed at run time included; a group's in the order of their definitions. */
+    public List<ConfigKey<?>> all() {
+        return all;
     }
 
     /** The key with this name, which for a broker may have the prefix {@code listener.name.NAME.}. */

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Builds one key of a {@link KeyTable}; {@link #doc} adds it to the table. */
-final class KeyBuilder<T> {
+public final class KeyBuilder<T> {
     private final KeyTable table;
     private final String name;
     private final ValueType<T> type;
@@ -18,6 +18,8 @@ final class KeyBuilder<T> {
     private Optional<ConfigKey.ChangedDefault> changed = Optional.empty();
     private Optional<String> replacedBy = Optional.empty();
     private Optional<ConfigKey<T>> synonym = Optional.empty();
+    private Optional<ConfigKey.Limits> limits = Optional.empty();
+    private Optional<ConfigKey<Integer>> below = Optional.empty();
     private boolean perListener;
     private boolean own;
     private boolean hidden;
@@ -30,30 +32,30 @@ final class KeyBuilder<T> {
         this.status = status;
     }
 
-    KeyBuilder<T> defaultsTo(T value) {
+    public KeyBuilder<T> defaultsTo(T value) {
         return defaultsTo(value, "");
     }
 
     /** Sets a default that the reference page describes with {@code description}. */
-    KeyBuilder<T> defaultsTo(T value, String description) {
+    public KeyBuilder<T> defaultsTo(T value, String description) {
         defaultValue = new DefaultValue.Fixed<>(value, description);
         return this;
     }
 
     /** Sets a default that depends on other keys. */
-    KeyBuilder<T> derived(String description, Function<ConfigValues, T> rule) {
+    public KeyBuilder<T> derived(String description, Function<ConfigValues, T> rule) {
         defaultValue = new DefaultValue.Derived<>(description, List.of(), true, rule);
         return this;
     }
 
     /** Sets the keys that are used instead while this one is not set. */
-    KeyBuilder<T> fallsBackTo(String description, List<ConfigKey<?>> standIns,
+    public KeyBuilder<T> fallsBackTo(String description, List<ConfigKey<?>> standIns,
             Function<ConfigValues, T> rule) {
         defaultValue = new DefaultValue.Derived<>(description, standIns, false, rule);
         return this;
     }
 
-    KeyBuilder<T> atLeast(long min) {
+    public KeyBuilder<T> atLeast(long min) {
         long max = switch (type.kafkaType()) {
             case INT -> Integer.MAX_VALUE;
             case SHORT -> Short.MAX_VALUE;
@@ -62,24 +64,24 @@ final class KeyBuilder<T> {
         return between(min, max);
     }
 
-    KeyBuilder<T> between(long min, long max) {
+    public KeyBuilder<T> between(long min, long max) {
         validator = new Validator.Range<>(min, max);
         return this;
     }
 
-    KeyBuilder<T> oneOf(String... texts) {
+    public KeyBuilder<T> oneOf(String... texts) {
         validator = new Validator.OneOf<>(List.of(texts), true);
         return this;
     }
 
     /** As {@link #oneOf}, ignoring case. */
-    KeyBuilder<T> oneOfAnyCase(String... texts) {
+    public KeyBuilder<T> oneOfAnyCase(String... texts) {
         validator = new Validator.OneOf<>(List.of(texts), false);
         return this;
     }
 
     /** Allows only the classes whose behavior is built in, or none, for a class that would otherwise be skipped. */
-    KeyBuilder<T> builtInClasses(String... names) {
+    public KeyBuilder<T> builtInClasses(String... names) {
         List<String> known = List.of(names);
         String description = known.isEmpty() ? "empty, since classes cannot be loaded"
                 : String.join(" or ", known) + ", since other classes cannot be loaded";
@@ -89,86 +91,106 @@ final class KeyBuilder<T> {
         });
     }
 
-    KeyBuilder<T> eachOneOf(String... texts) {
+    public KeyBuilder<T> eachOneOf(String... texts) {
         validator = new Validator.EachOneOf<>(List.of(texts), true);
         return this;
     }
 
-    KeyBuilder<T> matching(String description, Predicate<T> rule) {
+    public KeyBuilder<T> matching(String description, Predicate<T> rule) {
         validator = new Validator.Matching<>(description, rule);
         return this;
     }
 
     /** Documents Kafka's default, and why the default here differs. */
-    KeyBuilder<T> changedFrom(String kafkaDefault, String reason) {
+    public KeyBuilder<T> changedFrom(String kafkaDefault, String reason) {
         changed = Optional.of(new ConfigKey.ChangedDefault(kafkaDefault, reason));
         return this;
     }
 
-    KeyBuilder<T> served() {
+    public KeyBuilder<T> served() {
         status = Status.SERVED;
         return this;
     }
 
-    KeyBuilder<T> noEffect() {
+    public KeyBuilder<T> noEffect() {
         status = Status.NO_EFFECT;
         return this;
     }
 
-    KeyBuilder<T> deprecatedFor(String newName) {
+    public KeyBuilder<T> deprecatedFor(String newName) {
         replacedBy = Optional.of(newName);
         return this;
     }
 
     /** Allows changes at run time, for one broker or for all. */
-    KeyBuilder<T> dynamic() {
+    public KeyBuilder<T> dynamic() {
         scope = Scope.CLUSTER;
         return this;
     }
 
     /** The key can be changed while the node runs, for a single listener of a broker. */
-    KeyBuilder<T> dynamicPerListener() {
+    public KeyBuilder<T> dynamicPerListener() {
         scope = Scope.LISTENER;
         return perListener();
     }
 
     /** Allows changes at run time, for one broker. */
-    KeyBuilder<T> dynamicPerBroker() {
+    public KeyBuilder<T> dynamicPerBroker() {
         scope = Scope.BROKER;
         return this;
     }
 
-    KeyBuilder<T> perListener() {
+    public KeyBuilder<T> perListener() {
         perListener = true;
         return this;
     }
 
     /** Sets the node's key whose value is the default of this key of a topic or group. */
     KeyBuilder<T> from(ConfigKey<T> nodeKey) {
+        validator = nodeKey.validator();
         synonym = Optional.of(nodeKey);
         return derived(nodeKey.describeDefault(), values -> values.get(nodeKey));
     }
 
+    /** Sets the node's keys that limit this key of a group, and the node's key that is its default. */
+    public KeyBuilder<T> within(ConfigKey<Integer> min, ConfigKey<Integer> max) {
+        limits = Optional.of(new ConfigKey.Limits(Optional.of(min), max));
+        return this;
+    }
+
+    /** Sets the node's key that limits this key of a group, but not its default. */
+    public KeyBuilder<T> upTo(ConfigKey<Integer> max) {
+        limits = Optional.of(new ConfigKey.Limits(Optional.empty(), max));
+        return this;
+    }
+
+    /** Requires this key of a group to be less than another one, and the same of their defaults. */
+    public KeyBuilder<T> below(ConfigKey<Integer> other) {
+        below = Optional.of(other);
+        return this;
+    }
+
     /** Marks a key that Kafka does not have. */
-    KeyBuilder<T> own() {
+    public KeyBuilder<T> own() {
         own = true;
         return this;
     }
 
     /** Marks a key of Kafka that responses to clients omit. */
-    KeyBuilder<T> hidden() {
+    public KeyBuilder<T> hidden() {
         hidden = true;
         return this;
     }
 
     /** Sets the documentation, and adds the key to its table. */
-    ConfigKey<T> doc(String doc) {
+    public ConfigKey<T> doc(String doc) {
         if (defaultValue == null)
             throw new IllegalStateException(name + " has no default");
         ConfigKey<T> key = new ConfigKey<>(name, type, defaultValue, validator,
-                new ConfigKey.Traits<>(status, scope, changed, replacedBy, synonym, perListener, own, hidden),
+                new ConfigKey.Traits<>(status, scope, changed, replacedBy, synonym, limits, below,
+                        perListener, own, hidden),
                 doc);
-        table.add(key);
+        table.include(key);
         return key;
     }
 }

@@ -19,7 +19,7 @@ public final class KeyTable {
     }
 
     /** Creates a table of keys for a node's file. */
-    static KeyTable ofNode(String title) {
+    public static KeyTable ofNode(String title) {
         return new KeyTable(title, Scope.FILE, Status.ACCEPTED);
     }
 
@@ -29,7 +29,7 @@ public final class KeyTable {
     }
 
     /** Creates a table of keys for groups. */
-    static KeyTable ofGroup(String title) {
+    public static KeyTable ofGroup(String title) {
         return new KeyTable(title, Scope.GROUP, Status.ACCEPTED);
     }
 
@@ -46,57 +46,67 @@ public final class KeyTable {
         return Collections.unmodifiableList(keys);
     }
 
-    void add(ConfigKey<?> key) {
-        keys.add(key);
+    Scope scope() {
+        return scope;
+    }
+
+    /** Appends keys. A feature lists keys of this package in its own section this way. */
+    public void include(ConfigKey<?>... more) {
+        Collections.addAll(keys, more);
     }
 
     /** Starts a key without a default. */
-    <T> KeyBuilder<T> key(String name, ValueType<T> type) {
+    public <T> KeyBuilder<T> key(String name, ValueType<T> type) {
         return new KeyBuilder<>(this, name, type, scope, status);
     }
 
     /** Starts a key that has no value unless it is set. */
-    <T> KeyBuilder<Optional<T>> optional(String name, ValueType<T> type) {
+    public <T> KeyBuilder<Optional<T>> optional(String name, ValueType<T> type) {
         return key(name, type.optional()).defaultsTo(Optional.empty());
     }
 
-    KeyBuilder<Boolean> flag(String name, boolean standard) {
+    /** Starts a key that has the type and the valid values of a node's key, and that key's value as its default. */
+    public <T> KeyBuilder<T> inheriting(String name, ConfigKey<T> nodeKey) {
+        return key(name, nodeKey.type()).from(nodeKey);
+    }
+
+    public KeyBuilder<Boolean> flag(String name, boolean standard) {
         return key(name, ValueType.FLAG).defaultsTo(standard);
     }
 
-    KeyBuilder<Double> decimal(String name, double standard) {
+    public KeyBuilder<Double> decimal(String name, double standard) {
         return key(name, ValueType.DECIMAL).defaultsTo(standard);
     }
 
-    KeyBuilder<String> text(String name, String standard) {
+    public KeyBuilder<String> text(String name, String standard) {
         return key(name, ValueType.TEXT).defaultsTo(standard);
     }
 
-    KeyBuilder<List<String>> list(String name, String... standard) {
+    public KeyBuilder<List<String>> list(String name, String... standard) {
         return key(name, ValueType.LIST).defaultsTo(List.of(standard));
     }
 
-    KeyBuilder<Integer> count(String name, int standard) {
+    public KeyBuilder<Integer> count(String name, int standard) {
         return key(name, ValueType.integers(Unit.NONE)).defaultsTo(standard);
     }
 
-    KeyBuilder<Long> count(String name, long standard) {
+    public KeyBuilder<Long> count(String name, long standard) {
         return key(name, ValueType.longs(Unit.NONE)).defaultsTo(standard);
     }
 
-    KeyBuilder<Integer> bytes(String name, int standard) {
+    public KeyBuilder<Integer> bytes(String name, int standard) {
         return key(name, ValueType.integers(Unit.BYTES)).defaultsTo(standard);
     }
 
-    KeyBuilder<Long> bytes(String name, long standard) {
+    public KeyBuilder<Long> bytes(String name, long standard) {
         return key(name, ValueType.longs(Unit.BYTES)).defaultsTo(standard);
     }
 
-    KeyBuilder<Integer> ms(String name, int standard) {
+    public KeyBuilder<Integer> ms(String name, int standard) {
         return key(name, ValueType.integers(Unit.MILLISECONDS)).defaultsTo(standard);
     }
 
-    KeyBuilder<Long> ms(String name, long standard) {
+    public KeyBuilder<Long> ms(String name, long standard) {
         return key(name, ValueType.longs(Unit.MILLISECONDS)).defaultsTo(standard);
     }
 }

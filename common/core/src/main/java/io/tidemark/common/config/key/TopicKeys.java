@@ -11,53 +11,42 @@ public final class TopicKeys {
     private static final Pattern REPLICA = Pattern.compile("\\d{1,9}:\\d{1,9}");
     private static final String THROTTLED = "a list of PARTITION:BROKER (with commas), or * for all";
 
-    public static final ConfigKey<List<String>> CLEANUP_POLICY = TABLE.key("cleanup.policy", ValueType.LIST)
-            .eachOneOf("compact", "delete").from(CompactionKeys.LOG_CLEANUP_POLICY).served()
+    public static final ConfigKey<List<String>> CLEANUP_POLICY = TABLE
+            .inheriting("cleanup.policy", CompactionKeys.LOG_CLEANUP_POLICY).served()
             .doc("The retention policy: `delete`, `compact`, or both.");
-    public static final ConfigKey<String> COMPRESSION_TYPE = TABLE.key("compression.type", ValueType.TEXT)
-            .oneOf("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer")
-            .from(LogKeys.COMPRESSION_TYPE).served()
+    public static final ConfigKey<String> COMPRESSION_TYPE = TABLE
+            .inheriting("compression.type", LogKeys.COMPRESSION_TYPE).served()
             .doc("The compression of stored batches: as the producer sent them (`producer`), or always one codec.");
     public static final ConfigKey<Integer> COMPRESSION_GZIP_LEVEL = TABLE
-            .key("compression.gzip.level", ValueType.integers(Unit.NONE))
-            .from(LogKeys.COMPRESSION_GZIP_LEVEL).served()
-            .matching("-1 (gzip's own choice) or a whole number from 1 to 9",
-                    level -> level == -1 || (level >= 1 && level <= 9))
+            .inheriting("compression.gzip.level", LogKeys.COMPRESSION_GZIP_LEVEL).served()
             .doc("The gzip level, if the broker compresses.");
     public static final ConfigKey<Integer> COMPRESSION_LZ4_LEVEL = TABLE
-            .key("compression.lz4.level", ValueType.integers(Unit.NONE))
-            .between(1, 17).from(LogKeys.COMPRESSION_LZ4_LEVEL).served()
+            .inheriting("compression.lz4.level", LogKeys.COMPRESSION_LZ4_LEVEL).served()
             .doc("The lz4 level, if the broker compresses.");
     public static final ConfigKey<Integer> COMPRESSION_ZSTD_LEVEL = TABLE
-            .key("compression.zstd.level", ValueType.integers(Unit.NONE))
-            .between(-131_072, 22).from(LogKeys.COMPRESSION_ZSTD_LEVEL).served()
+            .inheriting("compression.zstd.level", LogKeys.COMPRESSION_ZSTD_LEVEL).served()
             .doc("The zstd level, if the broker compresses.");
     public static final ConfigKey<Long> DELETE_RETENTION_MS = TABLE
-            .key("delete.retention.ms", ValueType.longs(Unit.MILLISECONDS))
-            .atLeast(0).from(CompactionKeys.LOG_CLEANER_DELETE_RETENTION_MS).served()
+            .inheriting("delete.retention.ms", CompactionKeys.LOG_CLEANER_DELETE_RETENTION_MS).served()
             .doc("How long a tombstone is retained in a compacted topic.");
     public static final ConfigKey<Boolean> ERRORS_DEADLETTERQUEUE_GROUP_ENABLE = TABLE
             .flag("errors.deadletterqueue.group.enable", false).served()
             .doc("Whether share groups may write the records here that they have given up (KIP-1191).");
     public static final ConfigKey<Long> FILE_DELETE_DELAY_MS = TABLE
-            .key("file.delete.delay.ms", ValueType.longs(Unit.MILLISECONDS))
-            .atLeast(0).from(LogKeys.LOG_SEGMENT_DELETE_DELAY_MS).served()
+            .inheriting("file.delete.delay.ms", LogKeys.LOG_SEGMENT_DELETE_DELAY_MS).served()
             .doc("How long a deleted segment's files stay, renamed, before they are removed.");
     public static final ConfigKey<Long> FLUSH_MESSAGES = TABLE
-            .key("flush.messages", ValueType.longs(Unit.NONE))
-            .atLeast(1).from(LogKeys.LOG_FLUSH_INTERVAL_MESSAGES).served()
+            .inheriting("flush.messages", LogKeys.LOG_FLUSH_INTERVAL_MESSAGES).served()
             .doc("After how many records a partition is flushed to disk. 1 means that what was "
                     + "acknowledged is on the disks of `min.insync.replicas` brokers.");
-    public static final ConfigKey<Long> FLUSH_MS = TABLE.key("flush.ms", ValueType.longs(Unit.MILLISECONDS))
-            .atLeast(0).from(LogKeys.LOG_FLUSH_INTERVAL_MS).served()
-            .doc("For how long records may stay unflushed.");
+    public static final ConfigKey<Long> FLUSH_MS = TABLE.inheriting("flush.ms", LogKeys.LOG_FLUSH_INTERVAL_MS)
+            .served().doc("For how long records may stay unflushed.");
     public static final ConfigKey<List<String>> FOLLOWER_REPLICATION_THROTTLED_REPLICAS = TABLE
             .list("follower.replication.throttled.replicas")
             .matching(THROTTLED, TopicKeys::areReplicas).served()
             .doc("The followers whose copying is slowed by the brokers' throttle.");
     public static final ConfigKey<Integer> INDEX_INTERVAL_BYTES = TABLE
-            .key("index.interval.bytes", ValueType.integers(Unit.BYTES))
-            .atLeast(0).from(LogKeys.LOG_INDEX_INTERVAL_BYTES).served()
+            .inheriting("index.interval.bytes", LogKeys.LOG_INDEX_INTERVAL_BYTES).served()
             .doc("The number of bytes of records between two index entries.");
     public static final ConfigKey<Optional<Integer>> INTERNAL_SEGMENT_BYTES = TABLE
             .optional("internal.segment.bytes", ValueType.integers(Unit.BYTES))
@@ -68,66 +57,54 @@ public final class TopicKeys {
             .matching(THROTTLED, TopicKeys::areReplicas).served()
             .doc("The leaders whose sending to followers is slowed by the brokers' throttle.");
     public static final ConfigKey<Long> LOCAL_RETENTION_BYTES = TABLE
-            .key("local.retention.bytes", ValueType.longs(Unit.BYTES))
-            .atLeast(-2).from(TieringKeys.LOG_LOCAL_RETENTION_BYTES)
-            .served().doc("How much that is in remote storage also stays on disk; -2 means as much as "
+            .inheriting("local.retention.bytes", TieringKeys.LOG_LOCAL_RETENTION_BYTES).served()
+            .doc("How much that is in remote storage also stays on disk; -2 means as much as "
                     + "`retention.bytes` says.");
     public static final ConfigKey<Long> LOCAL_RETENTION_MS = TABLE
-            .key("local.retention.ms", ValueType.longs(Unit.MILLISECONDS))
-            .atLeast(-2).from(TieringKeys.LOG_LOCAL_RETENTION_MS)
-            .served().doc("How long what is in remote storage also stays on disk; -2 means as long as "
+            .inheriting("local.retention.ms", TieringKeys.LOG_LOCAL_RETENTION_MS).served()
+            .doc("How long what is in remote storage also stays on disk; -2 means as long as "
                     + "`retention.ms` says.");
     public static final ConfigKey<Long> MAX_COMPACTION_LAG_MS = TABLE
-            .key("max.compaction.lag.ms", ValueType.longs(Unit.MILLISECONDS))
-            .atLeast(1).from(CompactionKeys.LOG_CLEANER_MAX_COMPACTION_LAG_MS).served()
+            .inheriting("max.compaction.lag.ms", CompactionKeys.LOG_CLEANER_MAX_COMPACTION_LAG_MS).served()
             .doc("The maximum time for which a record stays uncompacted.");
     public static final ConfigKey<Integer> MAX_DECOMPRESSED_MESSAGE_BYTES = TABLE
-            .key("max.decompressed.message.bytes", ValueType.integers(Unit.BYTES))
-            .atLeast(1).from(LogKeys.MAX_DECOMPRESSED_MESSAGE_BYTES).served()
+            .inheriting("max.decompressed.message.bytes", LogKeys.MAX_DECOMPRESSED_MESSAGE_BYTES).served()
             .doc("The maximum size of one record after decompression.");
     public static final ConfigKey<Integer> MAX_MESSAGE_BYTES = TABLE
-            .key("max.message.bytes", ValueType.integers(Unit.BYTES))
-            .atLeast(0).from(LogKeys.MESSAGE_MAX_BYTES).served()
+            .inheriting("max.message.bytes", LogKeys.MESSAGE_MAX_BYTES).served()
             .doc("The maximum size of a record batch, after compression if it is compressed.");
     public static final ConfigKey<Long> MESSAGE_TIMESTAMP_AFTER_MAX_MS = TABLE
-            .key("message.timestamp.after.max.ms", ValueType.longs(Unit.MILLISECONDS))
-            .atLeast(0).from(LogKeys.LOG_MESSAGE_TIMESTAMP_AFTER_MAX_MS).served()
+            .inheriting("message.timestamp.after.max.ms", LogKeys.LOG_MESSAGE_TIMESTAMP_AFTER_MAX_MS).served()
             .doc("How far a producer's timestamp may lie in the future.");
     public static final ConfigKey<Long> MESSAGE_TIMESTAMP_BEFORE_MAX_MS = TABLE
-            .key("message.timestamp.before.max.ms", ValueType.longs(Unit.MILLISECONDS))
-            .atLeast(0).from(LogKeys.LOG_MESSAGE_TIMESTAMP_BEFORE_MAX_MS).served()
-            .doc("How far a producer's timestamp may lie in the past.");
+            .inheriting("message.timestamp.before.max.ms", LogKeys.LOG_MESSAGE_TIMESTAMP_BEFORE_MAX_MS)
+            .served().doc("How far a producer's timestamp may lie in the past.");
     public static final ConfigKey<String> MESSAGE_TIMESTAMP_TYPE = TABLE
-            .key("message.timestamp.type", ValueType.TEXT)
-            .oneOf("CreateTime", "LogAppendTime").from(LogKeys.LOG_MESSAGE_TIMESTAMP_TYPE).served()
+            .inheriting("message.timestamp.type", LogKeys.LOG_MESSAGE_TIMESTAMP_TYPE).served()
             .doc("Whose clock stamps a record: the producer's (`CreateTime`) or the leader's "
                     + "(`LogAppendTime`).");
     public static final ConfigKey<Double> MIN_CLEANABLE_DIRTY_RATIO = TABLE
-            .key("min.cleanable.dirty.ratio", ValueType.DECIMAL)
-            .between(0, 1).from(CompactionKeys.LOG_CLEANER_MIN_CLEANABLE_RATIO).served()
+            .inheriting("min.cleanable.dirty.ratio", CompactionKeys.LOG_CLEANER_MIN_CLEANABLE_RATIO).served()
             .doc("The log is compacted when at least this share of it has not been compacted yet.");
     public static final ConfigKey<Long> MIN_COMPACTION_LAG_MS = TABLE
-            .key("min.compaction.lag.ms", ValueType.longs(Unit.MILLISECONDS))
-            .atLeast(0).from(CompactionKeys.LOG_CLEANER_MIN_COMPACTION_LAG_MS).served()
+            .inheriting("min.compaction.lag.ms", CompactionKeys.LOG_CLEANER_MIN_COMPACTION_LAG_MS).served()
             .doc("The minimum time for which a record stays uncompacted.");
     public static final ConfigKey<Optional<Integer>> MIN_INSYNC_REPLICAS = TABLE
-            .key("min.insync.replicas", ValueType.integers(Unit.NONE).optional())
-            .atLeast(1).from(ReplicationKeys.MIN_INSYNC_REPLICAS).served()
+            .inheriting("min.insync.replicas", ReplicationKeys.MIN_INSYNC_REPLICAS)
             .changedFrom("1",
                     "With 1, an acknowledged record may be on one disk only; with half (2 of 3), the failure"
                             + " of a broker neither loses records nor stops producers.")
+            .served()
             .doc("How many replicas must have a record before a write with acks=all is acknowledged.");
-    public static final ConfigKey<Boolean> PREALLOCATE = TABLE.key("preallocate", ValueType.FLAG)
-            .from(LogKeys.LOG_PREALLOCATE)
+    public static final ConfigKey<Boolean> PREALLOCATE = TABLE
+            .inheriting("preallocate", LogKeys.LOG_PREALLOCATE)
             .doc("Whether the file of a new segment is preallocated.");
     public static final ConfigKey<Long> REMOTE_COPY_LAG_BYTES = TABLE
-            .key("remote.copy.lag.bytes", ValueType.longs(Unit.BYTES))
-            .atLeast(-1).from(TieringKeys.LOG_REMOTE_COPY_LAG_BYTES).served()
+            .inheriting("remote.copy.lag.bytes", TieringKeys.LOG_REMOTE_COPY_LAG_BYTES).served()
             .doc("A closed segment is uploaded at the latest when this many newer bytes are on disk; -1 means "
                     + "the local retention size.");
     public static final ConfigKey<Long> REMOTE_COPY_LAG_MS = TABLE
-            .key("remote.copy.lag.ms", ValueType.longs(Unit.MILLISECONDS))
-            .atLeast(-1).from(TieringKeys.LOG_REMOTE_COPY_LAG_MS).served()
+            .inheriting("remote.copy.lag.ms", TieringKeys.LOG_REMOTE_COPY_LAG_MS).served()
             .doc("The age at which a closed segment is uploaded; -1 means the local retention time.");
     public static final ConfigKey<Boolean> REMOTE_LOG_COPY_DISABLE = TABLE
             .flag("remote.log.copy.disable", false)
@@ -140,34 +117,27 @@ public final class TopicKeys {
     public static final ConfigKey<Boolean> REMOTE_STORAGE_ENABLE = TABLE.flag("remote.storage.enable", false)
             .served().doc("Whether the topic keeps old segments in remote storage.");
     public static final ConfigKey<Long> RETENTION_BYTES = TABLE
-            .key("retention.bytes", ValueType.longs(Unit.BYTES))
-            .from(LogKeys.LOG_RETENTION_BYTES).atLeast(-1).served()
+            .inheriting("retention.bytes", LogKeys.LOG_RETENTION_BYTES).served()
             .doc("The oldest segments are deleted while a partition is larger than this; -1 means no "
                     + "limit.");
     public static final ConfigKey<Long> RETENTION_MS = TABLE
-            .key("retention.ms", ValueType.longs(Unit.MILLISECONDS))
-            .atLeast(-1).from(LogKeys.LOG_RETENTION_MS).served()
+            .inheriting("retention.ms", LogKeys.LOG_RETENTION_MS).atLeast(-1).served()
             .doc("Segments whose newest record is older than this are deleted; -1 means no limit.");
     public static final ConfigKey<Integer> SEGMENT_BYTES = TABLE
-            .key("segment.bytes", ValueType.integers(Unit.BYTES))
-            .atLeast(1_048_576).from(LogKeys.LOG_SEGMENT_BYTES).served()
+            .inheriting("segment.bytes", LogKeys.LOG_SEGMENT_BYTES).served()
             .doc("The maximum size of a segment; a new one is rolled before it is exceeded.");
     public static final ConfigKey<Integer> SEGMENT_INDEX_BYTES = TABLE
-            .key("segment.index.bytes", ValueType.integers(Unit.BYTES))
-            .atLeast(4).from(LogKeys.LOG_INDEX_SIZE_MAX_BYTES).served()
+            .inheriting("segment.index.bytes", LogKeys.LOG_INDEX_SIZE_MAX_BYTES).served()
             .doc("The maximum size of an index; a segment whose index is full is rolled.");
     public static final ConfigKey<Long> SEGMENT_JITTER_MS = TABLE
-            .key("segment.jitter.ms", ValueType.longs(Unit.MILLISECONDS))
-            .atLeast(0).from(LogKeys.LOG_ROLL_JITTER_MS).served()
+            .inheriting("segment.jitter.ms", LogKeys.LOG_ROLL_JITTER_MS).served()
             .doc("The maximum random jitter that is subtracted from the roll time, so that not all"
                     + " partitions roll at once.");
-    public static final ConfigKey<Long> SEGMENT_MS = TABLE
-            .key("segment.ms", ValueType.longs(Unit.MILLISECONDS))
-            .atLeast(1).from(LogKeys.LOG_ROLL_MS).served()
+    public static final ConfigKey<Long> SEGMENT_MS = TABLE.inheriting("segment.ms", LogKeys.LOG_ROLL_MS)
+            .served()
             .doc("A segment is rolled at this age even if it is not full, so that retention can remove it.");
     public static final ConfigKey<Boolean> UNCLEAN_LEADER_ELECTION_ENABLE = TABLE
-            .key("unclean.leader.election.enable", ValueType.FLAG)
-            .from(ReplicationKeys.UNCLEAN_LEADER_ELECTION_ENABLE)
+            .inheriting("unclean.leader.election.enable", ReplicationKeys.UNCLEAN_LEADER_ELECTION_ENABLE)
             .served()
             .doc("Whether a replica that may lack acknowledged records is elected leader when no other is left.");
 

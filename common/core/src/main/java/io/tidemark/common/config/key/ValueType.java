@@ -23,17 +23,20 @@ public record ValueType<T>(KafkaType kafkaType, Unit unit, String description, R
     /** The bound on the items of a list; a longer one is invalid. */
     public static final int MAX_LIST_ITEMS = 10_000;
 
-    static final ValueType<Boolean> FLAG = new ValueType<>(KafkaType.BOOLEAN, Unit.NONE, "true or false",
+    public static final ValueType<Boolean> FLAG = new ValueType<>(KafkaType.BOOLEAN, Unit.NONE,
+            "true or false",
             ValueType::readFlag, String::valueOf);
-    static final ValueType<Double> DECIMAL = new ValueType<>(KafkaType.DOUBLE, Unit.NONE, "a number",
+    public static final ValueType<Double> DECIMAL = new ValueType<>(KafkaType.DOUBLE, Unit.NONE, "a number",
             ValueType::readDecimal, String::valueOf);
-    static final ValueType<String> TEXT = new ValueType<>(KafkaType.STRING, Unit.NONE, "a text", text -> text,
+    public static final ValueType<String> TEXT = new ValueType<>(KafkaType.STRING, Unit.NONE, "a text",
+            text -> text,
             text -> text);
-    static final ValueType<String> CLASS_NAME = new ValueType<>(KafkaType.CLASS, Unit.NONE,
+    public static final ValueType<String> CLASS_NAME = new ValueType<>(KafkaType.CLASS, Unit.NONE,
             "the name of a Java class", text -> text, text -> text);
-    static final ValueType<Secret> SECRET = new ValueType<>(KafkaType.PASSWORD, Unit.NONE, "a secret text",
+    public static final ValueType<Secret> SECRET = new ValueType<>(KafkaType.PASSWORD, Unit.NONE,
+            "a secret text",
             Secret::new, Secret::toString);
-    static final ValueType<List<String>> LIST = new ValueType<>(KafkaType.LIST, Unit.NONE,
+    public static final ValueType<List<String>> LIST = new ValueType<>(KafkaType.LIST, Unit.NONE,
             "a list, with commas between its items", ValueType::readList, items -> String.join(",", items));
 
     /** Parses a text; returns null if it is invalid. */
@@ -43,21 +46,21 @@ public record ValueType<T>(KafkaType kafkaType, Unit unit, String description, R
     }
 
     /** A number of 32 bits. */
-    static ValueType<Integer> integers(Unit unit) {
+    public static ValueType<Integer> integers(Unit unit) {
         return integers(KafkaType.INT, unit, Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 
     /** A number that is a short in Kafka. */
-    static ValueType<Integer> shorts() {
+    public static ValueType<Integer> shorts() {
         return shorts(Unit.NONE);
     }
 
-    static ValueType<Integer> shorts(Unit unit) {
+    public static ValueType<Integer> shorts(Unit unit) {
         return integers(KafkaType.SHORT, unit, Short.MIN_VALUE, Short.MAX_VALUE);
     }
 
     /** A number of 64 bits. */
-    static ValueType<Long> longs(Unit unit) {
+    public static ValueType<Long> longs(Unit unit) {
         return new ValueType<>(KafkaType.LONG, unit, numberWords(unit), text -> {
             OptionalLong number = unit.parse(text);
             return number.isPresent() ? number.getAsLong() : null;

@@ -5,7 +5,7 @@
  *   request --{@link io.tidemark.controller.decision.config.ConfigTarget}--> resource --{@link io.tidemark.controller.decision.config.ConfigAlteration}--> ConfigChanged, PartitionChanged
  * </pre>
  *
- * <p>{@code common.config} defines the keys that may be set. A value is validated alone, and together with related
+ * <p>{@code DynamicConfigKeys} has the keys that may be set. A value is validated alone, and together with related
  * ones. Only changes are written; an exception is a key that each broker has for itself, such as a key store's path:
  * setting it again makes the broker read the file again (KAFKA-14136).
  *

@@ -2,10 +2,8 @@ package io.tidemark.controller.decision.topic;
 
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ConfigKey;
-import io.tidemark.common.config.key.GroupKeys;
+import io.tidemark.common.config.key.InternalTopicKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
-import io.tidemark.common.config.key.ShareGroupKeys;
-import io.tidemark.common.config.key.TransactionKeys;
 import org.apache.kafka.common.internals.Topic;
 
 /** The default numbers of partitions and replicas of new topics. */
@@ -24,21 +22,21 @@ final class TopicSizes {
 
     private static ConfigKey<Integer> partitionsKey(String topic) {
         return switch (topic) {
-            case Topic.GROUP_METADATA_TOPIC_NAME -> GroupKeys.OFFSETS_TOPIC_NUM_PARTITIONS;
-            case Topic.TRANSACTION_STATE_TOPIC_NAME -> TransactionKeys.TRANSACTION_STATE_LOG_NUM_PARTITIONS;
+            case Topic.GROUP_METADATA_TOPIC_NAME -> InternalTopicKeys.OFFSETS_TOPIC_NUM_PARTITIONS;
+            case Topic.TRANSACTION_STATE_TOPIC_NAME -> InternalTopicKeys.TRANSACTION_STATE_LOG_NUM_PARTITIONS;
             case Topic.SHARE_GROUP_STATE_TOPIC_NAME ->
-                ShareGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS;
+                InternalTopicKeys.SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS;
             default -> ReplicationKeys.NUM_PARTITIONS;
         };
     }
 
     private static ConfigKey<Integer> replicationFactorKey(String topic) {
         return switch (topic) {
-            case Topic.GROUP_METADATA_TOPIC_NAME -> GroupKeys.OFFSETS_TOPIC_REPLICATION_FACTOR;
+            case Topic.GROUP_METADATA_TOPIC_NAME -> InternalTopicKeys.OFFSETS_TOPIC_REPLICATION_FACTOR;
             case Topic.TRANSACTION_STATE_TOPIC_NAME ->
-                TransactionKeys.TRANSACTION_STATE_LOG_REPLICATION_FACTOR;
+                InternalTopicKeys.TRANSACTION_STATE_LOG_REPLICATION_FACTOR;
             case Topic.SHARE_GROUP_STATE_TOPIC_NAME ->
-                ShareGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR;
+                InternalTopicKeys.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR;
             default -> ReplicationKeys.DEFAULT_REPLICATION_FACTOR;
         };
     }

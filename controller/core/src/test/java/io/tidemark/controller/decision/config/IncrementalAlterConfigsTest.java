@@ -149,7 +149,7 @@ class IncrementalAlterConfigsTest {
         AlterConfigsResource all = of(BROKER, "");
         op(all, SET, "log.retention.ms", "7d");
         AlterConfigsResource group = of(GROUP, "g");
-        op(group, SET, "share.auto.offset.reset", "by_duration:PT1H");
+        op(group, SET, "example.reset", "earliest");
         AlterConfigsResource metrics = of(CLIENT_METRICS, "m");
         op(metrics, SET, "match", "client_id=app-.*,client_software_name=x");
         op(metrics, APPEND, "metrics", "org.apache.kafka.");
@@ -163,7 +163,7 @@ class IncrementalAlterConfigsTest {
         assertThat(after.configs().of(ConfigResource.CLUSTER_DEFAULT).values())
                 .isEqualTo(Map.of("log.retention.ms", "7d"));
         assertThat(after.configs().of(new ConfigResource(ConfigResourceType.GROUP, "g")).values())
-                .isEqualTo(Map.of("share.auto.offset.reset", "by_duration:PT1H"));
+                .isEqualTo(Map.of("example.reset", "earliest"));
         assertThat(after.configs().of(new ConfigResource(ConfigResourceType.CLIENT_METRICS, "m")).values())
                 .hasSize(2).containsEntry("metrics", "org.apache.kafka.");
     }
@@ -216,12 +216,9 @@ class IncrementalAlterConfigsTest {
         "BROKER | 1 | SET | min.insync.replicas | 1 | INVALID_CONFIG | set it for all brokers, or for a topic",
         "BROKER | 1 | SET | unclean.leader.election.enable | true | INVALID_CONFIG | set it for all brokers",
         "TOPIC | t | SET | segment.bytes | 1 | INVALID_CONFIG | give another value, or leave the key out to have what the brokers' log.segment.bytes says.",
-        "GROUP | g | SET | consumer.session.timeout | 1 | INVALID_CONFIG | did you mean consumer.session.timeout.ms?",
-        "GROUP | g | SET | consumer.session.timeout.ms | 1000 | INVALID_CONFIG | from 45000 to 60000",
-        "GROUP | g | SET | share.auto.offset.reset | by_duration:PT-1H | INVALID_CONFIG | one of latest",
-        "GROUP | g | SET | share.auto.offset.reset | by_duration: | INVALID_CONFIG | one of latest",
-        "GROUP | g | SET | errors.deadletterqueue.topic.name | __x | INVALID_CONFIG | does not begin with __",
-        "GROUP | g | SET | streams.num.standby.replicas | 3 | INVALID_CONFIG | from 0 to 2",
+        "GROUP | g | SET | example.timeout | 1 | INVALID_CONFIG | did you mean example.timeout.ms?",
+        "GROUP | g | SET | example.timeout.ms | 1000 | INVALID_CONFIG | from 45000 to 60000",
+        "GROUP | g | SET | example.reset | soon | INVALID_CONFIG | one of latest",
         "CLIENT_METRICS | m | SET | interval.m | 1000 | INVALID_CONFIG | did you mean interval.ms?",
         "CLIENT_METRICS | m | SET | interval.ms | 99 | INVALID_CONFIG | from 100 to 3600000",
         "CLIENT_METRICS | m | SET | match | client_id=( | INVALID_CONFIG | REGULAR_EXPRESSION",
@@ -292,11 +289,11 @@ class IncrementalAlterConfigsTest {
         assertRefused(decide(topic), Errors.INVALID_CONFIG,
                 "min.compaction.lag.ms is 10, but must be at most");
         AlterConfigsResource group = of(GROUP, "g");
-        op(group, SET, "consumer.heartbeat.interval.ms", "10000");
-        op(group, SET, "consumer.session.timeout.ms", "10000");
+        op(group, SET, "example.interval.ms", "10000");
+        op(group, SET, "example.timeout.ms", "10000");
         assertRefused(
-                decide(ClusterImages.context("group.consumer.min.session.timeout.ms=1000"), image, group),
-                Errors.INVALID_CONFIG, "consumer.heartbeat.interval.ms is 10000, but must be below");
+                decide(ClusterImages.context("group.example.min.timeout.ms=1000"), image, group),
+                Errors.INVALID_CONFIG, "example.interval.ms is 10000, but must be below");
     }
 
     /** A newer node may have set it, and an operator must be able to delete it. */

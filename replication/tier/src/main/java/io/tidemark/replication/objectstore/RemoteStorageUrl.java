@@ -1,5 +1,8 @@
-package io.tidemark.common.config.key;
+package io.tidemark.replication.objectstore;
 
+import io.tidemark.common.config.key.KafkaType;
+import io.tidemark.common.config.key.Unit;
+import io.tidemark.common.config.key.ValueType;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;

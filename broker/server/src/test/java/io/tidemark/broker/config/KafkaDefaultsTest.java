@@ -1,7 +1,11 @@
-package io.tidemark.common.config;
+package io.tidemark.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.NodeConfigs;
+import io.tidemark.common.config.TopicConfig;
+import io.tidemark.common.config.TopicDefaults;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DefaultValue;
 import io.tidemark.common.config.key.DynamicConfigKeys;

@@ -1,8 +1,9 @@
-package io.tidemark.common.config;
+package io.tidemark.broker.config;
 
+import io.tidemark.common.config.PropertiesText;
 import io.tidemark.common.config.key.ClientMetricsKeys;
 import io.tidemark.common.config.key.ConfigKey;
-import io.tidemark.common.config.key.GroupConfigKeys;
+import io.tidemark.common.config.key.DynamicConfigKeys;
 import io.tidemark.common.config.key.KeyTable;
 import io.tidemark.common.config.key.NodeKeys;
 import io.tidemark.common.config.key.Scope;
@@ -13,6 +14,8 @@ import io.tidemark.common.config.key.ValueType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,8 +27,8 @@ final class ConfigurationPage {
     private static final String INTRODUCTION = """
             # Configuration
 
-            <!-- Generated from the definitions in io.tidemark.common.config; do not edit. After a change there:
-                 mvn -pl common/core -am test -Dtest=ConfigurationPageTest -Dsurefire.failIfNoSpecifiedTests=false -Dregenerate=true -->
+            <!-- Generated from the definitions in the *Keys classes; do not edit. After a change there:
+                 mvn -pl broker/server -am test -Dtest=ConfigurationPageTest -Dsurefire.failIfNoSpecifiedTests=false -Dregenerate=true -->
 
             A node is configured by one file in the form of Kafka's `server.properties`: `scripts/tidemark node FILE`. \
             Names, types and units are Kafka's, so a file that was written for Kafka is read here. An empty file is enough for \
@@ -82,11 +85,11 @@ final class ConfigurationPage {
                 .append(ValueType.MAX_LIST_ITEMS).append(" items.\n");
         changedDefaults();
         ownKeys();
-        NodeKeys.tables().forEach(this::section);
+        sections(NodeKeys.tables());
         topics();
-        section(ThrottleKeys.TABLE);
-        section(GroupConfigKeys.TABLE);
-        section(ClientMetricsKeys.TABLE);
+        sections(List.of(ThrottleKeys.TABLE));
+        section("Group configs", DynamicConfigKeys.GROUP.all());
+        sections(List.of(ClientMetricsKeys.TABLE));
         kafkaOnly();
         return page.toString();
     }
@@ -110,11 +113,19 @@ final class ConfigurationPage {
                 .forEach(key -> page.append("- ").append(code(key.name())).append('\n'));
     }
 
-    private void section(KeyTable table) {
-        page.append("\n## ").append(table.title()).append("\n\n");
+    /** Tables with the same title form one section. */
+    private void sections(List<KeyTable> tables) {
+        Map<String, List<ConfigKey<?>>> byTitle = new LinkedHashMap<>();
+        for (KeyTable table : tables)
+            byTitle.computeIfAbsent(table.title(), _ -> new ArrayList<>()).addAll(table.keys());
+        byTitle.forEach(this::section);
+    }
+
+    private void section(String title, List<ConfigKey<?>> keys) {
+        page.append("\n## ").append(title).append("\n\n");
         page.append(
                 "| key | default | must be | state | change | what it does |\n|---|---|---|---|---|---|\n");
-        for (ConfigKey<?> key : table.keys())
+        for (ConfigKey<?> key : keys)
             row(code(key.name()), key.describeDefault(), allowed(key), key.status().label(), change(key),
                     doc(key));
     }

@@ -1,22 +1,23 @@
-package io.tidemark.common.config.key;
+package io.tidemark.broker.group.state;
 
+import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.FeatureKeys;
+import io.tidemark.common.config.key.InternalTopicKeys;
+import io.tidemark.common.config.key.KeyTable;
+import io.tidemark.common.config.key.Unit;
+import io.tidemark.common.config.key.ValueType;
 import java.util.List;
 
-/** The keys for consumer groups and their committed offsets. */
-public final class GroupKeys {
-    static final KeyTable TABLE = KeyTable.ofNode("Groups and offsets");
+/** The keys for consumer groups and their committed offsets: those of a node, and those of a group. */
+public final class GroupKeys implements FeatureKeys {
+    private static final KeyTable TABLE = KeyTable.ofNode("Groups and offsets");
+    private static final KeyTable OF_GROUP = KeyTable.ofGroup("Group configs");
 
-    public static final ConfigKey<Integer> OFFSETS_TOPIC_NUM_PARTITIONS = TABLE
-            .count("offsets.topic.num.partitions", 50)
-            .atLeast(1)
-            .served()
-            .doc("The number of partitions of the offsets topic. Do not change it once the topic exists.");
-    public static final ConfigKey<Integer> OFFSETS_TOPIC_REPLICATION_FACTOR = TABLE
-            .key("offsets.topic.replication.factor", ValueType.shorts())
-            .defaultsTo(3, "3, or as many as there are brokers").atLeast(1)
-            .changedFrom("3, and no group forms on fewer brokers",
-                    "Groups work on a cluster of one or two brokers as well.")
-            .served().doc("The replication factor of the offsets topic.");
+    static {
+        TABLE.include(InternalTopicKeys.OFFSETS_TOPIC_NUM_PARTITIONS,
+                InternalTopicKeys.OFFSETS_TOPIC_REPLICATION_FACTOR);
+    }
+
     public static final ConfigKey<Integer> OFFSETS_TOPIC_SEGMENT_BYTES = TABLE
             .bytes("offsets.topic.segment.bytes", 104_857_600)
             .atLeast(1).served().doc("The size of a segment of that topic; small ones are compacted sooner.");
@@ -105,5 +106,26 @@ public final class GroupKeys {
             .doc("Whether a running group may be upgraded to the consumer protocol, downgraded to the"
                     + " classic one, or both.");
 
-    private GroupKeys() {}
+    public static final ConfigKey<Integer> CONSUMER_SESSION_TIMEOUT_MS = OF_GROUP
+            .inheriting("consumer.session.timeout.ms", GROUP_CONSUMER_SESSION_TIMEOUT_MS)
+            .within(GROUP_CONSUMER_MIN_SESSION_TIMEOUT_MS, GROUP_CONSUMER_MAX_SESSION_TIMEOUT_MS).served()
+            .doc("The session timeout of a member of a consumer group (KIP-848).");
+    public static final ConfigKey<Integer> CONSUMER_HEARTBEAT_INTERVAL_MS = OF_GROUP
+            .inheriting("consumer.heartbeat.interval.ms", GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS)
+            .within(GROUP_CONSUMER_MIN_HEARTBEAT_INTERVAL_MS, GROUP_CONSUMER_MAX_HEARTBEAT_INTERVAL_MS)
+            .below(CONSUMER_SESSION_TIMEOUT_MS).served().doc("The heartbeat interval of such a member.");
+    public static final ConfigKey<Integer> CONSUMER_ASSIGNMENT_INTERVAL_MS = OF_GROUP
+            .inheriting("consumer.assignment.interval.ms", GROUP_CONSUMER_ASSIGNMENT_INTERVAL_MS)
+            .within(GROUP_CONSUMER_MIN_ASSIGNMENT_INTERVAL_MS, GROUP_CONSUMER_MAX_ASSIGNMENT_INTERVAL_MS)
+            .served().doc("The minimum time between two computations of the group's assignment.");
+
+    @Override
+    public List<KeyTable> tables() {
+        return List.of(TABLE, OF_GROUP);
+    }
+
+    @Override
+    public List<Order> orders() {
+        return List.of(new Order(GROUP_MIN_SESSION_TIMEOUT_MS, GROUP_MAX_SESSION_TIMEOUT_MS));
+    }
 }

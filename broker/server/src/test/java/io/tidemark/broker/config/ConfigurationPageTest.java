@@ -1,4 +1,4 @@
-package io.tidemark.common.config;
+package io.tidemark.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,7 +17,7 @@ class ConfigurationPageTest {
             ConfigurationPage.write(PAGE);
         assertThat(PAGE).exists();
         assertThat(Files.readString(PAGE)).as("%s is out of date; write it anew with: "
-                + "mvn -pl common/core -am test -Dtest=ConfigurationPageTest -Dsurefire.failIfNoSpecifiedTests=false -Dregenerate=true",
+                + "mvn -pl broker/server -am test -Dtest=ConfigurationPageTest -Dsurefire.failIfNoSpecifiedTests=false -Dregenerate=true",
                 PAGE)
                 .isEqualTo(ConfigurationPage.render());
     }

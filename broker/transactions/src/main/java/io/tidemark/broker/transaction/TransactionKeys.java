@@ -1,26 +1,21 @@
-package io.tidemark.common.config.key;
+package io.tidemark.broker.transaction;
+
+import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.FeatureKeys;
+import io.tidemark.common.config.key.InternalTopicKeys;
+import io.tidemark.common.config.key.KeyTable;
+import java.util.List;
 
 /** The keys for transactions. */
-public final class TransactionKeys {
-    static final KeyTable TABLE = KeyTable.ofNode("Transactions");
+public final class TransactionKeys implements FeatureKeys {
+    private static final KeyTable TABLE = KeyTable.ofNode("Transactions");
 
-    public static final ConfigKey<Integer> TRANSACTION_STATE_LOG_NUM_PARTITIONS = TABLE
-            .count("transaction.state.log.num.partitions", 50)
-            .atLeast(1)
-            .served()
-            .doc("The number of partitions of the transaction state topic. Do not change it once the topic exists.");
-    public static final ConfigKey<Integer> TRANSACTION_STATE_LOG_REPLICATION_FACTOR = TABLE
-            .key("transaction.state.log.replication.factor", ValueType.shorts())
-            .defaultsTo(3, "3, or as many as there are brokers").atLeast(1)
-            .changedFrom("3, and no transaction works on fewer brokers",
-                    "Transactions work on a cluster of one or two brokers as well.")
-            .served().doc("The replication factor of that topic.");
-    public static final ConfigKey<Integer> TRANSACTION_STATE_LOG_MIN_ISR = TABLE
-            .count("transaction.state.log.min.isr", 2)
-            .defaultsTo(2, "2, or half of that topic's replicas rounded up if that is less").atLeast(1)
-            .changedFrom("2, and no transaction works with fewer",
-                    "Transactions work on a cluster of one or two brokers as well.")
-            .served().doc("The minimum number of in-sync replicas of that topic.");
+    static {
+        TABLE.include(InternalTopicKeys.TRANSACTION_STATE_LOG_NUM_PARTITIONS,
+                InternalTopicKeys.TRANSACTION_STATE_LOG_REPLICATION_FACTOR,
+                InternalTopicKeys.TRANSACTION_STATE_LOG_MIN_ISR);
+    }
+
     public static final ConfigKey<Integer> TRANSACTION_STATE_LOG_SEGMENT_BYTES = TABLE
             .bytes("transaction.state.log.segment.bytes", 104_857_600)
             .atLeast(1).served().doc("The size of a segment of that topic.");
@@ -59,5 +54,8 @@ public final class TransactionKeys {
             .atLeast(0).served()
             .doc("How long a leader retries that before it returns the error to the client.");
 
-    private TransactionKeys() {}
+    @Override
+    public List<KeyTable> tables() {
+        return List.of(TABLE);
+    }
 }

@@ -1,10 +1,12 @@
-package io.tidemark.common.config;
+package io.tidemark.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.share.ShareKeys;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;
-import io.tidemark.common.config.key.GroupConfigKeys;
 import io.tidemark.common.config.key.NodeKeys;
 import java.util.HashMap;
 import java.util.Map;
@@ -112,7 +114,7 @@ class DynamicConfigKeysTest {
     }
 
     private static Optional<String> resetProblem(String value) {
-        return DynamicConfigKeys.problem("share.auto.offset.reset", GroupConfigKeys.SHARE_AUTO_OFFSET_RESET,
+        return DynamicConfigKeys.problem("share.auto.offset.reset", ShareKeys.SHARE_AUTO_OFFSET_RESET,
                 value);
     }
 }

@@ -1,11 +1,9 @@
-package io.tidemark.common.config;
+package io.tidemark.replication.objectstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.Parsed;
-import io.tidemark.common.config.key.RemoteStorageUrl;
-import io.tidemark.common.config.key.TieringKeys;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -43,7 +41,7 @@ class RemoteStorageKeysTest {
         "file://mnt/segments",
         "file:///", "file:///a/..", "file:mnt", "/mnt/segments", "file:///mnt/a b", "file:///mnt#a"})
     void anythingElseIsRefusedInOneSentence(String text) {
-        assertThat(problem(TieringKeys.REMOTE_LOG_STORAGE_URL, text))
+        assertThat(problem(RemoteStorageKeys.REMOTE_LOG_STORAGE_URL, text))
                 .isEqualTo("remote.log.storage.url is \"" + text
                         + "\", but must be s3://BUCKET, s3://BUCKET/PREFIX or file:///DIRECTORY");
     }
@@ -53,23 +51,23 @@ class RemoteStorageKeysTest {
         "http://a:b@minio",
         "http://minio?x=1", "http://mi nio"})
     void anEndpointIsAnAddressWithoutAPath(String text) {
-        assertThat(TieringKeys.REMOTE_LOG_STORAGE_S3_ENDPOINT.parse("http://minio:9000"))
+        assertThat(RemoteStorageKeys.REMOTE_LOG_STORAGE_S3_ENDPOINT.parse("http://minio:9000"))
                 .isInstanceOf(Parsed.Good.class);
-        assertThat(problem(TieringKeys.REMOTE_LOG_STORAGE_S3_ENDPOINT, text)).isEqualTo(
+        assertThat(problem(RemoteStorageKeys.REMOTE_LOG_STORAGE_S3_ENDPOINT, text)).isEqualTo(
                 "remote.log.storage.s3.endpoint is \"" + text
                         + "\", but must be http://HOST:PORT or https://HOST:PORT");
     }
 
     @Test
     void aRegionIsAName() {
-        assertThat(TieringKeys.REMOTE_LOG_STORAGE_S3_REGION.parse("eu-central-1"))
+        assertThat(RemoteStorageKeys.REMOTE_LOG_STORAGE_S3_REGION.parse("eu-central-1"))
                 .isInstanceOf(Parsed.Good.class);
-        assertThat(problem(TieringKeys.REMOTE_LOG_STORAGE_S3_REGION, "Frankfurt (EU)"))
+        assertThat(problem(RemoteStorageKeys.REMOTE_LOG_STORAGE_S3_REGION, "Frankfurt (EU)"))
                 .endsWith("but must be the name of a region, such as eu-central-1");
     }
 
     private static RemoteStorageUrl url(String text) {
-        return switch (TieringKeys.REMOTE_LOG_STORAGE_URL.parse(text)) {
+        return switch (RemoteStorageKeys.REMOTE_LOG_STORAGE_URL.parse(text)) {
             case Parsed.Good<Optional<RemoteStorageUrl>> good -> good.value().orElseThrow();
             case Parsed.Bad<Optional<RemoteStorageUrl>> bad -> throw new AssertionError(bad.problem());
         };

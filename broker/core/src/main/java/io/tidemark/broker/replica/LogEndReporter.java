@@ -103,7 +103,7 @@ public final class LogEndReporter {
                 .setPartition(partition.partition()).setLeaderEpoch(leaderEpoch)
                 .setEndOffset(log.logEndOffset())
                 .setFlushesEveryRecord(log.config().flushing().messages() == 1);
-        LeaderEpochs epochs = log.state().epochs;
+        LeaderEpochs epochs = log.copyOfEpochs();
         long next = end.getEndOffset();
         for (int i = epochs.size() - 1; i >= 0 && end.getEpochsCount() < MAX_EPOCHS; i--) {
             if (epochs.entry(i).offset() >= next)

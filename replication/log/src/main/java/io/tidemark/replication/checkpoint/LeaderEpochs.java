@@ -140,6 +140,12 @@ public final class LeaderEpochs {
         dirty = true;
     }
 
+    public LeaderEpochs copy() {
+        LeaderEpochs copy = new LeaderEpochs();
+        copy.copyFrom(this);
+        return copy;
+    }
+
     /** Removes all entries. */
     public void clear() {
         dirty |= size > 0;

@@ -2,8 +2,8 @@ package io.tidemark.replication.compaction;
 
 import io.netty.util.collection.LongObjectHashMap;
 import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.producer.ProducerState;
-import io.tidemark.replication.producer.ProducerStates;
 import io.tidemark.replication.record.RecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords.RecordFilter;
 import org.apache.kafka.common.record.internal.Record;
@@ -28,9 +28,9 @@ final class CompactionRecordFilter extends RecordFilter {
          * @param lastOffset an offset whose record is kept, since readers can reach it and would wait for it forever;
          *     -1 if it is not compacted
          */
-        LastProducerBatches(ProducerStates producers, long lastOffset) {
+        LastProducerBatches(PartitionLog log, long lastOffset) {
             this.lastOffset = lastOffset;
-            producers.forEach(each -> stops.put(each.producerId(),
+            log.forEachProducer(each -> stops.put(each.producerId(),
                     new Stop(each.producerEpoch(), each.lastOffset())));
         }
 

@@ -2,15 +2,12 @@ package io.tidemark.replication.compaction;
 
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.log.DirtyPart;
+import io.tidemark.replication.log.LogCompaction;
 import io.tidemark.replication.log.LogConfig;
-import io.tidemark.replication.log.LogState;
 import io.tidemark.replication.log.PartitionLog;
-import io.tidemark.replication.log.segment.LogEnvironment;
-import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentBatchReader;
 import io.tidemark.replication.log.segment.SegmentBatchReader.SourceSegment;
 import io.tidemark.replication.log.segment.SegmentFiles;
-import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.producer.TransactionIndex;
 import io.tidemark.replication.record.DamagedLogException;
@@ -67,10 +64,9 @@ public final class LogCleaning {
     /** The time in milliseconds for which a log is not compacted after a failure. */
     public static final long RETRY_DELAY_MS = 600_000;
 
-    private static final int OPEN_SEGMENTS = 4;
     private static final long NO_OFFSET = -1;
 
-    private final LogState state;
+    private final PartitionLog log;
 
     private final DirtyPart part;
     private final LogConfig config;
@@ -100,26 +96,19 @@ public final class LogCleaning {
      * @param maxTableBytes the maximal size of the key table
      */
     public LogCleaning(PartitionLog log, DirtyPart part, long maxTableBytes) {
-        this.state = log.state();
+        this.log = log;
         this.part = part;
         this.config = log.config();
-        LogEnvironment owner = state.environment();
-        this.nowMs = owner.clock().agreedMs();
-        this.files = state.files.named("", new LogEnvironment(owner.disk(), owner.clock(), owner.randomness(),
-                owner.faultHandler(), OPEN_SEGMENTS));
-        this.lastProducerBatches = new CompactionRecordFilter.LastProducerBatches(state.producers,
+        this.nowMs = log.owner().clock().agreedMs();
+        this.files = log.compaction().begin();
+        this.lastProducerBatches = new CompactionRecordFilter.LastProducerBatches(log,
                 part.endOffset() < log.lastStableOffset() ? NO_OFFSET : part.endOffset() - 1);
         this.maxTableBytes = maxTableBytes;
-        SegmentList segments = state.segments;
-        for (int i = 0; i < segments.count(); i++) {
-            Segment segment = segments.get(i);
+        for (SourceSegment segment : log.compaction().segments()) {
             allBases.add(segment.baseOffset());
             if (segment.baseOffset() < part.endOffset() && segment.size() > 0)
-                sources.add(new SourceSegment(segment.baseOffset(), segments.get(i + 1).baseOffset(),
-                        segment.size()));
+                sources.add(segment);
         }
-        state.isCleaning = true;
-        state.hasLeftovers = true;
     }
 
     /** The next step. */
@@ -296,10 +285,10 @@ public final class LogCleaning {
     /** Runs the next step, if it is one that must not block. */
     public void onShard() {
         if (stage == Stage.REPLACING) {
-            rewrite().replacement().replaceIn(state);
+            rewrite().replacement().replaceIn(log);
             stage = Stage.DELETING;
         } else {
-            rewrite().replacement().renameIn(state);
+            rewrite().replacement().renameIn(log);
             stage = Stage.SYNCING;
         }
     }
@@ -310,13 +299,14 @@ public final class LogCleaning {
      * @param failure the error that has stopped it, if any: the log is not compacted again for a while
      */
     public void end(@Nullable IOException failure) {
-        state.isCleaning = false;
+        LogCompaction compaction = log.compaction();
+        compaction.end();
         if (stage == Stage.DONE && scan != null && filter != null) {
-            state.cleanedUpTo = Math.max(state.cleanedUpTo, scan.endOffset());
-            state.tombstonesDueMs = filter.nextDueMs();
+            compaction.completed(scan.endOffset());
+            compaction.removeTombstonesAt(filter.nextDueMs());
         }
         if (failure != null)
-            state.cleaningPausedUntilMs = nowMs + RETRY_DELAY_MS;
+            compaction.pauseUntil(nowMs + RETRY_DELAY_MS);
     }
 
     /** Whether a failure concerns only this log, not its disk. */

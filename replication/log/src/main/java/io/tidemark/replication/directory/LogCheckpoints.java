@@ -72,7 +72,7 @@ final class LogCheckpoints {
         logs.forEach((partition, log) -> {
             Long start = written.get(partition);
             if (start != null)
-                log.state().durableLogStart.accumulateAndGet(start, Math::max);
+                log.logStartCheckpointed(start);
         });
     }
 

@@ -6,6 +6,7 @@ import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.DurableDirectory;
 import io.tidemark.replication.log.ClosedLogState;
 import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
+import io.tidemark.replication.log.LogTruncation;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.space.DiskSpace;
@@ -438,7 +439,7 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /**
-     * Truncates logs to the given offsets, each as {@link PartitionLog#truncateTo}. Writes the checkpoints first: if
+     * Truncates logs to the given offsets, each as {@link LogTruncation#truncateTo}. Writes the checkpoints first: if
      * the recovery point were above the new end after a crash, torn bytes would count as flushed, and if the log start
      * offset were above it, new records would be hidden. Blocks; meanwhile the logs' owners must not use them, and no
      * flush of them may run.
@@ -446,10 +447,10 @@ public final class LogDirectory implements AutoCloseable {
     public void truncate(Map<PartitionLog, Long> ends) throws IOException {
         boolean hasChanged = false;
         for (Map.Entry<PartitionLog, Long> end : ends.entrySet())
-            hasChanged |= end.getKey().prepareTruncation(end.getValue());
+            hasChanged |= new LogTruncation(end.getKey()).prepareTruncation(end.getValue());
         if (hasChanged)
             checkpoint();
-        ends.forEach(PartitionLog::truncateTo);
+        ends.forEach((log, end) -> new LogTruncation(log).truncateTo(end));
     }
 
     /** Removes all records of a log, which then begins at {@code offset}; otherwise as {@link #truncate}. */
@@ -460,9 +461,10 @@ public final class LogDirectory implements AutoCloseable {
     /** @param producers the snapshot of the producers' states at that offset; null if there are none */
     void truncateFullyAndStartAt(PartitionLog log, long offset, @Nullable ByteBuffer producers)
             throws IOException {
-        log.prepareFullTruncation(offset);
+        LogTruncation truncation = new LogTruncation(log);
+        truncation.prepareFullTruncation(offset);
         checkpoint();
-        log.truncateFullyAndStartAt(offset, producers);
+        truncation.truncateFullyAndStartAt(offset, producers);
     }
 
     /**

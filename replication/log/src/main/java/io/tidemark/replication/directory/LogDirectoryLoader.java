@@ -220,7 +220,7 @@ final class LogDirectoryLoader {
             checkpointedOffsets = checkpointedOffsets.ofNewDirectory();
         }
         PartitionLog log = open(partition, path, newEnvironment(), checkpointedOffsets, new StopRequest());
-        log.state().topicId = topicId;
+        log.assignTopicId(topicId);
         disk.syncDirectory(directory.path());
         return log;
     }
@@ -274,7 +274,7 @@ final class LogDirectoryLoader {
                 directory.logs().remove(each.getKey());
                 continue;
             }
-            each.getValue().transferWithOpenFiles(environments.get(next));
+            new LogClosing(each.getValue()).transferTo(environments.get(next));
             shares.get(next).put(each.getKey(), each.getValue());
             next = (next + 1) % threads;
         }
@@ -284,7 +284,7 @@ final class LogDirectoryLoader {
             if (closed != null)
                 return closed;
         }
-        inParallel(shares, (_, log) -> log.closeCleanly());
+        inParallel(shares, (_, log) -> new LogClosing(log).closeCleanly());
         return null;
     }
 

@@ -1,6 +1,8 @@
 package io.tidemark.replication.directory;
 
 import io.tidemark.common.port.Disk;
+import io.tidemark.replication.log.LogRelocation;
+import io.tidemark.replication.log.LogTruncation;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.SegmentDeletion;
 import io.tidemark.replication.producer.ProducerSnapshot;
@@ -107,8 +109,9 @@ public final class LogMove {
 
     /** Removes records that the log no longer has. */
     public void truncateTo(long offset) {
-        copy.prepareTruncation(offset);
-        copy.truncateTo(offset);
+        LogTruncation truncation = new LogTruncation(copy);
+        truncation.prepareTruncation(offset);
+        truncation.truncateTo(offset);
     }
 
     /**
@@ -117,13 +120,14 @@ public final class LogMove {
      */
     public Runnable restart(PartitionLog log) {
         long offset = log.logStartOffset();
-        ByteBuffer producers = ProducerSnapshot.encodeBefore(log.state().producers, offset);
+        ByteBuffer producers = LogRelocation.producersBefore(log, offset);
         return () -> restartAt(offset, ProducerSnapshot.isEmpty(producers) ? null : producers);
     }
 
     private void restartAt(long offset, @Nullable ByteBuffer producers) {
-        copy.prepareFullTruncation(offset);
-        copy.truncateFullyAndStartAt(offset, producers);
+        LogTruncation truncation = new LogTruncation(copy);
+        truncation.prepareFullTruncation(offset);
+        truncation.truncateFullyAndStartAt(offset, producers);
     }
 
     /** Sets the log's high watermark, and deletes the segments that are below its log start offset. */
@@ -149,7 +153,7 @@ public final class LogMove {
             throw new LogMoveAbortedException("the copy ends at offset " + copy.logEndOffset() + " of epoch "
                     + copy.epochOfLastRecord() + ", the log at " + log.logEndOffset() + " of epoch "
                     + log.epochOfLastRecord());
-        copy.state().epochs.copyFrom(log.state().epochs);
+        new LogRelocation(copy).copyEpochs(log);
     }
 
     /**
@@ -172,7 +176,7 @@ public final class LogMove {
             supersedeCopy(log, number + 1);
             throw e;
         }
-        copy.state().files.renamed(place);
+        new LogRelocation(copy).renamed(place);
         store.moved(partition, copy, target);
         try {
             from.removeLog(partition);
@@ -207,7 +211,7 @@ public final class LogMove {
      */
     private static void supersedeCopy(PartitionLog log, long number) {
         try {
-            new LogMoveMarker(number).write(log.state().environment().disk(), log.directory());
+            new LogMoveMarker(number).write(log.owner().disk(), log.directory());
         } catch (IOException e) {
             throw log.flushFailed(e);
         }
@@ -218,11 +222,7 @@ public final class LogMove {
      * shard.
      */
     public PartitionLog completeReplacement(PartitionLog log) {
-        copy.transferTo(log.owner());
-        copy.advanceHighWatermark(log.highWatermark());
-        copy.reconfigure(log.config());
-        copy.state().cleanedUpTo = log.cleanedUpTo();
-        log.retire();
+        new LogRelocation(copy).replace(log);
         store.moves().ended(this);
         return copy;
     }

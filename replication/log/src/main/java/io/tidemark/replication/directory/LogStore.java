@@ -318,7 +318,7 @@ public final class LogStore implements AutoCloseable {
             if (known != null)
                 return known.equals(topicId);
             new PartitionMetadata(topicId).write(setup.disk(), log.directory());
-            log.state().topicId = topicId;
+            log.assignTopicId(topicId);
             return true;
         } catch (IOException | CorruptStateFileException e) {
             throw new LogOfflineException(log.directory(),
@@ -328,11 +328,12 @@ public final class LogStore implements AutoCloseable {
 
     /** Reads the topic id once, since it never changes. */
     private @Nullable Uuid readTopicId(PartitionLog log) throws IOException, CorruptStateFileException {
-        if (log.state().topicId == null) {
+        if (log.topicId() == null) {
             PartitionMetadata metadata = PartitionMetadata.read(setup.disk(), log.directory());
-            log.state().topicId = metadata == null ? null : metadata.topicId();
+            if (metadata != null)
+                log.assignTopicId(metadata.topicId());
         }
-        return log.state().topicId;
+        return log.topicId();
     }
 
     private void setAside(TopicPartition partition, PartitionLog log, LogDirectory directory,

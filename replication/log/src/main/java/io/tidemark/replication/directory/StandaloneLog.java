@@ -4,9 +4,12 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.DurableDirectory;
 import io.tidemark.replication.checkpoint.OffsetFileName;
+import io.tidemark.replication.log.LogClosing;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogRecovery;
 import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
+import io.tidemark.replication.log.LogRestoration;
+import io.tidemark.replication.log.LogTruncation;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.SegmentDeletion;
 import io.tidemark.replication.log.segment.LogEnvironment;
@@ -126,7 +129,7 @@ public final class StandaloneLog implements AutoCloseable {
             throw new LogDirectoryRefusedException(
                     "The log in " + directory + " ends at offset " + log.logEndOffset()
                             + ", but was flushed up to " + checkpoint.recoveryPoint() + REMEDY);
-        long begins = log.state().segments.first().baseOffset();
+        long begins = new LogRestoration(log).firstBaseOffset();
         if (begins > checkpoint.logStartOffset())
             throw new LogDirectoryRefusedException("The log in " + directory + " begins at offset " + begins
                     + " instead of " + checkpoint.logStartOffset() + REMEDY);
@@ -150,7 +153,7 @@ public final class StandaloneLog implements AutoCloseable {
 
     /** Whether a segment was closed and flushed since the last checkpoint, so that recovery would take long. */
     public boolean isCheckpointDue() {
-        return log.state().segments.active().baseOffset() > checkpoint.recoveryPoint()
+        return !log.isInActiveSegment(checkpoint.recoveryPoint())
                 && log.recoveryPoint() > checkpoint.recoveryPoint();
     }
 
@@ -197,7 +200,7 @@ public final class StandaloneLog implements AutoCloseable {
                     "log end " + offset + " below log start " + checkpoint.logStartOffset());
         if (offset < checkpoint.recoveryPoint())
             write(new StandaloneCheckpoint(checkpoint.logStartOffset(), offset, false));
-        log.truncateTo(offset);
+        new LogTruncation(log).truncateTo(offset);
     }
 
     /**
@@ -206,7 +209,7 @@ public final class StandaloneLog implements AutoCloseable {
      */
     public void restartAt(long offset) throws IOException {
         write(new StandaloneCheckpoint(offset, 0, true));
-        log.truncateFullyAndStartAt(offset);
+        new LogTruncation(log).truncateFullyAndStartAt(offset, null);
         write(new StandaloneCheckpoint(offset, offset, false));
     }
 
@@ -217,7 +220,7 @@ public final class StandaloneLog implements AutoCloseable {
             if (log.isOffline()) {
                 BrokerEpochMarker.delete(disk, directory); // the disk may have lost writes
             } else {
-                log.closeCleanly();
+                new LogClosing(log).closeCleanly();
                 checkpoint();
             }
         } finally {

@@ -1,14 +1,11 @@
 package io.tidemark.replication.log;
 
 import io.tidemark.common.port.Disk;
-import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.producer.ProducerSnapshot;
-import io.tidemark.replication.producer.ProducerSnapshots;
-import io.tidemark.replication.producer.ProducerStates;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -88,23 +86,25 @@ public final class ClosedLogState {
      *
      * @param producers the encoded {@link ProducerSnapshot}; null if a snapshot file at the log's end has it
      */
-    static ByteBuffer encode(TopicPartition partition, LogState state, @Nullable ByteBuffer producers) {
+    static ByteBuffer encode(TopicPartition partition, PartitionLog log, long recoveryPoint,
+            @Nullable ByteBuffer producers) {
         byte[] topic = partition.topic().getBytes(StandardCharsets.UTF_8);
-        SegmentList segments = state.segments;
+        SegmentList segments = log.parts().segments();
+        LeaderEpochs epochs = log.parts().epochs();
         ByteBuffer bytes = ByteBuffer.allocate(FIXED_BYTES + topic.length
-                + segments.count() * BYTES_OF_A_SEGMENT + state.epochs.size() * LeaderEpochs.ENTRY_BYTES
+                + segments.count() * BYTES_OF_A_SEGMENT + epochs.size() * LeaderEpochs.ENTRY_BYTES
                 + (producers == null ? 0 : producers.remaining()));
-        Uuid topicId = state.topicId == null ? Uuid.ZERO_UUID : state.topicId;
+        Uuid topicId = Objects.requireNonNullElse(log.topicId(), Uuid.ZERO_UUID);
         bytes.putShort((short) topic.length).put(topic).putInt(partition.partition());
         bytes.putLong(topicId.getMostSignificantBits()).putLong(topicId.getLeastSignificantBits());
-        bytes.put((byte) flags(state));
-        bytes.putLong(state.logStartOffset).putLong(state.logEndOffset).putLong(state.highWatermark);
-        bytes.putLong(state.recoveryPointOnceSynced()).putLong(state.cleanedUpTo);
+        bytes.put((byte) flags(log.parts()));
+        bytes.putLong(log.logStartOffset()).putLong(log.logEndOffset()).putLong(log.highWatermark());
+        bytes.putLong(recoveryPoint).putLong(log.cleanedUpTo());
         bytes.putInt(segments.count());
         for (int i = 0; i < segments.count(); i++)
             bytes.putLong(segments.get(i).baseOffset()).putInt(segments.get(i).writtenSize());
         segments.active().writeState(bytes);
-        state.epochs.writeTo(bytes);
+        epochs.writeTo(bytes);
         if (producers == null)
             bytes.putInt(IN_A_FILE);
         else
@@ -112,8 +112,9 @@ public final class ClosedLogState {
         return bytes.flip();
     }
 
-    private static int flags(LogState state) {
-        return (state.areEpochsOnDisk() ? EPOCHS_ON_DISK : 0) | (state.hasLeftovers ? HAS_LEFTOVERS : 0)
+    private static int flags(LogParts log) {
+        return (log.unsynced().areEpochsOnDisk() ? EPOCHS_ON_DISK : 0)
+                | (log.files().mayHaveLeftovers() ? HAS_LEFTOVERS : 0)
                 | TIMES_ARE_RIGHT;
     }
 
@@ -141,18 +142,18 @@ public final class ClosedLogState {
         LeaderEpochs epochs = LeaderEpochs.read(rest, (flags & EPOCHS_ON_DISK) != 0);
         epochs.truncateFromEnd(logEndOffset);
         epochs.truncateFromStart(logStartOffset);
-        LogState state = new LogState(files, segments, epochs, new ProducerStates(), config);
-        state.topicId = topicId;
-        state.logStartOffset = logStartOffset;
-        state.logEndOffset = logEndOffset;
-        state.highWatermark = highWatermark;
-        state.recoveryPoint = recoveryPoint;
-        state.cleanedUpTo = cleanedUpTo;
-        state.unflushedSinceNanos = files.environment().clock().monotonicNanos();
-        // A close on its own finds so that the small files beside the segments are still to be written.
-        state.changedSinceOpen = true;
-        readProducers(state);
-        return new PartitionLog(state);
+        PartitionLog log = new PartitionLog(files, segments, epochs, config);
+        if (topicId != null)
+            log.assignTopicId(topicId);
+        LogParts parts = log.parts();
+        parts.offsets().open(checkpointedOffsets(), logEndOffset);
+        parts.unsynced().opened(true); // the small files beside the segments are still to be written
+        int length = rest.getInt();
+        parts.producers().load(logEndOffset,
+                length == IN_A_FILE ? null : rest.slice(rest.position(), length));
+        parts.producers().opened();
+        parts.appender().restart();
+        return log;
     }
 
     private SegmentList segments(SegmentFiles files) {
@@ -185,23 +186,5 @@ public final class ClosedLogState {
             if (SegmentFiles.isLeftover(name, bases))
             disk.delete(directory.resolve(name));
         return true;
-    }
-
-    private void readProducers(LogState state) throws IOException {
-        int length = rest.getInt();
-        ByteBuffer snapshot = length == IN_A_FILE ? null : rest.slice(rest.position(), length);
-        try {
-            if (snapshot == null)
-                new ProducerSnapshots(state.environment().disk(), state.files.directory()).read(logEndOffset,
-                        state.producers);
-            else
-                ProducerSnapshot.decode(state.files.directory(), logEndOffset, snapshot, state.producers);
-        } catch (CorruptStateFileException e) {
-            state.producers.reset();
-            ProducerReplay.restore(state, logEndOffset);
-        }
-        state.producers.endTransactionsBelow(cleanedUpTo);
-        state.decidedUpTo = recoveryPoint == logEndOffset ? state.producers.decidedUpTo(logEndOffset) : 0;
-        state.producers.onHighWatermark(highWatermark);
     }
 }

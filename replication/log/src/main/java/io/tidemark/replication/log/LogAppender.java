@@ -1,7 +1,9 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.log.segment.Segment;
-import io.tidemark.replication.producer.CompletedTransaction;
+import io.tidemark.replication.log.segment.SegmentFiles;
+import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.AppendOutcome.Appended;
@@ -10,7 +12,7 @@ import io.tidemark.replication.record.FollowerChecks;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /**
  * Appends batches to the end of a log. Batches are validated, get their offsets and are staged; {@link #write} then
@@ -27,7 +29,18 @@ final class LogAppender {
     private static final int FIRST_CAPACITY = 8;
     private static final long UNKNOWN = -1;
 
-    private final LogState state;
+    private final SegmentFiles files;
+    private final SegmentList segments;
+    private final LeaderEpochs epochs;
+    private final LogOffsets offsets;
+    private final UnsyncedChanges unsynced;
+    private final LogIntegrity integrity;
+    private final LogProducers producers;
+    private final Supplier<LogConfig> config;
+
+    /** The view of the batch that is being appended. */
+    private final RecordBatch batch = new RecordBatch();
+
     private ByteBuffer[] staged = NONE;
     private int stagedCount;
     private long nextOffset;
@@ -36,9 +49,17 @@ final class LogAppender {
     /** The wall-clock time at which the active segment got its first batch. */
     private long filledSinceMs = UNKNOWN;
 
-    LogAppender(LogState state) {
-        this.state = state;
-        this.nextOffset = state.logEndOffset;
+    LogAppender(SegmentFiles files, SegmentList segments, LeaderEpochs epochs, LogOffsets offsets,
+            UnsyncedChanges unsynced, LogIntegrity integrity, LogProducers producers,
+            Supplier<LogConfig> config) {
+        this.files = files;
+        this.segments = segments;
+        this.epochs = epochs;
+        this.offsets = offsets;
+        this.unsynced = unsynced;
+        this.integrity = integrity;
+        this.producers = producers;
+        this.config = config;
     }
 
     /** The base offset of the next batch. */
@@ -46,42 +67,38 @@ final class LogAppender {
         return nextOffset;
     }
 
-    AppendOutcome appendAsLeader(ByteBuffer bytes, int leaderEpoch, AppendOrigin origin, RecordBatch batch)
+    AppendOutcome appendAsLeader(ByteBuffer bytes, int leaderEpoch, AppendOrigin origin)
             throws IOException {
         Refused refused = BatchChecks.checkFrame(bytes);
         if (refused != null)
             return refused;
         batch.wrap(bytes, bytes.position());
-        long nowMs = state.environment().clock().wallMs();
-        refused = BatchChecks.check(batch, origin, state.config, nowMs);
+        long nowMs = files.environment().clock().wallMs();
+        refused = BatchChecks.check(batch, origin, config.get(), nowMs);
         if (refused != null)
             return refused;
-        AppendOutcome notAppended = checkProducer(batch, origin);
-        return notAppended == null ? appendAccepted(bytes, leaderEpoch, batch, nowMs) : notAppended;
+        AppendOutcome notAppended = producers.check(batch, origin);
+        return notAppended == null ? appendAccepted(bytes, leaderEpoch, nowMs) : notAppended;
     }
 
-    private @Nullable AppendOutcome checkProducer(RecordBatch batch, AppendOrigin origin) {
-        return switch (origin) {
-            case CLIENT -> state.producers.check(batch);
-            case COORDINATOR -> batch.isControl() ? null
-                    : state.producers.checkFromCoordinator(batch);
-            case MARKER -> state.producers.checkMarker(batch, 1);
-            case LATER_MARKER -> state.producers.checkMarker(batch, 2);
-        };
+    /** As {@link PartitionLog#isDuplicate}. */
+    boolean isDuplicate(ByteBuffer bytes) {
+        return BatchChecks.checkFrame(bytes) == null && producers.check(batch.wrap(bytes, bytes.position()),
+                AppendOrigin.CLIENT) instanceof AppendOutcome.Duplicate;
     }
 
-    private Appended appendAccepted(ByteBuffer bytes, int leaderEpoch, RecordBatch batch, long nowMs)
+    private Appended appendAccepted(ByteBuffer bytes, int leaderEpoch, long nowMs)
             throws IOException {
         long first = nextOffset;
-        boolean logAppendTime = state.config.acceptance().logAppendTime();
+        boolean logAppendTime = config.get().acceptance().logAppendTime();
         batch.setBaseOffset(first);
         batch.setLeaderEpoch(leaderEpoch);
         if (logAppendTime)
             batch.setLogAppendTime(nowMs);
-        state.epochs.assign(leaderEpoch, first);
-        if (mustRoll(batch, nowMs))
+        epochs.assign(leaderEpoch, first);
+        if (mustRoll(nowMs))
             roll();
-        take(batch, nowMs);
+        take(nowMs);
         stage(bytes);
         return new Appended(first, nextOffset - 1, logAppendTime ? nowMs : RecordBatch.NO_TIMESTAMP);
     }
@@ -89,42 +106,39 @@ final class LogAppender {
     /**
      * Appends batches from a leader, which have their offsets and epochs already. Ignores a partial batch at the end.
      */
-    AppendOutcome appendAsFollower(ByteBuffer bytes, RecordBatch batch) throws IOException {
+    AppendOutcome appendAsFollower(ByteBuffer bytes) throws IOException {
         int end = FollowerChecks.wholeBatches(bytes, batch);
-        Refused refused = FollowerChecks.check(bytes, end, batch, nextOffset, state.epochs.latestEpoch());
+        Refused refused = FollowerChecks.check(bytes, end, batch, nextOffset, epochs.latestEpoch());
         if (refused != null)
             return refused;
         long first = batch.wrap(bytes, bytes.position()).baseOffset();
-        long nowMs = state.environment().clock().wallMs();
+        long nowMs = files.environment().clock().wallMs();
         int runStart = bytes.position();
         for (int at = runStart; at < end; at += batch.sizeInBytes()) {
             batch.wrap(bytes, at);
             if (batch.baseOffset() > nextOffset)
-                state.allowGaps();
+                integrity.allowGaps();
             // Compaction may have removed the first records of the epoch from the leader's log.
             if (batch.leaderEpoch() >= 0)
-                state.epochs.assign(batch.leaderEpoch(), nextOffset);
-            if (mustRoll(batch, nowMs)) {
+                epochs.assign(batch.leaderEpoch(), nextOffset);
+            if (mustRoll(nowMs)) {
                 if (at > runStart)
                     stage(bytes.slice(runStart, at - runStart));
                 runStart = at;
                 roll();
             }
-            take(batch, nowMs);
+            take(nowMs);
         }
         stage(bytes.slice(runStart, end - runStart));
         return new Appended(first, nextOffset - 1, RecordBatch.NO_TIMESTAMP);
     }
 
-    private void take(RecordBatch batch, long nowMs) throws IOException {
-        Segment active = state.segments.active();
+    private void take(long nowMs) throws IOException {
+        Segment active = segments.active();
         if (active.size() == 0)
             filledSinceMs = nowMs;
-        active.stage(batch, state.config.rolling().indexIntervalBytes());
-        CompletedTransaction completed = state.updateProducers(batch);
-        state.producers.updateLastUsed(batch, nowMs);
-        if (completed != null && completed.isAborted())
-            AbortedTransactions.add(state, completed);
+        active.stage(batch, config.get().rolling().indexIntervalBytes());
+        producers.appended(batch, nowMs);
         nextOffset = batch.nextOffset();
     }
 
@@ -143,26 +157,22 @@ final class LogAppender {
     void write() throws IOException {
         if (stagedCount == 0)
             return;
-        Segment active = state.segments.active();
+        Segment active = segments.active();
         active.write(staged, stagedCount);
         for (int i = 0; i < stagedCount; i++) staged[i] = EMPTY;
         stagedCount = 0;
-        state.changedSinceOpen = true;
-        if (state.recoveryPoint == state.logEndOffset) {
-            state.unflushedSinceNanos = state.environment().clock().monotonicNanos();
-        }
-        if (active.writtenSize() != active.size() || nextOffset <= state.logEndOffset) {
-            throw state.environment().faultHandler().handleFault("after a write " + active.path() + " has "
+        unsynced.recordsWritten(offsets.isFlushed());
+        if (active.writtenSize() != active.size() || !offsets.advanceLogEndOffset(nextOffset)) {
+            throw files.environment().faultHandler().handleFault("after a write " + active.path() + " has "
                     + active.writtenSize() + " bytes instead of " + active.size()
                     + ", and its log would end at "
-                    + nextOffset + " after " + state.logEndOffset, null);
+                    + nextOffset + " after " + offsets.logEndOffset(), null);
         }
-        state.logEndOffset = nextOffset;
     }
 
-    private boolean mustRoll(RecordBatch batch, long nowMs) throws IOException {
-        Segment active = state.segments.active();
-        LogConfig.Rolling rolling = state.config.rolling();
+    private boolean mustRoll(long nowMs) throws IOException {
+        Segment active = segments.active();
+        LogConfig.Rolling rolling = config.get().rolling();
         if (active.isFull(batch.sizeInBytes(), batch.lastOffset(), rolling.segmentBytes(),
                 rolling.segmentIndexBytes()))
             return true;
@@ -180,16 +190,16 @@ final class LogAppender {
      * for a segment that an earlier process has begun, since nothing else is known of it.
      */
     void rollIfAged(long nowMs) throws IOException {
-        Segment active = state.segments.active();
+        Segment active = segments.active();
         if (active.size() == 0)
             return;
-        if (nowMs - filledSinceMs(nowMs) > state.config.rolling().segmentMs() - rollJitterMs)
+        if (nowMs - filledSinceMs(nowMs) > config.get().rolling().segmentMs() - rollJitterMs)
             roll();
     }
 
     private long filledSinceMs(long nowMs) throws IOException {
         if (filledSinceMs == UNKNOWN) {
-            long first = state.segments.active().timestamps().first();
+            long first = segments.active().timestamps().first();
             filledSinceMs = first < 0 ? nowMs : Math.min(nowMs, first);
         }
         return filledSinceMs;
@@ -198,21 +208,22 @@ final class LogAppender {
     /** Closes the active segment and creates a new one at the next offset. */
     void roll() throws IOException {
         write();
-        state.segments.active().seal();
-        state.takeSnapshot(nextOffset);
-        Segment fresh = new Segment(state.files, nextOffset, 0);
+        segments.active().seal();
+        producers.takeSnapshot(nextOffset);
+        Segment fresh = new Segment(files, nextOffset, 0);
         fresh.openLog(true);
-        state.segments.add(fresh);
-        state.hasDirectoryChanged = true;
-        long jitter = Math.min(state.config.rolling().segmentJitterMs(), state.config.rolling().segmentMs());
-        rollJitterMs = jitter <= 0 ? 0 : Math.floorMod(state.environment().randomness().nextLong(), jitter);
+        segments.add(fresh);
+        unsynced.directoryChanged();
+        LogConfig.Rolling rolling = config.get().rolling();
+        long jitter = Math.min(rolling.segmentJitterMs(), rolling.segmentMs());
+        rollJitterMs = jitter <= 0 ? 0 : Math.floorMod(files.environment().randomness().nextLong(), jitter);
     }
 
-    /** Continues after the log was truncated or emptied; nothing may be staged. */
+    /** Continues at the end of a log that was opened, truncated or emptied; nothing may be staged. */
     void restart() {
         if (stagedCount > 0)
             throw new IllegalStateException(stagedCount + " batches are staged");
-        nextOffset = state.logEndOffset;
+        nextOffset = offsets.logEndOffset();
         filledSinceMs = UNKNOWN;
     }
 

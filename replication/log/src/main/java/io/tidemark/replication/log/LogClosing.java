@@ -1,6 +1,8 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.log.segment.Segment;
+import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.producer.ProducerSnapshot;
 import io.tidemark.replication.producer.ProducerSnapshots;
@@ -12,79 +14,108 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Closes a log cleanly: afterwards its directory has everything that the next start needs, without a recovery. */
 public final class LogClosing {
-    private final LogState state;
+    private final PartitionLog log;
+    private final SegmentFiles files;
+    private final SegmentList segments;
+    private final LogOffsets offsets;
+    private final LogAvailability availability;
+    private final UnsyncedChanges unsynced;
+    private final AbortedTransactions aborted;
+    private final LogProducers producers;
     private final LogAppender appender;
     private final LogFlushing flushing;
 
     public LogClosing(PartitionLog log) {
-        this.state = log.state();
-        this.appender = log.appender();
-        this.flushing = log.flushing();
-    }
-
-    /** Flushes the log, with the active segment's indexes, if anything has changed since it was opened. */
-    void close() throws IOException {
-        boolean namesChange = false;
-        if (hasToBeFlushed()) {
-            Segment active = state.segments.active();
-            active.forceIndexes();
-            active.transactionIndex().force();
-            state.takeSnapshot(state.logEndOffset);
-            flushing.flush();
-            namesChange = deleteObsoleteSnapshots();
-        }
-        rest();
-        if (namesChange)
-            state.environment().disk().syncDirectory(state.files.directory());
+        LogParts parts = log.parts();
+        this.log = log;
+        this.files = parts.files();
+        this.segments = parts.segments();
+        this.offsets = parts.offsets();
+        this.availability = parts.availability();
+        this.unsynced = parts.unsynced();
+        this.aborted = parts.aborted();
+        this.producers = parts.producers();
+        this.appender = parts.appender();
+        this.flushing = parts.flushing();
     }
 
     /**
-     * As {@link PartitionLog#closeCleanly}, for many logs at once: syncs nothing, and does not write the leader epoch
+     * Transfers the log to the thread that closes it, with its open files. Does no I/O. Called on the old owner's
+     * thread, or after that has ended.
+     */
+    public void transferTo(LogEnvironment owner) {
+        for (int i = 0; i < segments.count(); i++) segments.get(i).untrack();
+        files.transferTo(owner);
+    }
+
+    /** Syncs everything to disk, so that the next start needs no recovery. Blocks. */
+    public void closeCleanly() {
+        availability.doOnDisk(this::close);
+    }
+
+    /** Flushes the log, with the active segment's indexes, if anything has changed since it was opened. */
+    private void close() throws IOException {
+        boolean namesChange = false;
+        if (hasToBeFlushed()) {
+            Segment active = segments.active();
+            active.forceIndexes();
+            active.transactionIndex().force();
+            producers.takeSnapshot(offsets.logEndOffset());
+            flushing.flush();
+            namesChange = deleteObsoleteSnapshots();
+        }
+        segments.closeFiles();
+        if (namesChange)
+            files.environment().disk().syncDirectory(files.directory());
+    }
+
+    /**
+     * As {@link #closeCleanly}, for many logs at once: syncs nothing, and does not write the leader epoch
      * file. The caller syncs the file system afterwards.
      *
      * @return the state of the log for the next start: an encoded {@link ClosedLogState}
      */
     public ByteBuffer closeUnsynced(TopicPartition partition) {
-        return state.onDisk(() -> writeUnsynced(partition));
+        return availability.onDisk(() -> writeUnsynced(partition));
     }
 
     /** Advances the recovery point after the file system was synced, which follows {@link #closeUnsynced}. */
     public void synced() {
-        state.recoveryPoint = state.recoveryPointOnceSynced();
+        offsets.advanceRecoveryPoint(recoveryPointOnceSynced());
+    }
+
+    /** Recovery relies on the leader epochs below the recovery point too. */
+    private long recoveryPointOnceSynced() {
+        return unsynced.areEpochsOnDisk() ? offsets.logEndOffset() : offsets.recoveryPoint();
     }
 
     private ByteBuffer writeUnsynced(TopicPartition partition) throws IOException {
         appender.write();
-        ProducerSnapshots snapshots = new ProducerSnapshots(state.environment().disk(),
-                state.files.directory());
+        ProducerSnapshots snapshots = files.producerSnapshots();
         // Retention relies on the snapshots at the beginning of segments.
-        for (LogState.PendingSnapshot each : state.pendingSnapshots)
+        for (UnsyncedChanges.PendingSnapshot each : unsynced.snapshots())
             snapshots.file(each.offset()).writeUnsynced(each.content().duplicate());
-        String abortedCounts = state.unwrittenAbortedCounts();
+        String abortedCounts = aborted.unwrittenCounts();
         if (abortedCounts != null)
-            TransactionIndexCounts.file(state.environment().disk(), state.files.directory())
+            TransactionIndexCounts.file(files.environment().disk(), files.directory())
                     .writeUnsynced(StandardCharsets.UTF_8.encode(abortedCounts));
-        ByteBuffer producers = ProducerSnapshot.encode(state.producers);
-        boolean isSmall = producers.remaining() <= ClosedLogState.MAX_PRODUCER_BYTES;
+        ByteBuffer snapshot = ProducerSnapshot.encode(producers.states());
+        boolean isSmall = snapshot.remaining() <= ClosedLogState.MAX_PRODUCER_BYTES;
         if (!isSmall) {
-            snapshots.file(state.logEndOffset).writeUnsynced(producers);
+            snapshots.file(offsets.logEndOffset()).writeUnsynced(snapshot);
             deleteObsoleteSnapshots();
         }
-        rest();
-        return ClosedLogState.encode(partition, state, isSmall ? producers : null);
+        segments.closeFiles();
+        return ClosedLogState.encode(partition, log, recoveryPointOnceSynced(), isSmall ? snapshot : null);
     }
 
     private boolean hasToBeFlushed() throws IOException {
         appender.write();
-        if (!state.changedSinceOpen && !state.hasDirectoryChanged && !state.epochs.isDirty()
-                && state.unwrittenAbortedCounts() == null)
+        if (unsynced.isUntouched()
+                && aborted.unwrittenCounts() == null)
             return false;
-        state.segments.active().finish();
+        segments.active().finish();
         return true;
-    }
-
-    private void rest() throws IOException {
-        for (int i = 0; i < state.segments.count(); i++) state.segments.get(i).closeFiles();
     }
 
     /**
@@ -92,8 +123,7 @@ public final class LogClosing {
      * are deleted with them.
      */
     private boolean deleteObsoleteSnapshots() throws IOException {
-        SegmentList segments = state.segments;
-        return new ProducerSnapshots(state.environment().disk(), state.files.directory()).deleteObsolete(
+        return files.producerSnapshots().deleteObsolete(
                 offset -> segments.floor(offset) < 0 || segments.hasBaseOffset(offset));
     }
 }

@@ -4,8 +4,11 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
-import io.tidemark.replication.log.LogState.PendingSnapshot;
+import io.tidemark.replication.log.UnsyncedChanges.Covered;
+import io.tidemark.replication.log.UnsyncedChanges.PendingSnapshot;
+import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.producer.ProducerSnapshots;
+import io.tidemark.replication.producer.ProducerStates;
 import io.tidemark.replication.producer.TransactionIndexCounts;
 import io.tidemark.replication.record.SharedFile;
 import java.io.IOException;
@@ -29,29 +32,23 @@ public final class LogFlush {
     private final Disk disk;
     private final Path directory;
     private final List<Path> closedFiles;
-    private final List<PendingSnapshot> snapshots;
-    private final @Nullable String epochs;
+    private final Covered changes;
     private final @Nullable String abortedCounts;
     private final SharedFile active;
-    private final boolean syncDirectory;
     private final long upTo;
-    private final int truncations;
     private final long decidedUpTo;
 
-    LogFlush(LogState state, List<Path> closedFiles, SharedFile active) {
-        this.disk = state.environment().disk();
-        this.directory = state.files.directory();
+    /** @param abortedCounts the text of the file with the sizes of the transaction indexes; null if it stays */
+    LogFlush(SegmentFiles files, List<Path> closedFiles, SharedFile active, Covered changes,
+            @Nullable String abortedCounts, long upTo, ProducerStates producers) {
+        this.disk = files.environment().disk();
+        this.directory = files.directory();
         this.closedFiles = closedFiles;
-        this.snapshots = List.copyOf(state.pendingSnapshots);
-        this.epochs = state.pendingEpochs;
-        // Recovery counts the active segment's aborted transactions again, so only a roll or a shutdown writes them.
-        this.abortedCounts = closedFiles.isEmpty() && snapshots.isEmpty() ? null
-                : state.unwrittenAbortedCounts();
+        this.changes = changes;
+        this.abortedCounts = abortedCounts;
         this.active = active;
-        this.syncDirectory = state.hasDirectoryChanged;
-        this.upTo = state.logEndOffset;
-        this.truncations = state.truncations;
-        this.decidedUpTo = state.producers.decidedUpTo(upTo);
+        this.upTo = upTo;
+        this.decidedUpTo = producers.decidedUpTo(upTo);
     }
 
     /** The log end offset when the flush was created. */
@@ -64,22 +61,13 @@ public final class LogFlush {
         return decidedUpTo;
     }
 
-    int truncations() {
-        return truncations;
-    }
-
-    @Nullable
-    String epochs() {
-        return epochs;
+    Covered changes() {
+        return changes;
     }
 
     @Nullable
     String abortedCounts() {
         return abortedCounts;
-    }
-
-    List<PendingSnapshot> snapshots() {
-        return snapshots;
     }
 
     /** Runs the flush, once; blocks. On any thread. */
@@ -88,7 +76,7 @@ public final class LogFlush {
             for (Path file : closedFiles) forceIfThere(file);
             for (var each : replacements().entrySet()) each.getKey().write(each.getValue());
             active.file().force();
-            if (syncDirectory)
+            if (changes.hasDirectoryChanged())
                 disk.syncDirectory(directory);
         } finally {
             release();
@@ -102,9 +90,10 @@ public final class LogFlush {
     /** The small files to replace, once each: a log may be rolled and closed at the same offset. */
     private Map<AtomicFile, ByteBuffer> replacements() {
         Map<AtomicFile, ByteBuffer> contents = new LinkedHashMap<>();
-        for (PendingSnapshot snapshot : snapshots)
+        for (PendingSnapshot snapshot : changes.snapshots())
             contents.put(new ProducerSnapshots(disk, directory).file(snapshot.offset()),
                     snapshot.content().duplicate());
+        String epochs = changes.epochs();
         if (epochs != null)
             contents.put(LeaderEpochs.file(disk, directory), StandardCharsets.UTF_8.encode(epochs));
         if (abortedCounts != null)

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.Supplier;
 
 /**
  * Decides when a log is flushed, prepares the flush and applies its result. One flush may exist at a time. Owned by the
@@ -20,12 +20,28 @@ public final class LogFlushing {
 
     private static final long NANOS_PER_MS = 1_000_000;
 
-    private final LogState state;
+    private final SegmentFiles files;
+    private final SegmentList segments;
+    private final LogOffsets offsets;
+    private final LogAvailability availability;
+    private final UnsyncedChanges unsynced;
+    private final AbortedTransactions aborted;
+    private final LogProducers producers;
     private final LogAppender appender;
+    private final Supplier<LogConfig> config;
 
-    LogFlushing(LogState state, LogAppender appender) {
-        this.state = state;
+    LogFlushing(SegmentFiles files, SegmentList segments, LogOffsets offsets, LogAvailability availability,
+            UnsyncedChanges unsynced, AbortedTransactions aborted, LogProducers producers,
+            LogAppender appender, Supplier<LogConfig> config) {
+        this.files = files;
+        this.segments = segments;
+        this.offsets = offsets;
+        this.availability = availability;
+        this.unsynced = unsynced;
+        this.aborted = aborted;
+        this.producers = producers;
         this.appender = appender;
+        this.config = config;
     }
 
     /**
@@ -33,26 +49,25 @@ public final class LogFlushing {
      * never.
      */
     public long dueInMs() {
-        if (state.isOffline())
+        if (availability.isOffline())
             return NEVER;
         if (hasClosedUnflushed())
             return 0;
-        long unflushed = state.logEndOffset - state.recoveryPoint;
+        long unflushed = offsets.logEndOffset() - offsets.recoveryPoint();
         if (unflushed <= 0)
             return NEVER;
-        LogConfig.Flushing flushing = state.config.flushing();
+        LogConfig.Flushing flushing = config.get().flushing();
         if (unflushed >= flushing.messages())
             return 0;
         if (flushing.ms() == NEVER)
             return NEVER;
-        long waitedNanos = state.environment().clock().monotonicNanos() - state.unflushedSinceNanos;
-        return Math.max(0, flushing.ms() - waitedNanos / NANOS_PER_MS);
+        return Math.max(0, flushing.ms() - unsynced.ageNanos() / NANOS_PER_MS);
     }
 
     /** Whether there is a closed segment that is not flushed, and so cannot be removed yet. */
     public boolean hasClosedUnflushed() {
-        return state.segments.active().baseOffset() > state.recoveryPoint
-                || !state.pendingSnapshots.isEmpty();
+        return segments.active().baseOffset() > offsets.recoveryPoint()
+                || unsynced.hasSnapshots();
     }
 
     /** Syncs everything appended to disk. Blocks. */
@@ -61,14 +76,14 @@ public final class LogFlushing {
         try {
             flush.run();
         } catch (IOException e) {
-            throw state.fail(e);
+            throw availability.fail(e);
         }
         completed(flush);
     }
 
     /** Writes the staged batches and creates a flush of everything written. */
     public LogFlush prepare() {
-        return state.onDisk(() -> {
+        return availability.onDisk(() -> {
             appender.write();
             return flushOfAll();
         });
@@ -79,46 +94,39 @@ public final class LogFlushing {
      * completed later, when it was closed.
      */
     private LogFlush flushOfAll() throws IOException {
-        SegmentList segments = state.segments;
         List<Path> closed = new ArrayList<>();
         for (int i = segments.count() - 2; i >= 0; i--) {
-            if (segments.get(i + 1).baseOffset() < state.recoveryPoint)
+            if (segments.get(i + 1).baseOffset() < offsets.recoveryPoint())
                 break;
             long base = segments.get(i).baseOffset();
-            closed.add(state.files.path(base, SegmentFiles.LOG));
-            closed.add(state.files.path(base, SegmentFiles.OFFSET_INDEX));
-            closed.add(state.files.path(base, SegmentFiles.TIME_INDEX));
-            closed.add(state.files.path(base, TransactionIndex.SUFFIX));
+            closed.add(files.path(base, SegmentFiles.LOG));
+            closed.add(files.path(base, SegmentFiles.OFFSET_INDEX));
+            closed.add(files.path(base, SegmentFiles.TIME_INDEX));
+            closed.add(files.path(base, TransactionIndex.SUFFIX));
         }
-        if (state.epochs.isDirty())
-            state.pendingEpochs = state.epochs.encode();
         SharedFile active = segments.active().openLog(true).retain();
-        LogFlush flush = new LogFlush(state, closed.reversed(), active);
-        state.hasDirectoryChanged = false;
-        state.isFlushing = true;
-        return flush;
+        UnsyncedChanges.Covered changes = unsynced.beginFlush();
+        // Recovery counts the active segment's aborted transactions again, so only a roll or a shutdown writes them.
+        String counts = closed.isEmpty() && changes.snapshots().isEmpty() ? null : aborted.unwrittenCounts();
+        return new LogFlush(files, closed.reversed(), active, changes, counts, offsets.logEndOffset(),
+                producers.states());
     }
 
     /** Cancels a flush that will not run: the next one covers its work. */
     public void cancelled(LogFlush flush) {
         flush.release();
-        state.hasDirectoryChanged = true;
-        state.isFlushing = false;
+        unsynced.cancelFlush();
     }
 
     /** Completes a successful flush: advances the recovery point. */
     public void completed(LogFlush flush) {
-        state.isFlushing = false;
-        if (Objects.equals(flush.epochs(), state.pendingEpochs))
-            state.pendingEpochs = null;
-        state.abortedCountsWritten(flush.abortedCounts());
-        state.pendingSnapshots.removeAll(flush.snapshots());
-        if (flush.truncations() != state.truncations)
+        aborted.countsWritten(flush.abortedCounts());
+        if (!unsynced.completeFlush(flush.changes()))
             return;
-        state.decidedUpTo = Math.max(state.decidedUpTo, flush.decidedUpTo());
-        if (flush.upTo() <= state.recoveryPoint)
+        offsets.advanceDecidedUpTo(flush.decidedUpTo());
+        if (flush.upTo() <= offsets.recoveryPoint())
             return;
-        state.recoveryPoint = flush.upTo();
-        state.unflushedSinceNanos = state.environment().clock().monotonicNanos();
+        offsets.advanceRecoveryPoint(flush.upTo());
+        unsynced.resetAge();
     }
 }

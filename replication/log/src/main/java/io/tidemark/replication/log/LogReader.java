@@ -1,5 +1,6 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.record.BatchScanner;
@@ -38,7 +39,11 @@ final class LogReader {
     /** The number of pieces with emptied batches that one read may scan. */
     static final int MAX_EMPTIED_PIECES = 8;
 
-    private final LogState state;
+    private final SegmentList segments;
+    private final LeaderEpochs epochs;
+    private final LogOffsets offsets;
+    private final LogAvailability availability;
+    private final LogIntegrity integrity;
 
     /** The reader of the current read, and the number of pieces with empty batches that it may still skip. */
     private Reader reader = Reader.COPYING;
@@ -49,16 +54,23 @@ final class LogReader {
     private int position;
     private int firstBytes;
 
-    LogReader(LogState state) {
-        this.state = state;
+    LogReader(SegmentList segments, LeaderEpochs epochs, LogOffsets offsets, LogAvailability availability,
+            LogIntegrity integrity) {
+        this.segments = segments;
+        this.epochs = epochs;
+        this.offsets = offsets;
+        this.availability = availability;
+        this.integrity = integrity;
     }
 
     /** As {@link PartitionLog#read}. */
-    LogRead read(long offset, long upTo, int maxBytes, boolean atLeastOneBatch, Reader newReader)
-            throws IOException {
-        long end = state.logEndOffset;
-        if (offset < state.logStartOffset || offset > end)
-            return new OutOfRange(state.logStartOffset, end);
+    LogRead read(long offset, long upTo, int maxBytes, boolean atLeastOneBatch, Reader newReader) {
+        if (availability.isHeld() && newReader != Reader.CHECKING)
+            return Nothing.AT_END;
+        availability.checkOnline();
+        long end = offsets.logEndOffset();
+        if (offset < offsets.logStartOffset() || offset > end)
+            return new OutOfRange(offsets.logStartOffset(), end);
         long bound = Math.min(upTo, end);
         if (offset >= bound)
             return Nothing.AT_END;
@@ -68,11 +80,12 @@ final class LogReader {
             return find(offset, bound, maxBytes, atLeastOneBatch);
         } catch (DamagedLogException e) {
             return new Damaged(e.damage());
+        } catch (IOException e) {
+            throw availability.fail(e);
         }
     }
 
     private LogRead find(long offset, long bound, int maxBytes, boolean atLeastOneBatch) throws IOException {
-        SegmentList segments = state.segments;
         for (int i = Math.max(0, segments.floor(offset)); i < segments.count(); i++) {
             Segment segment = segments.get(i);
             if (segment.baseOffset() >= bound)
@@ -91,7 +104,7 @@ final class LogReader {
 
     /** Finds the batch of a segment that contains an offset, or the first one after it. */
     private void findFirst(int index, long offset) throws IOException {
-        Segment segment = state.segments.get(index);
+        Segment segment = segments.get(index);
         RecentBatches recent = segment.recent();
         int known = recent == null ? RecentBatches.UNKNOWN : recent.indexOf(offset);
         if (recent != null && known != RecentBatches.UNKNOWN) {
@@ -105,7 +118,7 @@ final class LogReader {
         long foundOffset = firstBytes > 0 ? found.batch().baseOffset() : endOffset(index);
         if (offset >= segment.baseOffset() && offset < foundOffset) {
             verifyGap(index, offset, position);
-            if (state.isGapless() || (index == 0 && state.hasLostStart()))
+            if (integrity.isGapless() || (index == 0 && integrity.hasLostStart()))
                 throw new DamagedLogException(new Damage(segment.path(), position, offset,
                         "the records from here to offset " + foundOffset + " are missing"));
         }
@@ -118,8 +131,8 @@ final class LogReader {
 
     /** Skips to the first batch with records; returns false if that exceeds the budget of one read. */
     private boolean skipEmptied(int index) throws IOException {
-        Segment segment = state.segments.get(index);
-        boolean isActive = index == state.segments.count() - 1;
+        Segment segment = segments.get(index);
+        boolean isActive = index == segments.count() - 1;
         BatchScanner found = segment.skipEmptied(position, isActive, takePiece);
         if (found != null)
             setFirstBatch(found, segment);
@@ -137,7 +150,7 @@ final class LogReader {
      */
     private @Nullable LogRead readSegment(int index, long offset, long bound, int maxBytes, int minBytes)
             throws IOException {
-        Segment segment = state.segments.get(index);
+        Segment segment = segments.get(index);
         int from = position;
         int end = endOf(index, bound);
         if (from >= end)
@@ -147,7 +160,7 @@ final class LogReader {
         if (bytes < firstBytes && bytes < end - from)
             return Nothing.BATCH_TOO_LARGE;
         if (reader != Reader.CHECKING)
-            bytes = segment.intactUntil(from, from + bytes, endOffset(index), state.epochs) - from;
+            bytes = segment.intactUntil(from, from + bytes, endOffset(index), epochs) - from;
         return bytes == 0 ? new Damaged(segment.damageAt(offset))
                 : region(index, from, bytes, bound);
     }
@@ -158,25 +171,25 @@ final class LogReader {
      * would take seconds.
      */
     private void verifyGap(int index, long offset, int position) throws IOException {
-        Segment segment = state.segments.get(index);
+        Segment segment = segments.get(index);
         int from = segment.offsetIndex().positionBefore(offset);
-        if (segment.intactUntil(from, position, endOffset(index), state.epochs) < position)
+        if (segment.intactUntil(from, position, endOffset(index), epochs) < position)
             throw new DamagedLogException(segment.damageAt(offset));
     }
 
     /** Returns the end position of a segment's batches below {@code bound}. */
     private int endOf(int index, long bound) throws IOException {
-        Segment segment = state.segments.get(index);
+        Segment segment = segments.get(index);
         return bound >= endOffset(index) ? segment.writtenSize() : segment.positionOf(bound);
     }
 
     private long endOffset(int index) {
-        boolean hasNext = index + 1 < state.segments.count();
-        return hasNext ? state.segments.get(index + 1).baseOffset() : state.logEndOffset;
+        boolean hasNext = index + 1 < segments.count();
+        return hasNext ? segments.get(index + 1).baseOffset() : offsets.logEndOffset();
     }
 
     private Records region(int index, int from, int bytes, long bound) throws IOException {
-        return new Records(new LogRegion(state.segments.get(index).openLog(false).retain(), from, bytes,
+        return new Records(new LogRegion(segments.get(index).openLog(false).retain(), from, bytes,
                 Math.min(bound, endOffset(index))));
     }
 }

@@ -57,6 +57,14 @@ public final class LogRecovery {
         public CheckpointedOffsets ofNewDirectory() {
             return new CheckpointedOffsets(logStartOffset, recoveryPoint, highWatermark, true, cleanedUpTo);
         }
+
+        /** Returns these offsets moved into a log from the segment {@code first} to the offset {@code end}. */
+        private CheckpointedOffsets within(Segment first, long end) {
+            long start = Math.min(Math.max(logStartOffset, first.baseOffset()), end);
+            long flushed = Math.min(recoveryPoint, end);
+            return new CheckpointedOffsets(start, flushed, Math.clamp(highWatermark, start, end), clean,
+                    Math.min(cleanedUpTo, flushed));
+        }
     }
 
     private final SegmentFiles files;
@@ -135,23 +143,23 @@ public final class LogRecovery {
         if (isNew)
             createFiles(segments.active());
         LeaderEpochs epochs = readEpochs(segments);
-        LogState state = new LogState(files, segments, epochs == null ? new LeaderEpochs() : epochs,
-                new ProducerStates(), config);
-        state.mayHaveGaps = !isMarkedGapless;
-        state.changedSinceOpen = isNew || !checkpointedOffsets.clean();
-        finish(state, checkpointedOffsets.clean() && epochs != null ? openClean(state)
-                : recover(state, epochs != null));
+        PartitionLog log = new PartitionLog(files, segments, epochs == null ? new LeaderEpochs() : epochs,
+                config);
+        LogParts parts = log.parts();
+        if (!isMarkedGapless)
+            parts.integrity().foundNoMarker();
+        long end = checkpointedOffsets.clean() && epochs != null ? openClean(parts)
+                : recover(parts, epochs != null);
+        finish(parts, end, isNew);
         if (wasBeingTruncated)
-            syncTruncation(state);
-        state.recoveredDamage = List.copyOf(rot);
-        PartitionLog log = new PartitionLog(state);
-        if (state.logEndOffset < checkpointedOffsets.logStartOffset())
-            log.truncateFullyAndStartAt(checkpointedOffsets.logStartOffset());
+            syncTruncation(segments.active());
+        if (end < checkpointedOffsets.logStartOffset())
+            new LogTruncation(log).truncateFullyAndStartAt(checkpointedOffsets.logStartOffset(), null);
         return log;
     }
 
     private void createFiles(Segment first) throws IOException {
-        new ProducerSnapshots(disk, files.directory()).deleteAll();
+        files.producerSnapshots().deleteAll();
         newestSnapshot = ProducerSnapshots.NONE;
         new GaplessMarker(disk, files.directory()).set();
         isMarkedGapless = true;
@@ -161,8 +169,8 @@ public final class LogRecovery {
         disk.syncDirectory(files.directory()); // otherwise a later segment could count as the first one
     }
 
-    private void syncTruncation(LogState state) throws IOException {
-        state.segments.active().openLog(true).file().force();
+    private void syncTruncation(Segment active) throws IOException {
+        active.openLog(true).file().force();
         new TruncationMarker(disk, files.directory()).clear();
     }
 
@@ -170,9 +178,9 @@ public final class LogRecovery {
      * Puts an empty segment in the place of missing first ones, so that they are repaired like any others. Otherwise the
      * log would begin later, and its followers would delete their copies.
      */
-    private void keepStart(LogState state) throws IOException {
+    private void keepStart(SegmentList segments) throws IOException {
         long start = Math.max(checkpointedOffsets.logStartOffset(), deletedBelow);
-        long found = state.segments.first().baseOffset();
+        long found = segments.first().baseOffset();
         if (start >= found)
             return;
         LOG.error(
@@ -182,42 +190,37 @@ public final class LogRecovery {
         Segment empty = new Segment(files, start, 0);
         empty.openLog(true).file().force();
         disk.syncDirectory(files.directory());
-        state.segments.insert(empty);
+        segments.insert(empty);
     }
 
-    private void finish(LogState state, long end) throws IOException {
+    private void finish(LogParts parts, long end, boolean isNew) throws IOException {
         // With another end after a clean shutdown, these may be the files of another log, which were copied here.
         if (isStartExact && (!checkpointedOffsets.clean() || end == checkpointedOffsets.recoveryPoint()))
-            keepStart(state);
+            keepStart(parts.segments());
         if (newestSnapshot > end)
-            new ProducerSnapshots(disk, files.directory()).deleteAbove(end);
-        long start = Math.max(checkpointedOffsets.logStartOffset(), state.segments.first().baseOffset());
-        state.logEndOffset = end;
-        state.logStartOffset = Math.min(start, end);
-        state.highWatermark = Math.clamp(checkpointedOffsets.highWatermark(), state.logStartOffset, end);
-        state.recoveryPoint = Math.min(checkpointedOffsets.recoveryPoint(), end);
-        state.unflushedSinceNanos = files.environment().clock().monotonicNanos();
-        state.epochs.truncateFromEnd(end);
-        completeEpochs(state);
-        state.epochs.truncateFromStart(state.logStartOffset);
-        state.cleanedUpTo = Math.min(checkpointedOffsets.cleanedUpTo(), state.recoveryPoint);
-        state.producers.endTransactionsBelow(state.cleanedUpTo);
-        state.decidedUpTo = state.recoveryPoint == end ? state.producers.decidedUpTo(end) : 0;
-        state.producers.onHighWatermark(state.highWatermark);
+            files.producerSnapshots().deleteAbove(end);
+        CheckpointedOffsets found = checkpointedOffsets.within(parts.segments().first(), end);
+        parts.offsets().open(found, end);
+        parts.unsynced().opened(isNew || !checkpointedOffsets.clean());
+        parts.epochs().truncateFromEnd(end);
+        completeEpochs(parts.epochs(), parts.segments(), found.logStartOffset());
+        parts.epochs().truncateFromStart(found.logStartOffset());
+        parts.producers().opened();
+        parts.integrity().recovered(rot);
+        parts.appender().restart();
     }
 
     /**
      * Reads missing epochs at the beginning of the log from its batches. They are missing if the epochs were written
      * after the log start offset had advanced, and the log start offset itself was not.
      */
-    private static void completeEpochs(LogState state) throws IOException {
-        LeaderEpochs epochs = state.epochs;
-        if (known(epochs) <= state.logStartOffset)
+    private static void completeEpochs(LeaderEpochs epochs, SegmentList segments, long logStartOffset)
+            throws IOException {
+        if (known(epochs) <= logStartOffset)
             return;
         LeaderEpochs complete = new LeaderEpochs();
-        long next = state.logStartOffset;
-        SegmentList segments = state.segments;
-        for (int i = Math.max(0, segments.floor(state.logStartOffset)); i < segments.count(); i++) {
+        long next = logStartOffset;
+        for (int i = Math.max(0, segments.floor(logStartOffset)); i < segments.count(); i++) {
             if (segments.get(i).baseOffset() >= known(epochs))
                 break;
             BatchScanner scanner = segments.get(i).headers();
@@ -294,26 +297,25 @@ public final class LogRecovery {
 
     // ---- after a clean shutdown
 
-    private long openClean(LogState state) throws IOException {
-        Segment active = state.segments.active();
+    private long openClean(LogParts parts) throws IOException {
+        Segment active = parts.segments().active();
         long end = active.baseOffset();
         if (active.size() > 0) {
             try {
                 end = active.readTail();
             } catch (DamagedLogException e) {
-                return recoverFrom(state, state.segments.count() - 1, checkpointedOffsets.recoveryPoint());
+                return recoverFrom(parts, parts.segments().count() - 1, checkpointedOffsets.recoveryPoint());
             }
         }
         if (checkpointedOffsets.recoveryPoint() > 0 && end != checkpointedOffsets.recoveryPoint()) {
             LOG.error("{} ends at offset {}, but was closed at {}; recovering it",
                     active.path(), end, checkpointedOffsets.recoveryPoint());
-            return recoverFrom(state, state.segments.count() - 1, checkpointedOffsets.recoveryPoint());
+            return recoverFrom(parts, parts.segments().count() - 1, checkpointedOffsets.recoveryPoint());
         }
-        if (end > state.segments.first().baseOffset() || hasSnapshots) {
-            state.logEndOffset = end;
-            if (newestSnapshot != end || !ProducerReplay.loadAt(end, state))
-                ProducerReplay.restore(state, end);
-        }
+        if (newestSnapshot == end)
+            parts.producers().load(end, null);
+        else if (end > parts.segments().first().baseOffset() || hasSnapshots)
+            parts.producers().restore(end);
         return end;
     }
 
@@ -322,50 +324,50 @@ public final class LogRecovery {
     /**
      * Recovers from the segment on that ends at the recovery point: if it was closed later, its indexes may be torn.
      */
-    private long recover(LogState state, boolean epochsAreKnown) throws IOException {
-        int from = epochsAreKnown ? Math.max(0, state.segments.floor(checkpointedOffsets.recoveryPoint() - 1))
+    private long recover(LogParts parts, boolean epochsAreKnown) throws IOException {
+        int from = epochsAreKnown
+                ? Math.max(0, parts.segments().floor(checkpointedOffsets.recoveryPoint() - 1))
                 : 0;
         // Compacted segments had been flushed, and may have gaps that are no losses.
-        return recoverFrom(state, from,
+        return recoverFrom(parts, from,
                 Math.max(checkpointedOffsets.recoveryPoint(), checkpointedOffsets.cleanedUpTo()));
     }
 
-    private long recoverFrom(LogState state, int from, long flushed) throws IOException {
-        long flushedUpTo = isEverythingWritten ? Math.max(flushed, state.segments.active().baseOffset())
+    private long recoverFrom(LogParts parts, int from, long flushed) throws IOException {
+        long flushedUpTo = isEverythingWritten ? Math.max(flushed, parts.segments().active().baseOffset())
                 : flushed;
-        return recoverFrom(state, from, flushed, flushedUpTo);
+        return recoverFrom(parts, from, flushed, flushedUpTo);
     }
 
     /**
      * @param epochsUpTo the offset up to which the leader epochs in their file are right
      * @param flushedUpTo the offset below which a crash cannot have torn anything
      */
-    private long recoverFrom(LogState state, int from, long epochsUpTo, long flushedUpTo) throws IOException {
-        SegmentList segments = state.segments;
-        long start = segments.get(from).baseOffset();
-        LeaderEpochs flushed = epochsUpTo(state, epochsUpTo);
-        state.epochs.truncateFromEnd(start);
-        long snapshot = ProducerReplay.load(files, state.producers, start);
-        ProducerReplay.replay(segments, state.producers, Math.max(snapshot, segments.first().baseOffset()),
-                start);
-        long end = recoverSegments(state, from, flushedUpTo);
-        state.epochs.prepend(flushed); // compaction may have taken the batches that an epoch began with
+    private long recoverFrom(LogParts parts, int from, long epochsUpTo, long flushedUpTo) throws IOException {
+        long start = parts.segments().get(from).baseOffset();
+        LeaderEpochs flushed = parts.epochs().copy();
+        flushed.truncateFromEnd(epochsUpTo);
+        parts.epochs().truncateFromEnd(start);
+        parts.producers().restore(start);
+        long end = recoverSegments(parts, from, flushedUpTo);
+        parts.epochs().prepend(flushed); // compaction may have taken the batches that an epoch began with
         return end;
     }
 
     /** Recovers the segments from an index on, and returns the end offset. */
-    private long recoverSegments(LogState state, int from, long flushedUpTo) throws IOException {
-        SegmentList segments = state.segments;
+    private long recoverSegments(LogParts parts, int from, long flushedUpTo) throws IOException {
+        SegmentList segments = parts.segments();
         long end = segments.get(from).baseOffset();
         // A broker recovers its logs before it knows their settings, so the gaps themselves are evidence too.
-        boolean isCompacted = state.config.compaction().isOn() || checkpointedOffsets.cleanedUpTo() > 0;
+        boolean isCompacted = config.compaction().isOn() || checkpointedOffsets.cleanedUpTo() > 0;
         for (int i = from; i < segments.count(); i++) {
             Segment segment = segments.get(i);
             if (segment.baseOffset() > end && end >= flushedUpTo) {
-                dropFrom(state, i, end);
+                dropFrom(segments, i, end);
                 break;
             }
-            SegmentRecovery recovery = new SegmentRecovery(segment, state, flushedUpTo, isEverythingWritten,
+            SegmentRecovery recovery = new SegmentRecovery(segment, parts, config, flushedUpTo,
+                    isEverythingWritten,
                     isCompacted, stop);
             recovery.run();
             isCompacted = recovery.isCompacted();
@@ -374,25 +376,18 @@ public final class LogRecovery {
             cutBytes += recovery.truncatedBytes();
             hasCutWrittenBatches |= recovery.hasCutWrittenBatches();
             if (recovery.truncatedBytes() > 0 && end >= flushedUpTo)
-                dropFrom(state, i + 1, end);
+                dropFrom(segments, i + 1, end);
             if (i < segments.count() - 1)
-                close(state, segments.get(i), segments.get(i + 1).baseOffset());
+                close(parts.producers().states(), segments.get(i), segments.get(i + 1).baseOffset());
         }
         return end;
-    }
-
-    private static LeaderEpochs epochsUpTo(LogState state, long offset) {
-        LeaderEpochs epochs = new LeaderEpochs();
-        epochs.copyFrom(state.epochs);
-        epochs.truncateFromEnd(offset);
-        return epochs;
     }
 
     /**
      * Deletes the segments after a torn one: they were written after the lost bytes, and are no longer part of the log.
      */
-    private void dropFrom(LogState state, int index, long end) throws IOException {
-        List<Segment> lost = state.segments.removeFrom(index);
+    private void dropFrom(SegmentList segments, int index, long end) throws IOException {
+        List<Segment> lost = segments.removeFrom(index);
         if (lost.isEmpty())
             return;
         for (Segment segment : lost) {
@@ -409,11 +404,11 @@ public final class LogRecovery {
     }
 
     /** Completes the rolling of a segment, which a crash may have interrupted; the snapshot may have been lost. */
-    private void close(LogState state, Segment closed, long nextBaseOffset) throws IOException {
+    private void close(ProducerStates producers, Segment closed, long nextBaseOffset) throws IOException {
         closed.seal();
-        if (state.producers.producerIdCount() == 0)
+        if (producers.producerIdCount() == 0)
             return;
-        new ProducerSnapshots(disk, files.directory()).write(nextBaseOffset,
-                ProducerSnapshot.encode(state.producers));
+        files.producerSnapshots().write(nextBaseOffset,
+                ProducerSnapshot.encode(producers));
     }
 }

@@ -3,7 +3,6 @@ package io.tidemark.replication.log;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.checkpoint.OffsetFileName;
-import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentBatchReader.SourceSegment;
 import io.tidemark.replication.log.segment.SegmentFiles;
@@ -13,7 +12,6 @@ import io.tidemark.replication.record.BatchScanner.Found;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.DamagedLogException;
 import io.tidemark.replication.record.RecordBatch;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -64,33 +62,46 @@ public final class LogRestoration {
     /** A batch from which on a segment can be read: its position and its base offset. */
     public record BatchStart(int position, long offset) {}
 
-    private static final int OPEN_SEGMENTS = 4;
-
-    private final PartitionLog log;
-    private final LogState state;
+    private final SegmentFiles files;
+    private final SegmentList segments;
+    private final LeaderEpochs epochs;
+    private final LogOffsets offsets;
+    private final LogAvailability availability;
+    private final LogIntegrity integrity;
+    private final AbortedTransactions aborted;
+    private final LogProducers producers;
+    private final LogAppender appender;
+    private final LogCompaction compaction;
 
     public LogRestoration(PartitionLog log) {
-        this.log = log;
-        this.state = log.state();
+        LogParts parts = log.parts();
+        this.files = parts.files();
+        this.segments = parts.segments();
+        this.epochs = parts.epochs();
+        this.offsets = parts.offsets();
+        this.availability = parts.availability();
+        this.integrity = parts.integrity();
+        this.aborted = parts.aborted();
+        this.producers = parts.producers();
+        this.appender = parts.appender();
+        this.compaction = parts.compaction();
     }
 
     /** Returns the damage that recovery has found, once. */
     public List<Damage> takeRecoveredDamage() {
-        List<Damage> found = state.recoveredDamage;
-        state.recoveredDamage = List.of();
-        return found;
+        return integrity.takeRecoveredDamage();
     }
 
     /** Returns the damage of a log whose first segments are missing, or null. */
     public @Nullable Damage lostStart() {
-        Segment first = state.segments.first();
-        return state.hasLostStart()
+        Segment first = segments.first();
+        return integrity.hasLostStart()
                 ? new Damage(first.path(), 0, first.baseOffset(), "its records are missing") : null;
     }
 
     /** Returns the damage if records are missing between the segment with an offset and the next one, or null. */
     public @Nullable Damage missingAfter(long offset) {
-        return state.onDisk(() -> missingAfterSegment(state.segments.floor(offset)));
+        return availability.onDisk(() -> integrity.missingAfterSegment(segments.floor(offset)));
     }
 
     /**
@@ -98,51 +109,25 @@ public final class LogRestoration {
      * aborted records before it would count as committed. May block.
      */
     public @Nullable Damage missingAbortMarkers(long offset) {
-        if (state.hasAllAbortMarkers || state.held || !state.isGapless()
-                || offset >= state.segments.active().baseOffset())
+        if (availability.isHeld() || !aborted.mayLackMarkersAfter(offset))
             return null;
-        return state.onDisk(() -> findMissingAbortMarkers(offset));
-    }
-
-    private @Nullable Damage findMissingAbortMarkers(long offset) throws IOException {
-        long missing = state.abortedCounts().firstMatching(state::mayBeMissing);
-        int from = missing < 0 ? state.segments.count() : state.segments.floor(missing);
-        boolean isComplete = true;
-        for (int i = from; i < state.segments.count(); i++) {
-            Damage damage = missingAfterSegment(i);
-            if (damage != null && damage.offset() > offset)
-                return damage;
-            isComplete &= damage == null;
-        }
-        state.hasAllAbortMarkers = isComplete;
-        return null;
-    }
-
-    private @Nullable Damage missingAfterSegment(int index) throws IOException {
-        if (!state.isGapless() || index < 0 || index >= state.segments.count() - 1)
-            return null;
-        Segment segment = state.segments.get(index);
-        long next = state.segments.get(index + 1).baseOffset();
-        try {
-            long end = segment.endOffsetBefore(segment.writtenSize());
-            return Math.max(end, state.logStartOffset) >= next ? null
-                    : new Damage(segment.path(), segment.writtenSize(), end,
-                            "the records from here to offset " + next + " are missing");
-        } catch (DamagedLogException e) {
-            return e.damage();
-        }
+        return availability.onDisk(() -> aborted.findMissingMarkers(offset));
     }
 
     // ---- segments
 
     /** Whether the log has a segment that a scrub reads: one that is closed. */
     public boolean hasClosedSegment() {
-        return state.segments.count() > 1;
+        return segments.count() > 1;
+    }
+
+    /** The base offset of the first segment. */
+    public long firstBaseOffset() {
+        return segments.first().baseOffset();
     }
 
     /** Returns the first closed segment that begins at {@code offset} or later, or null. */
     public @Nullable Expected nextClosed(long offset) {
-        SegmentList segments = state.segments;
         for (int i = Math.max(0, segments.floor(offset)); i < segments.count() - 1; i++) {
             if (segments.get(i).baseOffset() >= offset)
                 return expected(i);
@@ -152,7 +137,6 @@ public final class LogRestoration {
 
     /** Returns the first closed segment with records from {@code offset} on, or null. */
     public @Nullable Expected closedWith(long offset) {
-        SegmentList segments = state.segments;
         for (int i = Math.max(0, segments.floor(offset)); i < segments.count() - 1; i++) {
             if (segments.get(i + 1).baseOffset() > offset && segments.get(i).size() > 0)
                 return expected(i);
@@ -163,22 +147,21 @@ public final class LogRestoration {
     /** Returns the segment with a damage, or null if the log no longer has it. */
     public @Nullable Expected segmentOf(Damage damage) {
         long named = OffsetFileName.offsetIn(damage.file().getFileName().toString(), SegmentFiles.LOG);
-        int index = state.segments.floor(named >= 0 ? named : damage.offset());
-        boolean isThere = index >= 0 && (named < 0 || state.segments.get(index).baseOffset() == named);
+        int index = segments.floor(named >= 0 ? named : damage.offset());
+        boolean isThere = index >= 0 && (named < 0 || segments.get(index).baseOffset() == named);
         return isThere ? expected(index) : null;
     }
 
     private Expected expected(int index) {
-        Segment segment = state.segments.get(index);
-        boolean isActive = index == state.segments.count() - 1;
-        long end = isActive ? state.logEndOffset : state.segments.get(index + 1).baseOffset();
-        LeaderEpochs epochs = new LeaderEpochs();
-        epochs.copyFrom(state.epochs);
+        Segment segment = segments.get(index);
+        boolean isActive = index == segments.count() - 1;
+        long end = isActive ? offsets.logEndOffset() : segments.get(index + 1).baseOffset();
         return new Expected(new SourceSegment(segment.baseOffset(), end, segment.writtenSize()),
                 segment.path(),
-                state.environment().disk(), epochs, state.isGapless(), index == 0 && state.hasLostStart(),
-                !isActive && end <= state.recoveryPoint,
-                state.logStartOffset);
+                files.environment().disk(), epochs.copy(), integrity.isGapless(),
+                index == 0 && integrity.hasLostStart(),
+                !isActive && end <= offsets.recoveryPoint(),
+                offsets.logStartOffset());
     }
 
     /**
@@ -188,7 +171,7 @@ public final class LogRestoration {
     public BatchStart startBefore(Expected expected, int position) {
         long base = expected.segment().baseOffset();
         BatchStart first = new BatchStart(0, base);
-        return state.onDisk(() -> {
+        return availability.onDisk(() -> {
             try {
                 BatchScanner scanner = find(base).headersBefore(position);
                 return scanner.position() > 0 && scanner.peek() == Found.BATCH
@@ -201,7 +184,7 @@ public final class LogRestoration {
     }
 
     private Segment find(long baseOffset) {
-        return state.segments.get(state.segments.floor(baseOffset));
+        return segments.get(segments.floor(baseOffset));
     }
 
     // ---- results
@@ -214,11 +197,9 @@ public final class LogRestoration {
      */
     public void restored(Expected expected, long fromOffset) {
         Segment segment = find(expected.segment().baseOffset());
-        state.doOnDisk(segment::closeFiles);
+        availability.doOnDisk(segment::closeFiles);
         segment.invalidateTransactions(); // the damage may have prevented a rebuild
-        if (fromOffset < state.cleanedUpTo)
-            state.cleanedUpTo = Math.max(1, fromOffset);
-        state.cleaningPausedUntilMs = 0;
+        compaction.repaired(fromOffset);
     }
 
     /**
@@ -226,36 +207,32 @@ public final class LogRestoration {
      * deleted segment.
      */
     public void beginRepair() {
-        state.isCleaning = true;
+        segments.pin();
     }
 
     public void endRepair() {
-        state.isCleaning = false;
+        segments.unpin();
     }
 
     /** Returns the log's files, for use on other threads. */
     public SegmentFiles filesForRebuild() {
-        state.hasLeftovers = true;
-        LogEnvironment owner = state.environment();
-        return state.files.named("", new LogEnvironment(owner.disk(), owner.clock(), owner.randomness(),
-                owner.faultHandler(), OPEN_SEGMENTS));
+        return files.forRewrite();
     }
 
     /** Removes the damaged end of a closed segment, from {@code position} on; {@code offset} is the next one there. */
     public void cut(Expected expected, int position, long offset) {
-        state.doOnDisk(() -> find(expected.segment().baseOffset()).truncate(position, offset));
+        availability.doOnDisk(() -> find(expected.segment().baseOffset()).truncate(position, offset));
     }
 
     /** Accepts that offsets are missing: no replica has records there. */
     public void acceptGaps() {
-        state.hasGaps = true;
-        new LogRetention(state, log.appender()).skipLostStart();
+        integrity.acceptGaps();
     }
 
     /** Writes the transaction index of the segment with an offset again. Blocks while it reads the batches' headers. */
     public void restoreAbortedTransactions(long offset) {
-        state.doOnDisk(() -> {
-            AbortedTransactions.rebuild(state, find(offset));
+        availability.doOnDisk(() -> {
+            aborted.rebuild(find(offset));
             find(offset).transactionIndex().force();
         });
     }
@@ -265,9 +242,9 @@ public final class LogRestoration {
      * not been able to read. Blocks while it reads the headers of the batches after it.
      */
     public void restoreProducers(long fromOffset) {
-        state.doOnDisk(() -> {
-            log.appender().write();
-            ProducerReplay.restoreAfterRepair(state, fromOffset);
+        availability.doOnDisk(() -> {
+            appender.write();
+            producers.restoreAfterRepair(fromOffset);
         });
     }
 }

@@ -1,11 +1,16 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.log.LogConfig.CopyLag;
 import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.segment.Segment;
+import io.tidemark.replication.log.segment.SegmentFiles;
+import io.tidemark.replication.log.segment.SegmentList;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,17 +21,38 @@ import org.slf4j.LoggerFactory;
 final class LogRetention {
     private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
 
-    private final LogState state;
+    private final SegmentFiles files;
+    private final SegmentList segments;
+    private final LeaderEpochs epochs;
+    private final LogOffsets offsets;
+    private final UnsyncedChanges unsynced;
+    private final LogProducers producers;
     private final LogAppender appender;
+    private final Supplier<LogConfig> config;
 
-    LogRetention(LogState state, LogAppender appender) {
-        this.state = state;
+    /** Deletions of removed segments whose files may still have their original names. */
+    private final List<SegmentDeletion> deletions = new ArrayList<>(0);
+
+    /** The offset below which everything is known to be in remote storage; 0 unless this replica leads. */
+    private long copiedUpTo;
+
+    LogRetention(SegmentFiles files, SegmentList segments, LeaderEpochs epochs, LogOffsets offsets,
+            UnsyncedChanges unsynced, LogProducers producers, LogAppender appender,
+            Supplier<LogConfig> config) {
+        this.files = files;
+        this.segments = segments;
+        this.epochs = epochs;
+        this.offsets = offsets;
+        this.unsynced = unsynced;
+        this.producers = producers;
         this.appender = appender;
+        this.config = config;
     }
 
     /** As {@link PartitionLog#applyRetention}. */
-    List<Segment> apply(long nowMs) throws IOException {
-        Retention retention = state.config.retention();
+    SegmentDeletion apply() throws IOException {
+        long nowMs = nowMs();
+        Retention retention = config.get().retention();
         rollIfAllExpired(retention, nowMs);
         if (mustBeCopied())
             rollForUpload(nowMs);
@@ -36,7 +62,7 @@ final class LogRetention {
         int expired = Math.max(deleted, Math.max(old, large));
         int n = Math.min(Math.max(expired, copied(nowMs)), removable());
         if (n == 0)
-            return List.of();
+            return deletionOf(List.of());
         return removeFirst(n, n <= deleted ? belowStart()
                 : n <= old ? tooOld(n) : n <= expired ? tooLarge() : "they are in remote storage");
     }
@@ -46,106 +72,98 @@ final class LogRetention {
      * Otherwise readers of these would meet a gap.
      */
     private boolean mustBeCopied() {
-        return state.config.tiering().isUploading();
+        return config.get().tiering().isUploading();
     }
 
     /** Rolls the active segment of a log that nobody writes to, since only closed ones are copied. */
     private void rollForUpload(long nowMs) throws IOException {
         appender.rollIfAged(nowMs);
-        Segment active = state.segments.active();
-        if (active.size() > 0 && isOld(active, state.config.tiering().local(), nowMs) && closed() == 0)
+        Segment active = segments.active();
+        if (active.size() > 0 && isOld(active, config.get().tiering().local(), nowMs) && closed() == 0)
             appender.roll();
     }
 
     /** As {@link PartitionLog#isDueForUpload}. */
-    boolean isDueForUpload(long baseOffset, long lastStableOffset, long nowMs) throws IOException {
-        int index = state.segments.floor(baseOffset);
+    boolean isDueForUpload(long baseOffset) throws IOException {
+        long nowMs = nowMs();
+        int index = segments.floor(baseOffset);
         if (!mustBeCopied() || index >= closed()
-                || state.segments.get(index + 1).baseOffset() > Math.min(lastStableOffset, durableUpTo()))
+                || segments.get(index + 1).baseOffset() > Math.min(producers.lastStableOffset(),
+                        durableUpTo()))
             return false;
-        CopyLag lag = state.config.tiering().lag();
+        CopyLag lag = config.get().tiering().lag();
         return lag.isNone() || index < beyondLocalRetention(nowMs)
-                || (lag.ms() > 0 && nowMs - state.segments.get(index).timestamps().newestMs() >= lag.ms())
-                || (lag.bytes() > 0 && size(state.segments.count()) - size(index + 1) >= lag.bytes());
+                || (lag.ms() > 0 && nowMs - segments.get(index).timestamps().newestMs() >= lag.ms())
+                || (lag.bytes() > 0 && segments.size(index + 1, segments.count()) >= lag.bytes());
     }
 
     /** As {@link PartitionLog#backlogEndOffset}. */
-    long backlogEndOffset(long nowMs) throws IOException {
-        return state.segments.get(mustBeCopied() ? beyondLocalRetention(nowMs) : 0).baseOffset();
+    long backlogEndOffset() throws IOException {
+        long nowMs = nowMs();
+        return segments.get(mustBeCopied() ? beyondLocalRetention(nowMs) : 0).baseOffset();
     }
 
     private int beyondLocalRetention(long nowMs) throws IOException {
-        Retention local = state.config.tiering().local();
+        Retention local = config.get().tiering().local();
         return Math.max(olderThan(local, nowMs), beyondSize(local));
     }
 
     /** Returns how many of the first segments are in remote storage and need not stay here. */
     private int copied(long nowMs) throws IOException {
-        if (!state.config.tiering().isOn())
+        if (!config.get().tiering().isOn())
             return 0;
         int n = 0;
-        while (n < closed() && state.segments.get(n + 1).baseOffset() <= state.copiedUpTo) n++;
+        while (n < closed() && segments.get(n + 1).baseOffset() <= copiedUpTo) n++;
         return Math.min(n, beyondLocalRetention(nowMs));
     }
 
-    /**
-     * Lets a log with remote storage begin after lost first segments, once no replica is found to have them. Reads
-     * below the log start offset go to the remote storage, while those in a gap would skip its records.
-     */
-    void skipLostStart() {
-        if (!state.hasGaps || !state.config.tiering().isOn())
-            return;
-        long start = Math.min(state.segments.get(firstWithBatches(0)).baseOffset(), state.highWatermark);
-        if (start > state.logStartOffset)
-            state.logStartOffset = start;
+    /** As {@link PartitionLog#setCopiedUpTo}. */
+    void copiedUpTo(long offset) {
+        copiedUpTo = offset;
     }
 
-    /** Removes the segments that are wholly below the log start offset. */
-    List<Segment> removeBelowLogStart() {
+    /** As {@link PartitionLog#advanceLogStartOffset}. */
+    SegmentDeletion advanceLogStartOffset(long offset) {
+        if (offset > offsets.highWatermark()) {
+            throw new IllegalArgumentException(
+                    "log start " + offset + " above high watermark " + offsets.highWatermark());
+        }
+        offsets.advanceLogStartOffset(offset);
         int n = Math.min(belowLogStart(), removable());
-        return n == 0 ? List.of() : removeFirst(n, belowStart());
+        return n == 0 ? deletionOf(List.of()) : removeFirst(n, belowStart());
     }
 
     /** Returns the reason for the deletion of segments that DeleteRecords, a snapshot or the leader has made obsolete. */
     private String belowStart() {
-        return "the log start offset is " + state.logStartOffset;
+        return "the log start offset is " + offsets.logStartOffset();
     }
 
     private String tooOld(int n) throws IOException {
-        return "retention.ms is " + state.config.retention().ms() + ", and their newest record is of "
+        return "retention.ms is " + config.get().retention().ms() + ", and their newest record is of "
                 + Instant.ofEpochMilli(newestMs(n));
     }
 
     private String tooLarge() {
-        return "retention.bytes is " + state.config.retention().bytes() + ", and the log had "
-                + size(state.segments.count());
+        return "retention.bytes is " + config.get().retention().bytes() + ", and the log had "
+                + segments.size(0, segments.count());
     }
 
     private long newestMs(int n) throws IOException {
         long newest = Long.MIN_VALUE;
-        for (int i = 0; i < n; i++) newest = Math.max(newest, state.segments.get(i).timestamps().newestMs());
+        for (int i = 0; i < n; i++) newest = Math.max(newest, segments.get(i).timestamps().newestMs());
         return newest;
     }
 
-    /** Returns the size of the first {@code n} segments in bytes. */
-    private long size(int n) {
-        long bytes = 0;
-        for (int i = 0; i < n; i++) bytes += state.segments.get(i).size();
-        return bytes;
-    }
-
-    private List<Segment> removeFirst(int n, String reason) {
+    private SegmentDeletion removeFirst(int n, String reason) {
         LOG.info("{}: deleted offsets {} to {} ({} bytes): {}",
-                state.files.directory().getFileName(), state.segments.first().baseOffset(),
-                state.segments.get(n).baseOffset() - 1, size(n), reason);
-        List<Segment> removed = state.segments.removeFirst(n);
+                files.directory().getFileName(), segments.first().baseOffset(),
+                segments.get(n).baseOffset() - 1, segments.size(0, n), reason);
+        List<Segment> removed = segments.removeFirst(n);
         for (Segment segment : removed) segment.release();
-        long start = state.segments.first().baseOffset();
-        if (start > state.logStartOffset)
-            state.logStartOffset = start;
-        state.epochs.truncateFromStart(state.logStartOffset);
-        state.producers.truncateFromStart(state.logStartOffset);
-        return removed;
+        offsets.advanceLogStartOffset(segments.first().baseOffset());
+        epochs.truncateFromStart(offsets.logStartOffset());
+        producers.onSegmentsRemoved();
+        return deletionOf(removed);
     }
 
     /**
@@ -153,27 +171,20 @@ final class LogRetention {
      * be freed once their segment is closed.
      */
     private void rollIfAllExpired(Retention retention, long nowMs) throws IOException {
-        Segment active = state.segments.active();
+        Segment active = segments.active();
         if (active.size() == 0)
             return;
-        boolean isDeleted = state.logStartOffset >= appender.nextOffset();
+        boolean isDeleted = offsets.logStartOffset() >= appender.nextOffset();
         if (isDeleted || retention.bytes() == 0
                 || (isOld(active, retention, nowMs) && olderThan(retention, nowMs) == closed()))
             appender.roll();
     }
 
-    /** Returns how many of the first segments are too old. */
+    /** Returns how many of the first segments are too old; one that has lost its batches is as old as the next. */
     private int olderThan(Retention retention, long nowMs) throws IOException {
         int n = 0;
-        while (n < closed() && isOld(state.segments.get(firstWithBatches(n)), retention, nowMs)) n++;
+        while (n < closed() && isOld(segments.firstWithBatches(n), retention, nowMs)) n++;
         return n;
-    }
-
-    /** Skips closed segments that have lost all their batches: they are at least as old as the next one. */
-    private int firstWithBatches(int from) {
-        int index = from;
-        while (index < closed() && state.segments.get(index).size() == 0) index++;
-        return index;
     }
 
     private static boolean isOld(Segment segment, Retention retention, long nowMs) throws IOException {
@@ -184,16 +195,16 @@ final class LogRetention {
     private int beyondSize(Retention retention) {
         if (retention.bytes() < 0)
             return 0;
-        long excess = size(state.segments.count()) - retention.bytes();
+        long excess = segments.size(0, segments.count()) - retention.bytes();
         int n = 0;
-        while (n < closed() && excess >= state.segments.get(n).size())
-            excess -= state.segments.get(n++).size();
+        while (n < closed() && excess >= segments.get(n).size())
+            excess -= segments.get(n++).size();
         return n;
     }
 
     private int belowLogStart() {
         int n = 0;
-        while (n < closed() && state.segments.get(n + 1).baseOffset() <= state.logStartOffset) n++;
+        while (n < closed() && segments.get(n + 1).baseOffset() <= offsets.logStartOffset()) n++;
         return n;
     }
 
@@ -202,21 +213,59 @@ final class LogRetention {
      * in the snapshot at the next segment, otherwise a crash would lose them.
      */
     private int removable() {
-        if (state.isCleaning)
+        if (segments.isPinned())
             return 0;
-        long bound = Math.min(state.highWatermark, durableUpTo());
+        long bound = Math.min(offsets.highWatermark(), durableUpTo());
         int n = 0;
-        while (n < closed() && state.segments.get(n + 1).baseOffset() <= bound) n++;
+        while (n < closed() && segments.get(n + 1).baseOffset() <= bound) n++;
         return n;
     }
 
     /** Returns the offset up to which the segments and the producer snapshots at their ends are on disk. */
     private long durableUpTo() {
-        return state.pendingSnapshots.isEmpty() ? state.recoveryPoint
-                : Math.min(state.recoveryPoint, state.pendingSnapshots.getFirst().offset() - 1);
+        return !unsynced.hasSnapshots() ? offsets.recoveryPoint()
+                : Math.min(offsets.recoveryPoint(), unsynced.snapshots().getFirst().offset() - 1);
     }
 
     private int closed() {
-        return state.segments.count() - 1;
+        return segments.count() - 1;
+    }
+
+    private long nowMs() {
+        return files.environment().clock().agreedMs();
+    }
+
+    // ---- the files of removed segments
+
+    private SegmentDeletion deletionOf(List<Segment> removed) {
+        SegmentDeletion deletion = new SegmentDeletion(files, removed, segments.first().baseOffset());
+        deletions.removeIf(SegmentDeletion::isDone);
+        if (!deletion.isEmpty()) {
+            deletions.add(deletion);
+            files.expectLeftovers();
+        }
+        return deletion;
+    }
+
+    /** Renames the files of all removed segments, before new segments may get their names. Blocks. */
+    void finishDeletions() throws IOException {
+        for (SegmentDeletion deletion : deletions) {
+            deletion.mark();
+            if (!deletion.isDone())
+                throw new IllegalStateException("truncated while segments are deleted: " + files.directory());
+        }
+        deletions.clear();
+    }
+
+    /** Cancels the deletions that have not started; returns whether none is running. */
+    boolean abandonDeletions() {
+        deletions.forEach(SegmentDeletion::abandon);
+        return deletions.stream().allMatch(SegmentDeletion::isDone);
+    }
+
+    /** Abandons all deletions, and stops waiting for those that run. */
+    void retire() {
+        abandonDeletions();
+        deletions.clear();
     }
 }

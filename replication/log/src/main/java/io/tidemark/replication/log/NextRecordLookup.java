@@ -14,10 +14,13 @@ import java.io.IOException;
  * of a few batches. Owned by the log's thread.
  */
 public final class NextRecordLookup {
-    private final LogState state;
+    private final SegmentList segments;
+    private final LogAvailability availability;
 
     public NextRecordLookup(PartitionLog log) {
-        this.state = log.state();
+        LogParts parts = log.parts();
+        this.segments = parts.segments();
+        this.availability = parts.availability();
     }
 
     /**
@@ -29,20 +32,11 @@ public final class NextRecordLookup {
      */
     public NextRecordTime from(long offset, long upTo) throws DamagedLogException {
         NextRecordSearch search = new NextRecordSearch(offset, upTo);
-        if (state.held)
-            return search.nothingFound();
-        state.checkOnline();
-        try {
-            return run(search, offset, upTo);
-        } catch (DamagedLogException e) {
-            throw e;
-        } catch (IOException e) {
-            throw state.fail(e);
-        }
+        return availability.isHeld() ? search.nothingFound()
+                : availability.lookUp(() -> run(search, offset, upTo));
     }
 
     private NextRecordTime run(NextRecordSearch search, long offset, long upTo) throws IOException {
-        SegmentList segments = state.segments;
         for (int i = Math.max(0, segments.floor(offset)); i < segments.count(); i++) {
             Segment segment = segments.get(i);
             if (segment.baseOffset() >= upTo)

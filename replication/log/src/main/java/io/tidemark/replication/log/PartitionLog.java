@@ -2,20 +2,23 @@ package io.tidemark.replication.log;
 
 import io.tidemark.common.id.OffsetAndEpoch;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.log.LogReader.Reader;
 import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.log.segment.SegmentFiles;
+import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.producer.ProducerState;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.record.LogRegion;
-import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,50 +26,67 @@ import org.jspecify.annotations.Nullable;
  * one thread, the partition's shard; only the offsets may be read on any thread.
  *
  * <p>Appending blocks only as far as writing to the page cache does. Methods that may block longer
- * ({@link #truncateTo}, reading cold data, timestamp lookups, {@link LogFlush#run}) are documented so, and must not be
+ * ({@link LogTruncation}, reading cold data, timestamp lookups, {@link LogFlush#run}) are documented so, and must not be
  * called where they would delay the owner.
  *
  * <p>When the disk fails, the current call and all later ones throw {@link LogOfflineException}, and the log directory
  * goes offline. Damage in a log's bytes is not such a failure: it is part of a read's result.
  */
 public final class PartitionLog {
-    private final LogState state;
+    private final LogParts parts;
+    private final LogOffsets offsets;
+    private final LogAvailability availability;
     private final LogAppender appender;
-    private final LogReader reader;
-    private final LogFlushing flushing;
-    private final RecordBatch batch = new RecordBatch();
+    private LogConfig config;
+    private volatile @Nullable Uuid topicId;
 
-    PartitionLog(LogState state) {
-        this.state = state;
-        this.appender = new LogAppender(state);
-        this.reader = new LogReader(state);
-        this.flushing = new LogFlushing(state, appender);
-        state.durableLogStart.set(state.logStartOffset);
+    /** Creates a log whose offsets and producers the caller restores. */
+    PartitionLog(SegmentFiles files, SegmentList segments, LeaderEpochs epochs, LogConfig config) {
+        this.config = config;
+        this.parts = LogParts.of(files, segments, epochs, this::config);
+        this.offsets = parts.offsets();
+        this.availability = parts.availability();
+        this.appender = parts.appender();
+    }
+
+    LogParts parts() {
+        return parts;
     }
 
     // ---- state
 
     /** The log's directory, {@code topic-partition}. */
     public Path directory() {
-        return state.files.directory();
+        return parts.files().directory();
+    }
+
+    /** The id of the topic, once it is known. On any thread. */
+    public @Nullable Uuid topicId() {
+        return topicId;
+    }
+
+    public void assignTopicId(Uuid id) {
+        topicId = id;
     }
 
     /** The first offset that readers may see. On any thread. */
     public long logStartOffset() {
-        return state.logStartOffset;
+        return offsets.logStartOffset();
     }
 
-    /**
-     * The log start offset that is on disk: records below it stay deleted after any crash ({@code LogStartCommits}). On
-     * any thread.
-     */
+    /** The log start offset that is on disk: records below it stay deleted after any crash. On any thread. */
     public long durableLogStartOffset() {
-        return Math.min(state.durableLogStart.get(), state.logStartOffset);
+        return offsets.durableLogStartOffset();
+    }
+
+    /** Called when a checkpoint with this log start offset is on disk. On any thread. */
+    public void logStartCheckpointed(long offset) {
+        offsets.advanceDurableLogStartOffset(offset);
     }
 
     /** The offset after the last written record. On any thread. */
     public long logEndOffset() {
-        return state.logEndOffset;
+        return offsets.logEndOffset();
     }
 
     /** The base offset of the next batch, after the staged ones. */
@@ -76,107 +96,101 @@ public final class PartitionLog {
 
     /** The offset below which everything is replicated, as last reported to this replica. On any thread. */
     public long highWatermark() {
-        return state.highWatermark;
+        return offsets.highWatermark();
     }
 
     /** The offset below which everything is synced to disk. On any thread. */
     public long recoveryPoint() {
-        return state.recoveryPoint;
+        return offsets.recoveryPoint();
     }
 
     /** The offset below which a reader of committed records may read (KIP-98). */
     public long lastStableOffset() {
-        return state.producers.lastStableOffset(state.logStartOffset, state.highWatermark);
+        return parts.producers().lastStableOffset();
     }
 
     /** The latest leader epoch, or {@link OffsetAndEpoch#NO_EPOCH}. */
     public int latestEpoch() {
-        return state.epochs.latestEpoch();
+        return parts.epochs().latestEpoch();
     }
 
     /** Returns the end of the greatest epoch that is not above {@code leaderEpoch} (KIP-279). */
     public EpochEndOffset endOffsetForEpoch(int leaderEpoch) {
-        return state.epochs.endOffsetFor(leaderEpoch, state.logEndOffset);
+        return parts.epochs().endOffsetFor(leaderEpoch, offsets.logEndOffset());
     }
 
     /** The leader epoch of the record at {@code offset}, or {@link OffsetAndEpoch#NO_EPOCH}. */
     public int epochAt(long offset) {
-        return state.epochs.epochFor(offset);
+        return parts.epochs().epochFor(offset);
+    }
+
+    public LeaderEpochs copyOfEpochs() {
+        return parts.epochs().copy();
     }
 
     /** Whether the log has the state of a producer, and so checks its next sequence number. */
     public boolean hasProducer(long producerId) {
-        return state.producers.state(producerId) != null;
+        return parts.producers().states().state(producerId) != null;
     }
 
     /** Whether a client's batch is in the log already, and is sent again since its producer got no response. */
     public boolean isDuplicate(ByteBuffer bytes) {
-        return BatchChecks.checkFrame(bytes) == null
-                && state.producers
-                        .check(batch.wrap(bytes, bytes.position())) instanceof AppendOutcome.Duplicate;
+        return appender.isDuplicate(bytes);
     }
 
     /** Whether a producer has an open transaction in this partition, in this epoch. */
     public boolean isInTransaction(long producerId, short epoch) {
-        ProducerState known = state.producers.state(producerId);
+        ProducerState known = parts.producers().states().state(producerId);
         return known != null && known.producerEpoch() == epoch && known.hasOpenTransaction();
     }
 
     /** Passes the states of all producers to {@code sink}, in the order of their ids. */
     public void forEachProducer(Consumer<ProducerState> sink) {
-        state.producers.forEach(sink);
+        parts.producers().states().forEach(sink);
     }
 
     /** The offset below which everything has been compacted. On any thread. */
     public long cleanedUpTo() {
-        return state.cleanedUpTo;
+        return offsets.cleanedUpTo();
     }
 
     /** The number of segments, including the active one. */
     public int segmentCount() {
-        return state.segments.count();
+        return parts.segments().count();
     }
 
     /** Whether an offset is in the active segment. */
     public boolean isInActiveSegment(long offset) {
-        return offset >= state.segments.active().baseOffset();
+        return offset >= parts.segments().active().baseOffset();
     }
 
     /** The size of all segments. */
     public long sizeInBytes() {
-        long bytes = 0;
-        for (int i = 0; i < state.segments.count(); i++) bytes += state.segments.get(i).writtenSize();
-        return bytes;
+        return sizeFrom(0);
     }
 
     /** The size of all closed segments with records from an offset on. */
     public long closedSizeFrom(long offset) {
-        return sizeFrom(offset) - state.segments.active().writtenSize();
+        return sizeFrom(offset) - parts.segments().active().writtenSize();
     }
 
     /** The size of all segments with records from an offset on. */
     public long sizeFrom(long offset) {
-        long bytes = 0;
-        for (int i = state.segments.count() - 1; i >= 0; i--) {
-            bytes += state.segments.get(i).writtenSize();
-            if (state.segments.get(i).baseOffset() <= offset)
-                break;
-        }
-        return bytes;
+        return parts.segments().writtenSizeFrom(offset);
     }
 
     /** Whether the log is offline, because its disk has failed or it is retired. */
     public boolean isOffline() {
-        return state.isOffline();
+        return availability.isOffline();
     }
 
     public LogConfig config() {
-        return state.config;
+        return config;
     }
 
     public void reconfigure(LogConfig config) {
-        state.config = config;
-        new LogRetention(state, appender).skipLostStart();
+        this.config = config;
+        parts.integrity().skipLostStart();
     }
 
     // ---- appending
@@ -189,34 +203,34 @@ public final class PartitionLog {
      * @param leaderEpoch the epoch in which this node leads, not below {@link #latestEpoch}
      */
     public AppendOutcome append(ByteBuffer bytes, int leaderEpoch, AppendOrigin origin) {
-        state.checkOnline();
+        availability.checkOnline();
         try {
-            return appender.appendAsLeader(bytes, leaderEpoch, origin, batch);
+            return appender.appendAsLeader(bytes, leaderEpoch, origin);
         } catch (IOException e) {
-            throw state.fail(e);
+            throw availability.fail(e);
         }
     }
 
     /** Stages the whole batches of a fetch response on a follower; ignores a partial one at the end. */
     public AppendOutcome appendAsFollower(ByteBuffer bytes) {
-        return state.onDisk(() -> appender.appendAsFollower(bytes, batch));
+        return availability.onDisk(() -> appender.appendAsFollower(bytes));
     }
 
     /**
      * Writes the staged batches and advances the log end offset. Called once per iteration of the owner's event loop.
      */
     public void write() {
-        state.checkOnline();
+        availability.checkOnline();
         try {
             appender.write();
         } catch (IOException e) {
-            throw state.fail(e);
+            throw availability.fail(e);
         }
     }
 
     /** Assigns a new leader epoch to the records from the log's end on, when this node becomes the leader (KIP-101). */
     public void beginEpoch(int leaderEpoch) {
-        state.epochs.assign(leaderEpoch, appender.nextOffset());
+        parts.epochs().assign(leaderEpoch, appender.nextOffset());
     }
 
     /**
@@ -224,22 +238,19 @@ public final class PartitionLog {
      * follower calls this before it fetches from another leader, whose records may have an earlier epoch.
      */
     public void removeEmptyEpochs() {
-        state.epochs.truncateFromEnd(appender.nextOffset());
+        parts.epochs().truncateFromEnd(appender.nextOffset());
     }
 
     /** The leader epoch of the last record; {@link OffsetAndEpoch#NO_EPOCH} if there is none. */
     public int epochOfLastRecord() {
-        long end = state.logEndOffset;
-        return end == 0 ? OffsetAndEpoch.NO_EPOCH : state.epochs.epochFor(end - 1);
+        long end = offsets.logEndOffset();
+        return end == 0 ? OffsetAndEpoch.NO_EPOCH : parts.epochs().epochFor(end - 1);
     }
 
     /** Advances the high watermark to {@code offset}, at most to the log end offset; never lowers it. */
     public void advanceHighWatermark(long offset) {
-        long bounded = Math.min(offset, state.logEndOffset);
-        if (bounded <= state.highWatermark)
-            return;
-        state.highWatermark = bounded;
-        state.producers.onHighWatermark(bounded);
+        if (offsets.advanceHighWatermark(offset))
+            parts.producers().onHighWatermark();
     }
 
     // ---- reading
@@ -253,12 +264,12 @@ public final class PartitionLog {
      * @param atLeastOneBatch whether the first batch is returned whole even if it is larger
      */
     public LogRead read(long offset, long upTo, int maxBytes, boolean atLeastOneBatch) {
-        return read(offset, upTo, maxBytes, atLeastOneBatch, Reader.COPYING);
+        return parts.reader().read(offset, upTo, maxBytes, atLeastOneBatch, Reader.COPYING);
     }
 
     /** As {@link #read}, for a consumer: the result begins with a batch that has records. */
     public LogRead readRecords(long offset, long upTo, int maxBytes, boolean atLeastOneBatch) {
-        return read(offset, upTo, maxBytes, atLeastOneBatch, Reader.CONSUMING);
+        return parts.reader().read(offset, upTo, maxBytes, atLeastOneBatch, Reader.CONSUMING);
     }
 
     /**
@@ -266,64 +277,20 @@ public final class PartitionLog {
      * here. For callers that verify the bytes themselves on a thread that may block.
      */
     public LogRead locate(long offset, int maxBytes) {
-        return read(offset, state.logEndOffset, maxBytes, true, Reader.CHECKING);
-    }
-
-    private LogRead read(long offset, long upTo, int maxBytes, boolean atLeastOneBatch, Reader reader) {
-        if (state.held && reader != Reader.CHECKING)
-            return LogRead.Nothing.AT_END;
-        state.checkOnline();
-        try {
-            return this.reader.read(offset, upTo, maxBytes, atLeastOneBatch, reader);
-        } catch (IOException e) {
-            throw state.fail(e);
-        }
+        return parts.reader().read(offset, offsets.logEndOffset(), maxBytes, true, Reader.CHECKING);
     }
 
     /** Returns the aborted transactions with records from {@code offset} up to {@code upTo} (KIP-98); may block. */
     public List<AbortedTransaction> abortedTransactions(long offset, long upTo) {
-        return state.onDisk(() -> AbortedTransactions.collect(state, offset, upTo));
+        return availability.onDisk(() -> parts.aborted().collect(offset, upTo));
     }
 
     /** Returns the aborted transactions for a reader that fetches from {@code offset} on and gets {@code region}. */
     public List<AbortedTransaction> abortedTransactions(long offset, LogRegion region) {
-        return state.onDisk(() -> AbortedTransactions.collect(state, offset, region));
+        return availability.onDisk(() -> parts.aborted().collect(offset, region));
     }
 
-    // ---- truncation and retention
-
-    /**
-     * Prepares a truncation: lowers the recovery point, the high watermark and the other checkpointed offsets to
-     * {@code offset}, so that no checkpoint written from now on exceeds the new end.
-     *
-     * @return whether an offset was lowered, so that the checkpoints must be written before the truncation
-     */
-    public boolean prepareTruncation(long offset) {
-        return state.onDisk(() -> new LogTruncation(state, appender).prepareTruncation(offset));
-    }
-
-    /** As {@link #prepareTruncation}, before {@link #truncateFullyAndStartAt}. */
-    public void prepareFullTruncation(long offset) {
-        state.doOnDisk(() -> new LogTruncation(state, appender).prepareFullTruncation(offset));
-    }
-
-    /**
-     * Truncates the log to {@code offset}, or to the beginning of the batch that contains it. The checkpoints must have
-     * been lowered before ({@code LogDirectory#truncate} does both). Blocks.
-     */
-    public void truncateTo(long offset) {
-        state.doOnDisk(() -> new LogTruncation(state, appender).truncateTo(offset));
-    }
-
-    /** Removes all records; the log then begins at {@code offset}. Otherwise as {@link #truncateTo}. Blocks. */
-    public void truncateFullyAndStartAt(long offset) {
-        truncateFullyAndStartAt(offset, null);
-    }
-
-    /** As the other method, with a snapshot of the producers' states at that offset, or null. */
-    public void truncateFullyAndStartAt(long offset, @Nullable ByteBuffer producers) {
-        state.doOnDisk(() -> new LogTruncation(state, appender).restartAt(offset, producers));
-    }
+    // ---- retention
 
     /**
      * Removes the segments that exceed the configured retention.
@@ -331,10 +298,7 @@ public final class PartitionLog {
      * @return the deletion of their files, to be run on a thread that may block
      */
     public SegmentDeletion applyRetention() {
-        return state.onDisk(() -> {
-            long nowMs = state.environment().clock().agreedMs();
-            return state.deletionOf(new LogRetention(state, appender).apply(nowMs));
-        });
+        return availability.onDisk(parts.retention()::apply);
     }
 
     /**
@@ -344,40 +308,30 @@ public final class PartitionLog {
      * @param offset the new log start offset, not above the high watermark
      */
     public SegmentDeletion advanceLogStartOffset(long offset) {
-        state.checkOnline();
-        if (offset > state.highWatermark) {
-            throw new IllegalArgumentException(
-                    "log start " + offset + " above high watermark " + state.highWatermark);
-        }
-        if (offset > state.logStartOffset)
-            state.logStartOffset = offset;
-        return state.deletionOf(new LogRetention(state, appender).removeBelowLogStart());
+        availability.checkOnline();
+        return parts.retention().advanceLogStartOffset(offset);
     }
 
     /** Removes the producers that have written nothing for {@code producer.id.expiration.ms}; returns their number. */
     public int expireProducers() {
-        return state.producers.expire(state.environment().clock().agreedMs(),
-                state.config.producerIdExpirationMs());
+        return parts.producers().expire(config.producerIdExpirationMs());
     }
 
     // ---- remote storage
 
     /** Sets the offset below which everything is in remote storage; 0 if this replica does not know it. */
     public void setCopiedUpTo(long offset) {
-        state.copiedUpTo = offset;
+        parts.retention().copiedUpTo(offset);
     }
 
     /** Whether the segment with an offset is closed, flushed and stable, and {@code remote.copy.lag.*} is over. */
     public boolean isDueForUpload(long offset) {
-        long nowMs = state.environment().clock().agreedMs();
-        return state.onDisk(
-                () -> new LogRetention(state, appender).isDueForUpload(offset, lastStableOffset(), nowMs));
+        return availability.onDisk(() -> parts.retention().isDueForUpload(offset));
     }
 
     /** The offset below which local retention would delete the segments, if they were in remote storage. */
     public long backlogEndOffset() {
-        long nowMs = state.environment().clock().agreedMs();
-        return state.onDisk(() -> new LogRetention(state, appender).backlogEndOffset(nowMs));
+        return availability.onDisk(parts.retention()::backlogEndOffset);
     }
 
     // ---- compaction
@@ -387,26 +341,28 @@ public final class PartitionLog {
      * roll the active segment, which must then be flushed.
      */
     public @Nullable DirtyPart dirtyPart() {
-        return state
-                .onDisk(() -> new DirtySearch(state, appender, state.environment().clock().agreedMs())
-                        .find());
+        return availability.onDisk(() -> isHeld() ? null : parts.compaction().dirtyPart());
+    }
+
+    public LogCompaction compaction() {
+        return parts.compaction();
     }
 
     // ---- flushing and closing
 
     /** Syncs everything appended to disk. Blocks; {@link GroupCommit} flushes in the background. */
     public void flush() {
-        flushing.flush();
+        parts.flushing().flush();
     }
 
     /** The steps of a flush, for callers that run it on another thread. */
     public LogFlushing flushing() {
-        return flushing;
+        return parts.flushing();
     }
 
     /** Takes the log and its directory offline after a failed flush. */
     public LogOfflineException flushFailed(IOException cause) {
-        return state.fail(cause);
+        return availability.fail(cause);
     }
 
     /**
@@ -414,16 +370,16 @@ public final class PartitionLog {
      */
     public void hold() {
         closeFiles();
-        state.held = true;
+        availability.hold();
     }
 
     public boolean isHeld() {
-        return state.held;
+        return availability.isHeld();
     }
 
     /** Allows reads again after {@link #hold}. */
     public void release() {
-        state.held = false;
+        availability.release();
     }
 
     /**
@@ -432,22 +388,16 @@ public final class PartitionLog {
      * @return whether none is running
      */
     public boolean abandonDeletions() {
-        state.deletions.forEach(SegmentDeletion::abandon);
-        return state.deletions.stream().allMatch(SegmentDeletion::isDone);
+        return parts.retention().abandonDeletions();
     }
 
     /** Closes all files and frees the memory that an idle log does not need; they are opened again on use. */
     public void closeFiles() {
-        state.doOnDisk(() -> {
+        availability.doOnDisk(() -> {
             appender.write();
             appender.trim();
-            for (int i = 0; i < state.segments.count(); i++) state.segments.get(i).closeFiles();
+            parts.segments().closeFiles();
         });
-    }
-
-    /** Syncs everything to disk, so that the next start needs no recovery. Blocks. */
-    public void closeCleanly() {
-        state.doOnDisk(() -> new LogClosing(this).close());
     }
 
     /**
@@ -456,34 +406,18 @@ public final class PartitionLog {
      * could write into the next log with the same name.
      */
     public void retire() {
-        state.retire();
-        for (int i = 0; i < state.segments.count(); i++) state.segments.get(i).release();
+        parts.retention().retire();
+        availability.retire();
+        for (int i = 0; i < parts.segments().count(); i++) parts.segments().get(i).release();
     }
 
     public LogEnvironment owner() {
-        return state.environment();
-    }
-
-    /**
-     * Transfers the log to another owner with its open files, which the new owner closes. Does no I/O. Called on the
-     * old owner's thread, or after that has ended.
-     */
-    public void transferWithOpenFiles(LogEnvironment owner) {
-        for (int i = 0; i < state.segments.count(); i++) state.segments.get(i).untrack();
-        state.files.transferTo(owner);
+        return parts.files().environment();
     }
 
     /** Closes the log's files and transfers it to another owner. */
     public void transferTo(LogEnvironment owner) {
         closeFiles();
-        state.files.transferTo(owner);
-    }
-
-    LogAppender appender() {
-        return appender;
-    }
-
-    public LogState state() {
-        return state;
+        parts.files().transferTo(owner);
     }
 }

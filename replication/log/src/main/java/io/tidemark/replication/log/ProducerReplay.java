@@ -1,11 +1,9 @@
 package io.tidemark.replication.log;
 
-import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.producer.CompletedTransaction;
-import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.producer.ProducerStates;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
@@ -26,47 +24,13 @@ final class ProducerReplay {
 
     private ProducerReplay() {}
 
-    /** Restores the states for a log that ends at {@code end}. */
-    static void restore(LogState state, long end) throws IOException {
-        long from = load(state.files, state.producers, end);
-        replay(state.segments, state.producers, Math.max(from, state.segments.first().baseOffset()), end);
-    }
-
-    /**
-     * Restores the states and the transaction indexes of a log after a batch at {@code offset} has become readable. The
-     * snapshots that were written after it lack its effects.
-     */
-    static void restoreAfterRepair(LogState state, long offset) throws IOException {
-        new ProducerSnapshots(state.environment().disk(), state.files.directory()).deleteAbove(offset);
-        state.pendingSnapshots.removeIf(snapshot -> snapshot.offset() > offset);
-        for (int i = Math.max(0, state.segments.floor(offset)); i < state.segments.count(); i++)
-            AbortedTransactions.rebuild(state, state.segments.get(i));
-        state.producers.reset();
-        restore(state, state.logEndOffset);
-        state.producers.onHighWatermark(state.highWatermark);
-        state.takeSnapshot(state.logEndOffset);
-    }
-
-    /** Loads the snapshot that a clean shutdown has written at the log's end; returns false if it is damaged. */
-    static boolean loadAt(long end, LogState state) throws IOException {
-        try {
-            new ProducerSnapshots(state.environment().disk(), state.files.directory()).read(end,
-                    state.producers);
-            return true;
-        } catch (CorruptStateFileException e) {
-            return false;
-        }
-    }
-
-    /** Loads the newest valid snapshot at or below {@code offset}; returns its offset, or -1. */
-    static long load(SegmentFiles files, ProducerStates into, long offset) throws IOException {
-        return new ProducerSnapshots(files.environment().disk(), files.directory()).loadLatest(offset, into,
+    /** Replaces {@code into} by the states before the offset {@code end}. */
+    static void restore(SegmentFiles files, SegmentList segments, ProducerStates into, long end)
+            throws IOException {
+        long snapshot = files.producerSnapshots().loadLatest(end, into,
                 damage -> LOG.warn("Ignoring an invalid producer snapshot: {}", damage.getMessage()));
-    }
-
-    /** Updates the states with the batches from {@code from} up to {@code end}. */
-    static void replay(SegmentList segments, ProducerStates into, long from, long end) throws IOException {
-        for (int i = Math.max(0, segments.floor(from)); i < segments.count(); i++) {
+        long from = Math.max(snapshot, segments.first().baseOffset());
+        for (int i = segments.floor(from); i < segments.count(); i++) {
             Segment segment = segments.get(i);
             if (segment.baseOffset() >= end)
                 return;
@@ -76,8 +40,8 @@ final class ProducerReplay {
     }
 
     /**
-     * As {@link #replay(SegmentList, ProducerStates, long, long)}, for one segment; passes the transactions that end in
-     * it to {@code onCompleted}.
+     * Updates the states with the batches of a segment from {@code from} up to {@code end}; passes the transactions
+     * that end in it to {@code onCompleted}.
      *
      * @return false if damage has ended it early
      */

@@ -3,10 +3,11 @@ package io.tidemark.replication.log;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.StopRequest;
+import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.checkpoint.TruncationMarker;
 import io.tidemark.replication.log.segment.IndexBuilder;
 import io.tidemark.replication.log.segment.Segment;
-import io.tidemark.replication.producer.CompletedTransaction;
+import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
 import io.tidemark.replication.record.Damage;
@@ -35,7 +36,12 @@ final class SegmentRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentRecovery.class);
 
     private final Segment segment;
-    private final LogState state;
+    private final SegmentList segments;
+    private final LeaderEpochs epochs;
+    private final LogIntegrity integrity;
+    private final AbortedTransactions aborted;
+    private final LogProducers producers;
+    private final int indexIntervalBytes;
     private final long flushedUpTo;
     private final boolean isEverythingWritten;
     private final StopRequest stop;
@@ -54,12 +60,18 @@ final class SegmentRecovery {
      * @param isCompacted whether the log is known to have gaps between its offsets
      * @param stop checked before each batch
      */
-    SegmentRecovery(Segment segment, LogState state, long flushedUpTo, boolean isEverythingWritten,
+    SegmentRecovery(Segment segment, LogParts parts, LogConfig config, long flushedUpTo,
+            boolean isEverythingWritten,
             boolean isCompacted, StopRequest stop) {
         this.isEverythingWritten = isEverythingWritten;
         this.isCompacted = isCompacted;
         this.segment = segment;
-        this.state = state;
+        this.segments = parts.segments();
+        this.epochs = parts.epochs();
+        this.integrity = parts.integrity();
+        this.aborted = parts.aborted();
+        this.producers = parts.producers();
+        this.indexIntervalBytes = config.rolling().indexIntervalBytes();
         this.flushedUpTo = flushedUpTo;
         this.stop = stop;
         this.next = segment.baseOffset();
@@ -92,8 +104,8 @@ final class SegmentRecovery {
 
     void run() throws IOException {
         segment.clearIndexes();
-        AbortedTransactions.truncateTo(state, segment, segment.baseOffset());
-        try (IndexBuilder indexes = new IndexBuilder(segment, state.config.rolling().indexIntervalBytes())) {
+        aborted.truncateTo(segment, segment.baseOffset());
+        try (IndexBuilder indexes = new IndexBuilder(segment, indexIntervalBytes)) {
             if (segment.writtenSize() > 0)
                 scan(indexes);
         }
@@ -130,13 +142,11 @@ final class SegmentRecovery {
     private void addBatch(RecordBatch batch, int position, IndexBuilder indexes) throws IOException {
         indexes.add(batch, position);
         if (batch.leaderEpoch() >= 0)
-            state.epochs.assign(batch.leaderEpoch(), isAfterDamage ? batch.baseOffset() : next);
-        CompletedTransaction completed = state.updateProducers(batch);
-        if (completed != null && completed.isAborted())
-            AbortedTransactions.add(state, segment, completed);
+            epochs.assign(batch.leaderEpoch(), isAfterDamage ? batch.baseOffset() : next);
+        producers.apply(batch, segment);
         if (batch.baseOffset() > next && !isAfterDamage) {
             isCompacted = true;
-            state.allowGaps(); // a release that does not know the marker may have written the gap
+            integrity.allowGaps(); // a release that does not know the marker may have written the gap
         }
         next = batch.nextOffset();
         isAfterDamage = false;
@@ -154,11 +164,11 @@ final class SegmentRecovery {
         if (batch.lastOffset() - segment.baseOffset() > Integer.MAX_VALUE) {
             return "its last offset " + batch.lastOffset() + " is too far from the segment's base offset";
         }
-        if (batch.leaderEpoch() >= 0 && batch.leaderEpoch() < state.epochs.latestEpoch()) {
-            return "its leader epoch " + batch.leaderEpoch() + " is less than " + state.epochs.latestEpoch();
+        if (batch.leaderEpoch() >= 0 && batch.leaderEpoch() < epochs.latestEpoch()) {
+            return "its leader epoch " + batch.leaderEpoch() + " is less than " + epochs.latestEpoch();
         }
-        int epochAfter = batch.leaderEpoch() > state.epochs.latestEpoch() ? epochAfter(scanner) : -1;
-        if (epochAfter >= state.epochs.latestEpoch() && epochAfter >= 0 && epochAfter < batch.leaderEpoch()) {
+        int epochAfter = batch.leaderEpoch() > epochs.latestEpoch() ? epochAfter(scanner) : -1;
+        if (epochAfter >= epochs.latestEpoch() && epochAfter >= 0 && epochAfter < batch.leaderEpoch()) {
             return "its leader epoch " + batch.leaderEpoch() + " is more than the next one's " + epochAfter;
         }
         if (base > next && !endsAtNextSegment(batch) && base >= offsetAfter(scanner))
@@ -167,9 +177,9 @@ final class SegmentRecovery {
     }
 
     private boolean endsAtNextSegment(RecordBatch batch) {
-        int following = state.segments.floor(segment.baseOffset()) + 1;
-        return following < state.segments.count()
-                && state.segments.get(following).baseOffset() == batch.nextOffset();
+        int following = segments.floor(segment.baseOffset()) + 1;
+        return following < segments.count()
+                && segments.get(following).baseOffset() == batch.nextOffset();
     }
 
     /** Returns the offset that the base offset of the scanner's batch must be below: that of the next batch, if any. */
@@ -188,7 +198,7 @@ final class SegmentRecovery {
      */
     private long offsetAfterLast(RecordBatch batch) {
         boolean fitsWithoutGap = next + batch.nextOffset() - batch.baseOffset() == flushedUpTo;
-        if (isCompacted || (state.mayHaveGaps && !fitsWithoutGap))
+        if (isCompacted || (integrity.mayHaveGaps() && !fitsWithoutGap))
             return Long.MAX_VALUE;
         return Math.max(flushedUpTo, isAfterDamage ? next + MAX_DAMAGED_RECORDS : 0);
     }
@@ -207,10 +217,10 @@ final class SegmentRecovery {
     }
 
     private int firstEpochOfNextSegment() throws IOException {
-        int next = state.segments.floor(segment.baseOffset()) + 1;
-        if (next >= state.segments.count())
+        int next = segments.floor(segment.baseOffset()) + 1;
+        if (next >= segments.count())
             return -1;
-        BatchScanner scanner = state.segments.get(next).headers();
+        BatchScanner scanner = segments.get(next).headers();
         return scanner.peek() == Found.BATCH ? scanner.batch().leaderEpoch() : -1;
     }
 

@@ -5,6 +5,7 @@ import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentBatchReader.SourceSegment;
 import io.tidemark.replication.log.segment.SegmentFiles;
+import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.producer.TransactionIndex;
 import io.tidemark.replication.record.RecordBatch;
@@ -161,19 +162,22 @@ public final class SegmentReplacement implements AutoCloseable {
      * Puts the new segment into the log's list. Its files keep their temporary names until the old ones are deleted:
      * after a crash only one of the two may count as the log's.
      */
-    public void replaceIn(LogState state) {
-        state.checkOnline();
-        abortedCount.ifPresent(count -> state.doOnDisk(() -> state.abortedCounts().set(baseOffset(), count)));
-        Segment segment = new Segment(state.files.named(SegmentFiles.SWAP, state.environment()), baseOffset(),
+    public void replaceIn(PartitionLog target) {
+        LogParts parts = target.parts();
+        SegmentList segments = parts.segments();
+        parts.availability().checkOnline();
+        abortedCount.ifPresent(
+                count -> parts.availability().doOnDisk(() -> parts.aborted().replaced(baseOffset(), count)));
+        Segment segment = new Segment(parts.files().named(SegmentFiles.SWAP, target.owner()), baseOffset(),
                 size());
         listed = segment;
         if (sources.isEmpty()) {
-            state.segments.insert(segment);
+            segments.insert(segment);
             return;
         }
-        int from = state.segments.floor(baseOffset());
-        int to = state.segments.floor(sources.getLast().baseOffset());
-        for (Segment each : state.segments.replace(from, to - from + 1, segment)) each.release();
+        int from = segments.floor(baseOffset());
+        int to = segments.floor(sources.getLast().baseOffset());
+        for (Segment each : segments.replace(from, to - from + 1, segment)) each.release();
     }
 
     /** Deletes the files of the old segments. */
@@ -182,14 +186,15 @@ public final class SegmentReplacement implements AutoCloseable {
     }
 
     /** Renames the files of the new segment to their final names. */
-    public void renameIn(LogState state) {
+    public void renameIn(PartitionLog target) {
+        LogParts parts = target.parts();
         Segment segment = listed;
         if (segment == null)
             throw new IllegalStateException("nothing was replaced");
-        state.doOnDisk(() -> {
+        parts.availability().doOnDisk(() -> {
             segment.closeFiles();
             swap.renameFiles();
-            segment.renamed(state.files);
+            segment.renamed(parts.files());
         });
     }
 

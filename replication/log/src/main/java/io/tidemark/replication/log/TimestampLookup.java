@@ -1,6 +1,7 @@
 package io.tidemark.replication.log;
 
 import io.tidemark.replication.log.segment.Segment;
+import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
 import io.tidemark.replication.record.Damage;
@@ -33,43 +34,38 @@ public final class TimestampLookup {
     /** The maximal number of such batches that are decompressed before the one that the search finds. */
     private static final int MAX_UNPACKED_BEFORE = 16;
 
-    private final LogState state;
+    private final SegmentList segments;
+    private final LogOffsets offsets;
+    private final LogAvailability availability;
+    private final LogIntegrity integrity;
 
     public TimestampLookup(PartitionLog log) {
-        this.state = log.state();
+        LogParts parts = log.parts();
+        this.segments = parts.segments();
+        this.offsets = parts.offsets();
+        this.availability = parts.availability();
+        this.integrity = parts.integrity();
     }
 
     /** Reads the greatest timestamps of a few segments per call; returns whether all are known now. */
     public boolean readTimestamps() throws DamagedLogException {
-        return onDisk(this::readNextTimestamps);
+        return availability.lookUp(this::readNextTimestamps);
     }
 
     /** Returns the first record with this timestamp or a later one, or null; may block. */
     public @Nullable TimestampedOffset firstAtOrAfter(long timestampMs) throws DamagedLogException {
-        return onDisk(() -> findFirst(timestampMs));
+        return availability.lookUp(() -> findFirst(timestampMs));
     }
 
     /** Returns the first record with the greatest timestamp of the log (KIP-734), or null; may block. */
     public @Nullable TimestampedOffset ofMaxTimestamp() throws DamagedLogException {
-        return onDisk(this::findNewest);
-    }
-
-    /** As {@link LogState#onDisk}, but damage is reported to the caller and leaves the log online. */
-    private <T extends @Nullable Object> T onDisk(LogState.DiskWork<T> work) throws DamagedLogException {
-        state.checkOnline();
-        try {
-            return work.run();
-        } catch (DamagedLogException e) {
-            throw e;
-        } catch (IOException e) {
-            throw state.fail(e);
-        }
+        return availability.lookUp(this::findNewest);
     }
 
     private boolean readNextTimestamps() throws IOException {
         int left = SEGMENTS_AT_ONCE;
-        for (int i = 0; i < state.segments.count(); i++) {
-            Segment segment = state.segments.get(i);
+        for (int i = 0; i < segments.count(); i++) {
+            Segment segment = segments.get(i);
             if (segment.timestamps().isMaxKnown())
                 continue;
             if (left-- == 0)
@@ -80,8 +76,8 @@ public final class TimestampLookup {
     }
 
     private @Nullable TimestampedOffset findFirst(long timestampMs) throws IOException {
-        for (int i = 0; i < state.segments.count(); i++) {
-            Segment segment = state.segments.get(i);
+        for (int i = 0; i < segments.count(); i++) {
+            Segment segment = segments.get(i);
             if (segment.writtenSize() == 0 || isOlder(segment, timestampMs))
                 continue;
             TimestampedOffset found = search(segment, startOffset(segment, timestampMs), timestampMs, false);
@@ -96,7 +92,7 @@ public final class TimestampLookup {
         long from = segment.timeIndex().offsetBefore(timestampMs);
         if (lacksMaxTimestamp(segment, from))
             from = segment.timeIndex().offsetBefore(timestampMs - MAX_BATCH_SPAN_MS);
-        return Math.max(state.logStartOffset, from);
+        return Math.max(offsets.logStartOffset(), from);
     }
 
     private static boolean isOlder(Segment segment, long timestampMs) throws IOException {
@@ -114,8 +110,8 @@ public final class TimestampLookup {
 
     private @Nullable TimestampedOffset findNewest() throws IOException {
         Segment newest = null;
-        for (int i = 0; i < state.segments.count(); i++) {
-            Segment segment = state.segments.get(i);
+        for (int i = 0; i < segments.count(); i++) {
+            Segment segment = segments.get(i);
             if (segment.writtenSize() == 0 || segment.timestamps().max() < 0)
                 continue;
             if (newest == null || segment.timestamps().max() > newest.timestamps().max())
@@ -123,13 +119,13 @@ public final class TimestampLookup {
         }
         if (newest == null)
             return null;
-        return search(newest, Math.max(state.logStartOffset, newest.timestamps().offsetOfMax()),
+        return search(newest, Math.max(offsets.logStartOffset(), newest.timestamps().offsetOfMax()),
                 newest.timestamps().max(), true);
     }
 
     private long endOffset(Segment segment) {
-        int next = state.segments.floor(segment.baseOffset()) + 1;
-        return next == state.segments.count() ? state.logEndOffset : state.segments.get(next).baseOffset();
+        int next = segments.floor(segment.baseOffset()) + 1;
+        return next == segments.count() ? offsets.logEndOffset() : segments.get(next).baseOffset();
     }
 
     private @Nullable TimestampedOffset search(Segment segment, long from, long timestampMs, boolean isNewest)
@@ -156,7 +152,7 @@ public final class TimestampLookup {
             this.isNewest = isNewest;
             int start = segment.positionOf(from);
             this.scanner = BatchScanner.ofHeaders(segment.openLog(false).file(), segment.writtenSize(),
-                    state.environment().window()).seek(start);
+                    segment.files().environment().window()).seek(start);
         }
 
         @Nullable
@@ -179,7 +175,7 @@ public final class TimestampLookup {
             }
             if (scanner.position() < segment.writtenSize())
                 throw segment.damaged(scanner, from);
-            if (state.isGapless() && next < endOffset(segment))
+            if (integrity.isGapless() && next < endOffset(segment))
                 throw new DamagedLogException(new Damage(segment.path(), scanner.position(), next,
                         "the records from here to the next segment are missing"));
             return searchCandidates();
@@ -210,7 +206,8 @@ public final class TimestampLookup {
 
         private @Nullable TimestampedOffset better(@Nullable TimestampedOffset best, Record record,
                 int leaderEpoch) {
-            boolean isBetter = record.timestamp() >= timestampMs && record.offset() >= state.logStartOffset
+            boolean isBetter = record.timestamp() >= timestampMs
+                    && record.offset() >= offsets.logStartOffset()
                     && (best == null || record.timestamp() > best.timestampMs());
             return isBetter ? new TimestampedOffset(record.timestamp(), record.offset(), leaderEpoch) : best;
         }

@@ -1,15 +1,29 @@
 /**
- * The log of a partition: appends, reads, flushes, truncation, retention and recovery, with the segments and indexes
- * that it consists of. docs/internals/log.md describes it with the layouts of the files.
+ * The log of a partition: appends, reads, flushes, truncation, retention and recovery. The files of its segments are
+ * in the subpackage {@code segment}. docs/internals/log.md describes the log with the layouts of the files.
  *
- * <p><b>Structure.</b> A {@link io.tidemark.replication.log.PartitionLog} consists of one {@code LogState} and a few
- * small classes that work on it: {@code LogAppender} validates, stages and writes batches, {@code LogReader} finds the
- * region for a fetch, {@link io.tidemark.replication.log.TimestampLookup} finds an offset by time,
- * {@link io.tidemark.replication.log.LogFlushing} and {@link io.tidemark.replication.log.GroupCommit} sync it to disk,
- * {@code LogTruncation} and {@code LogRetention} remove records at its end and its start, {@code LogRecovery} opens it,
- * and {@link io.tidemark.replication.log.LogClosing} closes it. A {@code Segment} is a file of batches with its two
- * indexes. Compaction is in {@code io.tidemark.replication.compaction}; here a {@code DirtySearch} finds what is left
- * for it, and a {@link io.tidemark.replication.log.SegmentReplacement} puts its segments into the log.
+ * <p><b>Parts.</b> A {@link io.tidemark.replication.log.PartitionLog} consists of the parts in {@code LogParts}. Each
+ * keeps its share of the state private, and uses only those above it in this list:
+ *
+ * <pre>
+ *   LogOffsets           log start and end, high watermark, recovery point
+ *   LogAvailability      offline, retired or on hold
+ *   UnsyncedChanges      the snapshots, epochs and directory entries that the next flush covers
+ *   LogIntegrity         which gaps are losses; the damage that recovery has found
+ *   AbortedTransactions  the transaction indexes
+ *   LogProducers         the producer states and their snapshots
+ *   LogAppender          validates, stages and writes batches; rolls segments
+ *   LogReader            finds the region for a fetch
+ *   LogFlushing          when to flush, and what
+ *   LogRetention         removes segments at the start
+ *   LogCompaction        what is due for {@code io.tidemark.replication.compaction}
+ * </pre>
+ *
+ * <p><b>Operations.</b> Rarer work is done by objects that are created for it and take the parts that they need:
+ * {@code LogRecovery} and {@code ClosedLogState} open a log, and {@code LogClosing} closes it; {@code LogTruncation}
+ * removes its end; {@code LogRestoration} and {@code SegmentReplacement} serve repairs and compaction, and
+ * {@code LogRelocation} moves; {@code TimestampLookup} and {@code NextRecordLookup} search it. A {@code GroupCommit}
+ * runs its flushes in the background.
  *
  * <p><b>Ownership.</b> A log, with everything that belongs to it, is owned by one thread, its partition's shard: there
  * are no locks and no copies. It shares a {@link io.tidemark.replication.log.segment.LogEnvironment} (ports, scratch memory,

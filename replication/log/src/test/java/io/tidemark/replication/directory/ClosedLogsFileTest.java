@@ -18,11 +18,13 @@ import io.tidemark.replication.log.TestLogDirectory;
 import io.tidemark.replication.log.TimestampLookup;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.producer.ProducerSnapshots;
+import io.tidemark.replication.producer.ProducerState;
 import io.tidemark.replication.record.AppendOrigin;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -69,7 +71,7 @@ class ClosedLogsFileTest {
             assertThat(back.endOffsetForEpoch(0)).isEqualTo(new EpochEndOffset(0, 7));
             assertThat(Objects.requireNonNull(new TimestampLookup(back).ofMaxTimestamp()).offset())
                     .isEqualTo(19);
-            assertThat(back.state().topicId).isEqualTo(TOPIC_ID);
+            assertThat(back.topicId()).isEqualTo(TOPIC_ID);
             assertThat(TestLogDirectory.values(back)).hasSize(17).containsEntry(19L, "19");
             assertThat(names(".deleted")).isEmpty();
             append(back, 20, 3);
@@ -107,7 +109,9 @@ class ClosedLogsFileTest {
         assertThat(names(ProducerSnapshots.SUFFIX)).hasSize(1);
 
         try (LogStore again = open(LogConfig.DEFAULT)) {
-            assertThat(log(again).state().producers.producerIdCount()).isEqualTo(producers);
+            List<ProducerState> states = new ArrayList<>();
+            log(again).forEachProducer(states::add);
+            assertThat(states).hasSize(producers);
         }
     }
 

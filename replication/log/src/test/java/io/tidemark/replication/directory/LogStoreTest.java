@@ -12,6 +12,7 @@ import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Rolling;
+import io.tidemark.replication.log.LogTruncation;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.SegmentDeletion;
 import io.tidemark.replication.log.segment.LogEnvironment;
@@ -140,7 +141,8 @@ class LogStoreTest {
     @Test
     void aLogThatRestartsWhileTheLogStartsAreWrittenKeepsItsNewStart() throws Exception {
         List<PartitionLog> restarting = new ArrayList<>();
-        disk = duringLogStartCheckpoint(() -> restarting.forEach(each -> each.truncateFullyAndStartAt(100)));
+        disk = duringLogStartCheckpoint(
+                () -> restarting.forEach(each -> new LogTruncation(each).truncateFullyAndStartAt(100, null)));
         owner = environment();
         try (LogStore store = open("a")) {
             PartitionLog log = store.create(new TopicPartition("t", 0), TOPIC_ID);
@@ -193,7 +195,7 @@ class LogStoreTest {
         try (LogStore store = open("a")) {
             TopicPartition partition = new TopicPartition("some-topic.x", 3);
             PartitionLog log = store.create(partition, TOPIC_ID);
-            assertThat(log.state().topicId).isEqualTo(TOPIC_ID);
+            assertThat(log.topicId()).isEqualTo(TOPIC_ID);
             append(log, "old");
             LogRegion region = ((LogRead.Records) log.read(0, 1, 1000, true)).region();
             log.retire();
@@ -328,7 +330,7 @@ class LogStoreTest {
         append(log, "long ago");
         SegmentDeletion none = log.applyRetention();
         assertThat(none.isEmpty()).as("not flushed yet").isTrue();
-        assertThat(log.state().segments.active().size()).isZero();
+        assertThat(log.sizeFrom(log.logEndOffset())).isZero();
         store.closeCleanly(7);
 
         try (LogStore again = open("a")) {

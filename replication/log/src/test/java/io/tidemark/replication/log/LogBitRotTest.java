@@ -62,21 +62,21 @@ class LogBitRotTest {
         RandomBatches batches = new RandomBatches(random);
         for (int i = 0; i < 60; i++) {
             clock.advanceMs(1000);
-            ByteBuffer bytes = batches.next(log.state().producers, clock.wallMs());
+            ByteBuffer bytes = batches.next(log.parts().producers().states(), clock.wallMs());
             AppendOrigin origin = RandomBatches.isControl(bytes) ? AppendOrigin.COORDINATOR
                     : AppendOrigin.CLIENT;
             if (!(log.append(bytes, i / 20, origin) instanceof Appended))
                 continue;
             log.write();
             Batch batch = Batch.of(bytes.position(0));
-            Segment active = log.state().segments.active();
+            Segment active = log.parts().segments().active();
             segmentOf.put(batch, active.baseOffset());
             positionOf.put(batch, active.writtenSize() - bytes.limit());
             model.offer(List.of(batch));
             model.accepted();
         }
         log.advanceHighWatermark(log.logEndOffset());
-        log.closeCleanly();
+        new LogClosing(log).closeCleanly();
         assertThat(log.segmentCount()).isGreaterThan(4);
         assertThat(files(TransactionIndex.SUFFIX)).isNotEmpty();
     }
@@ -143,7 +143,7 @@ class LogBitRotTest {
                     requireServed(log, 0, model.nextOffset());
                     assertThat(log.logEndOffset()).isEqualTo(model.nextOffset());
                     List<AbortedTransaction> aborted = new ArrayList<>();
-                    assertThat(log.state().producers
+                    assertThat(log.parts().producers().states()
                             .hasSameStateAs(model.producersAt(log.logEndOffset(), aborted)))
                             .isTrue();
                     assertThat(log.abortedTransactions(0, log.logEndOffset())).isEqualTo(aborted);

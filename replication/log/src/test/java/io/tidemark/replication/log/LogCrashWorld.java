@@ -270,7 +270,7 @@ final class LogCrashWorld {
                 Math.max(before.log.highWatermark(), before.model.highWatermarkBefore()), log);
         LogInvariants.check(it);
         recovered += log.logEndOffset() - log.logStartOffset();
-        boolean isAnew = it.isEmpty() && log.state().producers.producerIdCount() == 0;
+        boolean isAnew = it.isEmpty() && log.parts().producers().states().producerIdCount() == 0;
         if (isAnew)
             before.model.restartAt(log.logEndOffset());
         else

@@ -189,17 +189,18 @@ final class LogInvariants {
                 return;
             if (it.isEmpty() && it.model().flushed() < it.log().logEndOffset())
                 return;
-            LogState state = it.log().state();
-            long end = state.logEndOffset;
+            LogParts parts = it.log().parts();
+            long start = it.log().logStartOffset();
+            long end = it.log().logEndOffset();
             List<AbortedTransaction> aborted = new ArrayList<>();
             ProducerStates producers = it.model().producersAt(end, aborted);
-            it.require(state.producers.hasSameStateAs(producers),
-                    () -> "producers:\n" + state.producers + "instead of\n" + producers);
-            LeaderEpochs epochs = it.model().epochs(state.logStartOffset, end);
-            it.require(state.logStartOffset == end || state.epochs.hasSameEntriesAs(epochs),
-                    () -> state.epochs + " instead of " + epochs);
-            aborted.removeIf(transaction -> transaction.lastOffset() < state.logStartOffset);
-            List<AbortedTransaction> found = it.log().abortedTransactions(state.logStartOffset, end);
+            it.require(parts.producers().states().hasSameStateAs(producers),
+                    () -> "producers:\n" + parts.producers().states() + "instead of\n" + producers);
+            LeaderEpochs epochs = it.model().epochs(start, end);
+            it.require(start == end || parts.epochs().hasSameEntriesAs(epochs),
+                    () -> parts.epochs() + " instead of " + epochs);
+            aborted.removeIf(transaction -> transaction.lastOffset() < start);
+            List<AbortedTransaction> found = it.log().abortedTransactions(start, end);
             it.require(found.equals(aborted),
                     () -> "aborted transactions " + found + " instead of " + aborted);
         }

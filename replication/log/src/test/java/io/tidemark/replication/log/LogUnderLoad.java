@@ -79,7 +79,7 @@ final class LogUnderLoad {
     // ---- appending
 
     private void append() {
-        ByteBuffer bytes = batches.next(log.state().producers, clock.wallMs());
+        ByteBuffer bytes = batches.next(log.parts().producers().states(), clock.wallMs());
         AppendOrigin origin = RandomBatches.isControl(bytes) ? AppendOrigin.COORDINATOR : AppendOrigin.CLIENT;
         int epoch = Math.max(model.latestEpoch(), log.latestEpoch()) + (random.oneIn(20) ? 1 : 0);
         RecordBatch view = new RecordBatch().wrap(bytes, bytes.position());
@@ -113,7 +113,7 @@ final class LogUnderLoad {
         for (int i = 0; i < count; i++) {
             if (random.oneIn(10))
                 epoch++;
-            ByteBuffer batch = batches.next(log.state().producers, clock.wallMs());
+            ByteBuffer batch = batches.next(log.parts().producers().states(), clock.wallMs());
             RecordBatch view = new RecordBatch().wrap(batch, batch.position());
             view.setBaseOffset(next);
             view.setLeaderEpoch(epoch);
@@ -193,7 +193,7 @@ final class LogUnderLoad {
         long start = log.logStartOffset();
         SegmentDeletion deletion = log.applyRetention();
         LogConfig.Retention retention = log.config().retention();
-        long firstKept = log.state().segments.first().baseOffset();
+        long firstKept = log.parts().segments().first().baseOffset();
         boolean isLarge = retention.bytes() >= 0 && size() >= retention.bytes();
         boolean isOld = model.batches().stream()
                 .filter(each -> each.baseOffset() >= start && each.baseOffset() < firstKept)
@@ -205,7 +205,7 @@ final class LogUnderLoad {
 
     /** Returns the size of all segments, with what is not written yet. */
     private long size() {
-        SegmentList segments = log.state().segments;
+        SegmentList segments = log.parts().segments();
         long bytes = 0;
         for (int i = 0; i < segments.count(); i++)
             bytes += segments.get(i).size();
@@ -214,7 +214,7 @@ final class LogUnderLoad {
 
     private void retain(SegmentDeletion deletion) {
         if (!deletion.isEmpty())
-            unmarked.add(new Pending(deletion, log.state().segments.first().baseOffset()));
+            unmarked.add(new Pending(deletion, log.parts().segments().first().baseOffset()));
     }
 
     private void delete() throws IOException {

@@ -94,7 +94,7 @@ class MissingMaxTimestampTest {
         long start = clock.wallMs();
         for (int i = 0; i < 40; i++) append(log, lacking(start + 1_000L * i));
         assertThat(log.segmentCount()).isGreaterThan(3);
-        log.closeCleanly();
+        new LogClosing(log).closeCleanly();
         removeTimes(ByteBuffer.allocate(0));
 
         PartitionLog again = open(SMALL_SEGMENTS, new CheckpointedOffsets(0, 80, 80, true));
@@ -119,7 +119,7 @@ class MissingMaxTimestampTest {
         append(log, Batches.of(start, new byte[8]));
         clock.advanceMs(DAY_MS + 1);
         for (int i = 0; i < 40; i++) append(log, lacking(clock.wallMs()));
-        log.closeCleanly();
+        new LogClosing(log).closeCleanly();
         removeTimes(ByteBuffer.allocate(12).putLong(start).putInt(0).flip());
 
         PartitionLog again = open(large, new CheckpointedOffsets(0, 81, 81, true));
@@ -246,7 +246,7 @@ class MissingMaxTimestampTest {
     void aProducerWithoutTimestampsIsKnownAfterARestart() throws IOException {
         PartitionLog log = open(LogConfig.DEFAULT, CheckpointedOffsets.NOTHING);
         append(log, Batches.idempotent(7, (short) 0, 0, -1, new byte[8]));
-        log.closeCleanly();
+        new LogClosing(log).closeCleanly();
         PartitionLog again = open(LogConfig.DEFAULT, new CheckpointedOffsets(0, 1, 1, true));
         assertThat(again.expireProducers()).isZero();
         assertThat(again.append(Batches.idempotent(7, (short) 0, 0, -1, new byte[8]), 0, AppendOrigin.CLIENT))

@@ -155,7 +155,7 @@ class PartitionLogTest {
         assertThat(append(log, "a")).isEqualTo(new Appended(0, 0, nowMs));
         LogRegion region = ((LogRead.Records) log.read(0, 1, 1000, true)).region();
         assertThat(records(region)).allSatisfy(record -> assertThat(record.timestamp()).isEqualTo(nowMs));
-        log.closeCleanly();
+        new LogClosing(log).closeCleanly();
         assertThat(values(open(LogConfig.DEFAULT, new CheckpointedOffsets(0, 1, 1, true)), 0))
                 .containsExactly("a");
     }
@@ -166,14 +166,15 @@ class PartitionLogTest {
     void aCleanlyClosedLogOpensAsItWas() throws IOException {
         PartitionLog log = open(SMALL_SEGMENTS, CheckpointedOffsets.NOTHING);
         for (int i = 0; i < 100; i++) appendIdempotent(log, 7, i, "v" + i);
-        log.closeCleanly();
+        new LogClosing(log).closeCleanly();
 
         PartitionLog again = open(SMALL_SEGMENTS, new CheckpointedOffsets(0, 100, 60, true));
         assertThat(again.logEndOffset()).isEqualTo(100);
         assertThat(again.highWatermark()).isEqualTo(60);
         assertThat(again.recoveryPoint()).isEqualTo(100);
-        assertThat(again.state().producers.hasSameStateAs(log.state().producers)).isTrue();
-        assertThat(again.state().epochs.hasSameEntriesAs(log.state().epochs)).isTrue();
+        assertThat(again.parts().producers().states().hasSameStateAs(log.parts().producers().states()))
+                .isTrue();
+        assertThat(again.parts().epochs().hasSameEntriesAs(log.parts().epochs())).isTrue();
         assertThat(appendIdempotent(again, 7, 96, "v96")).isEqualTo(new Duplicate(96, 96, 1));
         assertThat(appendIdempotent(again, 7, 100, "v100")).isEqualTo(new Appended(100, 100, -1));
         for (int i = 0; i < 101; i++) assertThat(values(again, i)).first().isEqualTo("v" + i);
@@ -200,7 +201,7 @@ class PartitionLogTest {
     void missingAndWrongIndexesAreMadeAnew() throws IOException {
         PartitionLog log = open(SMALL_SEGMENTS, CheckpointedOffsets.NOTHING);
         for (int i = 0; i < 100; i++) append(log, "v" + i);
-        log.closeCleanly();
+        new LogClosing(log).closeCleanly();
         List<Path> indexes = files(".index");
         assertThat(indexes).hasSizeGreaterThan(4);
         Files.write(indexes.get(0), new byte[] {0, 0, 0, 3, 0, 0, 0, 50});
@@ -222,7 +223,7 @@ class PartitionLogTest {
             String value = "v".repeat(1000);
             while (log.segmentCount() == 1) append(log, value);
             long end = log.logEndOffset();
-            log.closeCleanly();
+            new LogClosing(log).closeCleanly();
             Path index = files(".index").getFirst();
             byte[] entries = Files.readAllBytes(index);
             int before = 0;
@@ -247,7 +248,7 @@ class PartitionLogTest {
     void aFlippedBitInAClosedSegmentIsNeverServedAndNothingElseIsLost() throws IOException {
         PartitionLog log = open(SMALL_SEGMENTS, CheckpointedOffsets.NOTHING);
         for (int i = 0; i < 100; i++) append(log, "v" + i);
-        log.closeCleanly();
+        new LogClosing(log).closeCleanly();
         Path first = files(".log").getFirst();
         flip(first, 2 * batchBytes("v0") + 65);
 
@@ -269,7 +270,7 @@ class PartitionLogTest {
             directory = Files.createTempDirectory(old, "rot-");
             PartitionLog log = open(LogConfig.DEFAULT, CheckpointedOffsets.NOTHING);
             for (int i = 0; i < 100; i++) append(log, "v" + (10 + i % 90));
-            log.closeCleanly();
+            new LogClosing(log).closeCleanly();
             flip(lastSegment(), 50 * batchBytes("v10") + at);
 
             PartitionLog again = open(LogConfig.DEFAULT, new CheckpointedOffsets(0, 90, 90, false));
@@ -289,7 +290,7 @@ class PartitionLogTest {
         PartitionLog log = open(SMALL_SEGMENTS, CheckpointedOffsets.NOTHING);
         for (int i = 0; i < 100; i++) appendIdempotent(log, 7, i, "v" + i);
         for (long end : new long[] {99, 70, 33, 8, 1}) {
-            log.truncateTo(end);
+            new LogTruncation(log).truncateTo(end);
             assertThat(log.logEndOffset()).isEqualTo(end);
             assertThat(appendIdempotent(log, 7, (int) end, "w" + end)).isEqualTo(new Appended(end, end, -1));
             assertThat(values(log, end)).containsExactly("w" + end);
@@ -298,18 +299,19 @@ class PartitionLogTest {
         log.retire();
         PartitionLog again = open(SMALL_SEGMENTS, CheckpointedOffsets.NOTHING);
         assertThat(values(again, 0)).containsExactly("v0", "w1");
-        assertThat(again.state().producers.hasSameStateAs(log.state().producers)).isTrue();
+        assertThat(again.parts().producers().states().hasSameStateAs(log.parts().producers().states()))
+                .isTrue();
     }
 
     @Test
     void aLogThatStartsAnewIsEmptyAtItsOffset() throws IOException {
         PartitionLog log = open(SMALL_SEGMENTS, CheckpointedOffsets.NOTHING);
         for (int i = 0; i < 50; i++) append(log, "v" + i);
-        log.truncateFullyAndStartAt(1000);
+        new LogTruncation(log).truncateFullyAndStartAt(1000, null);
 
         assertThat(append(log, "x")).isEqualTo(new Appended(1000, 1000, -1));
         assertThat(log.logStartOffset()).isEqualTo(1000);
-        log.closeCleanly();
+        new LogClosing(log).closeCleanly();
         PartitionLog again = open(SMALL_SEGMENTS, new CheckpointedOffsets(1000, 1001, 0, true));
         assertThat(values(again, 1000)).containsExactly("x");
         assertThat(again.read(0, 2000, 100, true)).isEqualTo(new LogRead.OutOfRange(1000, 1001));
@@ -350,7 +352,7 @@ class PartitionLogTest {
             log.append(Batches.of(nowMs, bytes("v" + i)), 0, AppendOrigin.CLIENT);
             log.write();
         }
-        log.closeCleanly();
+        new LogClosing(log).closeCleanly();
         for (Path index : List.of(files(".timeindex").getFirst(), files(".timeindex").getLast())) {
             byte[] entries = Files.readAllBytes(index);
             for (int at = 0; at < entries.length; at += TimeIndex.ENTRY_BYTES) entries[at + 5] ^= 0x0f;

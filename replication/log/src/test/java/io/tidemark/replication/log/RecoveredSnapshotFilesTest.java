@@ -38,7 +38,7 @@ class RecoveredSnapshotFilesTest {
                 log.append(Batches.idempotent(7, (short) 0, i, 1, new byte[100]), 0, AppendOrigin.CLIENT);
             log.write();
             log.flushing().prepare().run();
-            assertThat(log.state().segments.count()).isGreaterThan(2);
+            assertThat(log.parts().segments().count()).isGreaterThan(2);
             disk.processCrash();
             disk.restart();
             try (DiskFile torn = disk.open(FIRST_SEGMENT, Disk.Mode.APPEND)) {

@@ -13,8 +13,8 @@ final class LogMutations {
     private static final List<Mutation> OF_RECOVERY = List.of(
             new Mutation("a flush omits a segment that was closed at the recovery point",
                     LogSeedRunners.Crashes.class, 123, LOG + "LogFlushing",
-                    "if (segments.get(i + 1).baseOffset() < state.recoveryPoint)",
-                    "if (segments.get(i + 1).baseOffset() <= state.recoveryPoint)"),
+                    "if (segments.get(i + 1).baseOffset() < offsets.recoveryPoint())",
+                    "if (segments.get(i + 1).baseOffset() <= offsets.recoveryPoint())"),
             new Mutation("recovery begins after the segment that ends at the recovery point",
                     LogSeedRunners.Crashes.class, 216, LOG + "LogRecovery",
                     "checkpointedOffsets.recoveryPoint() - 1", "checkpointedOffsets.recoveryPoint()"),
@@ -26,8 +26,8 @@ final class LogMutations {
                     "        segment.openLog(true).file().force();\n", ""),
             new Mutation("the recovery point covers what was appended during the flush",
                     LogSeedRunners.Crashes.class, 3, LOG + "LogFlushing",
-                    "state.recoveryPoint = flush.upTo();",
-                    "state.recoveryPoint = state.logEndOffset;"));
+                    "offsets.advanceRecoveryPoint(flush.upTo());",
+                    "offsets.advanceRecoveryPoint(offsets.logEndOffset());"));
 
     private static final List<Mutation> OF_RETENTION = List.of(
             new Mutation("retention looks at the oldest record of a segment", LogSeedRunners.Crashes.class,
@@ -35,10 +35,11 @@ final class LogMutations {
                     LOG + "LogRetention", "segment.timestamps().newestMs()",
                     "segment.timestamps().oldestMs()"),
             new Mutation("retention.bytes removes one segment too many", LogSeedRunners.Crashes.class, 14,
-                    LOG + "LogRetention", "excess >= state.segments.get(n).size()", "excess > 0"),
+                    LOG + "LogRetention", "excess >= segments.get(n).size()", "excess > 0"),
             new Mutation("retention removes records that are not replicated", LogSeedRunners.Crashes.class,
                     15,
-                    LOG + "LogRetention", "Math.min(state.highWatermark, durableUpTo())", "durableUpTo()"),
+                    LOG + "LogRetention", "Math.min(offsets.highWatermark(), durableUpTo())",
+                    "durableUpTo()"),
             new Mutation("a removed segment's file is renamed without a sync before the next one",
                     LogSeedRunners.Crashes.class, 176, LOG + "SegmentDeletion",
                     "            disk.syncDirectory(files.directory());\n", ""));

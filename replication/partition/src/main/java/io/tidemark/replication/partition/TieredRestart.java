@@ -211,7 +211,7 @@ final class TieredRestart {
     }
 
     private EmptyLogMarker marker() {
-        return new EmptyLogMarker(local.log.state().environment().disk(), local.log.directory(),
+        return new EmptyLogMarker(local.log.owner().disk(), local.log.directory(),
                 local.partition.topicId());
     }
 

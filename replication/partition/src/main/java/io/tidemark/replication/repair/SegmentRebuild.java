@@ -229,12 +229,12 @@ public final class SegmentRebuild implements AutoCloseable {
     /** Runs the next step, if it is one that must not block. */
     public void onShard(PartitionLog log) {
         if (stage == Stage.REPLACING) {
-            replacement.replaceIn(log.state());
+            replacement.replaceIn(log);
             if (hasTransactions && isNewSegment())
                 new LogRestoration(log).restoreAbortedTransactions(replacement.baseOffset());
             stage = Stage.DELETING;
         } else {
-            replacement.renameIn(log.state());
+            replacement.renameIn(log);
             stage = Stage.SYNCING;
         }
     }

@@ -8,6 +8,7 @@ import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Compaction;
 import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Tiering;
+import io.tidemark.replication.log.LogTruncation;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.repair.RepairSource;
@@ -114,9 +115,9 @@ class MissingSegmentsTest {
     @Test
     void aLogThatRestartsAtALaterOffsetMissesNothing() throws IOException {
         replica.with(40).it.store.recordBrokerEpoch(1);
-        replica.it.run(() -> replica.it.log.prepareFullTruncation(1_000));
+        replica.it.run(() -> new LogTruncation(replica.it.log).prepareFullTruncation(1_000));
         replica.it.store.checkpoint();
-        replica.it.run(() -> replica.it.log.truncateFullyAndStartAt(1_000));
+        replica.it.run(() -> new LogTruncation(replica.it.log).truncateFullyAndStartAt(1_000, null));
 
         startWithout(List.of());
 
@@ -128,7 +129,7 @@ class MissingSegmentsTest {
         List<Path> segments = replica.with(40).segments();
         restartWithout(List.of(segments.getFirst(), Path.of("/data/log-start-offset-checkpoint")));
         replica.it.store.recordBrokerEpoch(1);
-        replica.it.run(() -> replica.it.log.prepareFullTruncation(1));
+        replica.it.run(() -> new LogTruncation(replica.it.log).prepareFullTruncation(1));
         replica.it.store.checkpoint();
 
         startWithout(List.of());

@@ -5,6 +5,7 @@ import static io.tidemark.replication.tier.TieredReplica.FOLDER;
 import static io.tidemark.replication.tier.TieredReplica.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.replication.log.LogTruncation;
 import io.tidemark.replication.objectstore.Contents;
 import io.tidemark.replication.objectstore.FakeWriter;
 import java.io.IOException;
@@ -82,7 +83,7 @@ class EarlierLayoutTest {
         fill();
         beginAsEarlierRelease(1_001);
         TieredReplica upgraded = new TieredReplica(CONFIG, replica.store, 1, new FakeWriter("new", "other"));
-        upgraded.it.run(() -> upgraded.it.log.truncateFullyAndStartAt(95));
+        upgraded.it.run(() -> new LogTruncation(upgraded.it.log).truncateFullyAndStartAt(95, null));
         upgraded.lead(1_002);
         upgraded.settle();
         assertThat(upgraded.status().problem()).isNull();

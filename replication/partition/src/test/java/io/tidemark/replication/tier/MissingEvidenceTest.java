@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.replication.log.LogConfig.Retention;
+import io.tidemark.replication.log.LogTruncation;
 import io.tidemark.replication.objectstore.Contents;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore.StoredObject;
@@ -123,7 +124,7 @@ class MissingEvidenceTest {
         fill();
         long cut = replica.remote().segments().get(5).baseOffset() + 2;
         it.follow(2, 2);
-        it.run(() -> it.log.truncateFullyAndStartAt(cut));
+        it.run(() -> new LogTruncation(it.log).truncateFullyAndStartAt(cut, null));
         it.lead(3, 1);
         replica.write(30);
         replica.settle();
@@ -218,7 +219,7 @@ class MissingEvidenceTest {
         fill();
         String diverged = replica.remote().segments().getLast().name() + ObjectNames.LOG;
         it.follow(2, 2);
-        it.run(() -> it.log.truncateFullyAndStartAt(40));
+        it.run(() -> new LogTruncation(it.log).truncateFullyAndStartAt(40, null));
         it.lead(3, 1);
         replica.write(100);
         replica.settle();

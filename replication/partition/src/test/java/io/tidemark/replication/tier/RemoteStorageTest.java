@@ -15,6 +15,7 @@ import io.tidemark.replication.log.LogConfig.CopyLag;
 import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Rolling;
 import io.tidemark.replication.log.LogConfig.Tiering;
+import io.tidemark.replication.log.LogTruncation;
 import io.tidemark.replication.objectstore.ReplacedLeaderException;
 import io.tidemark.replication.partition.OneReplica;
 import io.tidemark.replication.request.OffsetQuery;
@@ -194,7 +195,7 @@ class RemoteStorageTest {
         replica.write(100);
         replica.settle();
         it.follow(2, 2);
-        it.run(() -> it.log.truncateFullyAndStartAt(40));
+        it.run(() -> new LogTruncation(it.log).truncateFullyAndStartAt(40, null));
         it.lead(3, 1);
         replica.write(10);
         replica.settle();
@@ -291,7 +292,7 @@ class RemoteStorageTest {
         replica.settle();
         long end = replica.remote().segments().get(5).baseOffset() + 2;
         it.follow(2, 2);
-        it.run(() -> it.log.truncateFullyAndStartAt(end));
+        it.run(() -> new LogTruncation(it.log).truncateFullyAndStartAt(end, null));
         it.lead(3, 1);
         replica.write(60);
         replica.settle();
@@ -307,7 +308,7 @@ class RemoteStorageTest {
         replica.settle();
         String lost = replica.remote().segments().getLast().name() + ObjectNames.LOG;
         it.follow(2, 2);
-        it.run(() -> it.log.truncateFullyAndStartAt(40));
+        it.run(() -> new LogTruncation(it.log).truncateFullyAndStartAt(40, null));
         for (int epoch = 3; epoch < 6; epoch++) {
             it.lead(epoch, 1);
             replica.settle();

@@ -314,8 +314,7 @@ public final class LeaderTier {
     // ---- the kinds of steps
 
     private void load() {
-        LeaderEpochs epochs = new LeaderEpochs();
-        epochs.copyFrom(replica.log().state().epochs);
+        LeaderEpochs epochs = replica.log().copyOfEpochs();
         long endOffset = replica.log().logEndOffset();
         isCleared = false;
         LocalLog local = new LocalLog(replica.log().logStartOffset(), endOffset, epochs);

@@ -135,7 +135,7 @@ public final class ClusterMutations {
                     TIER + "RestartPoint", "producersOrNone(folder, last)", "null"),
             new Mutation("segments leave the disk before they are in the remote storage",
                     SeedRunner.OfRemoteStorage.class, 1, "io.tidemark.replication.log.LogRetention",
-                    "baseOffset() <= state.copiedUpTo", "baseOffset() <= state.highWatermark"),
+                    "baseOffset() <= copiedUpTo", "baseOffset() <= offsets.highWatermark()"),
             new Mutation("a leader does not read what its predecessor has stored",
                     SeedRunner.OfRemoteStorage.class, 1, TIER + "LeaderTier",
                     "found.commonWith(epochs, epochStartOffset, endOffset)", "RemoteLog.EMPTY"));

@@ -165,39 +165,7 @@ public final class Segment {
      */
     public BatchScanner find(long offset) throws IOException {
         touch();
-        OffsetIndex index = offsetIndex();
-        long entry = index.entryBefore(offset);
-        if (entry == OffsetIndex.NO_ENTRY)
-            return scanTo(headers(), offset);
-        long indexedOffset = index.offsetOf(entry);
-        int position = OffsetIndex.positionOf(entry);
-        BatchScanner scanner = headers().seek(position);
-        boolean right = position >= 0 && position < writtenSize && scanner.peek() == Found.BATCH
-                && scanner.batch().lastOffset() == indexedOffset;
-        if (right)
-            return indexedOffset >= offset ? scanner : scanTo(scanner, offset);
-        SegmentRepair.rebuildIndexUnlessLogIsDamaged(this, position);
-        int from = index.positionBefore(offset);
-        return scanTo(headers().seek(from), offset);
-    }
-
-    private BatchScanner scanTo(BatchScanner scanner, long offset) throws IOException {
-        int from = scanner.position();
-        long next = baseOffset;
-        while (true) {
-            switch (scanner.peek()) {
-                case BATCH -> {
-                    if (scanner.batch().lastOffset() >= offset)
-                        return scanner;
-                    next = scanner.batch().nextOffset();
-                    scanner.advance();
-                }
-                case END -> {
-                    return scanner;
-                }
-                case DAMAGE -> throw SegmentRepair.firstDamage(this, from, damaged(scanner, next));
-            }
-        }
+        return BatchSearch.byOffset(this, offset);
     }
 
     public DamagedLogException damaged(BatchScanner scanner, long offset) {
@@ -241,16 +209,7 @@ public final class Segment {
 
     /** A header scanner that begins at the last indexed batch before {@code position}, or at the first batch. */
     public BatchScanner headersBefore(int position) throws IOException {
-        OffsetIndex index = offsetIndex();
-        long entry = index.entryAtOrBefore(position - 1);
-        BatchScanner scanner = headers();
-        int start = OffsetIndex.positionOf(entry);
-        if (entry == OffsetIndex.NO_ENTRY || start < 0 || start >= position)
-            return scanner;
-        // The index may be corrupt.
-        boolean isRight = scanner.seek(start).peek() == Found.BATCH
-                && scanner.batch().lastOffset() == index.offsetOf(entry);
-        return isRight ? scanner : scanner.seek(0);
+        return BatchSearch.byPosition(this, position);
     }
 
     /** Returns a header scanner from the beginning up to the written size; it uses the scratch buffer. */
@@ -344,12 +303,7 @@ public final class Segment {
      * @return the offset after its last record
      */
     public long readTail() throws IOException {
-        try {
-            return SegmentRepair.readTail(this);
-        } catch (DamagedLogException indexMayBeWrong) {
-            SegmentRepair.rebuildIndexes(this);
-            return SegmentRepair.readTail(this);
-        }
+        return SegmentRepair.readTailOrRebuild(this);
     }
 
     // ---- state between two starts

@@ -2,6 +2,7 @@ package io.tidemark.replication.log.segment;
 
 import io.tidemark.replication.checkpoint.DeletionMarker;
 import io.tidemark.replication.checkpoint.OffsetFileName;
+import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.producer.TransactionIndex;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +28,9 @@ public final class SegmentFiles {
     /** The additional suffix of a compacted segment that replaces others, until these are deleted. */
     public static final String SWAP = ".swap";
 
+    /** The maximal number of segments that a compaction or a repair keeps open. */
+    private static final int OPEN_SEGMENTS = 4;
+
     private static final List<String> SEGMENT_SUFFIXES = List.of(LOG, OFFSET_INDEX, TIME_INDEX,
             TransactionIndex.SUFFIX);
 
@@ -44,6 +48,7 @@ public final class SegmentFiles {
     private final FailureListener failureListener;
     private LogEnvironment environment;
     private final String extraSuffix;
+    private boolean mayHaveLeftovers;
 
     public SegmentFiles(Path directory, LogEnvironment environment, FailureListener failureListener) {
         this(directory, environment, failureListener, "");
@@ -60,6 +65,23 @@ public final class SegmentFiles {
     /** Returns files in the same directory with another owner and an additional suffix. */
     public SegmentFiles named(String extraSuffix, LogEnvironment owner) {
         return new SegmentFiles(directory, owner, failureListener, extraSuffix);
+    }
+
+    /** Returns the same files with an environment of their own, for a compaction or a repair on other threads. */
+    public SegmentFiles forRewrite() {
+        expectLeftovers();
+        return named("", new LogEnvironment(environment.disk(), environment.clock(), environment.randomness(),
+                environment.faultHandler(), OPEN_SEGMENTS));
+    }
+
+    /** Called before a deletion or a rewrite, whose files may still be there at the shutdown. */
+    public void expectLeftovers() {
+        mayHaveLeftovers = true;
+    }
+
+    /** Whether the directory may have files that do not belong to the log. */
+    public boolean mayHaveLeftovers() {
+        return mayHaveLeftovers;
     }
 
     /** Whether a file does not belong to a log with segments at these base offsets. */
@@ -104,6 +126,10 @@ public final class SegmentFiles {
 
     public DeletionMarker deletionMarker() {
         return new DeletionMarker(environment.disk(), directory);
+    }
+
+    public ProducerSnapshots producerSnapshots() {
+        return new ProducerSnapshots(environment.disk(), directory);
     }
 
     /** The transaction index of a segment. */

@@ -1,5 +1,6 @@
 package io.tidemark.replication.log.segment;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,6 +12,7 @@ public final class SegmentList {
     /** The base offsets in an array of their own: a search that reads them from the segments has more cache misses. */
     private long[] baseOffsets;
     private int count;
+    private boolean isPinned;
 
     /** @param segments at least one, in ascending order */
     public SegmentList(List<Segment> segments) {
@@ -43,6 +45,45 @@ public final class SegmentList {
     public int floor(long offset) {
         int found = Arrays.binarySearch(baseOffsets, 0, count, offset);
         return found >= 0 ? found : -found - 2;
+    }
+
+    /** Returns the first segment from an index on that has not lost all its batches, or the active one. */
+    public Segment firstWithBatches(int from) {
+        int index = from;
+        while (index < count - 1 && segments[index].size() == 0) index++;
+        return segments[index];
+    }
+
+    /** Returns the size of the segments from index {@code from} to {@code to - 1}, including staged batches. */
+    public long size(int from, int to) {
+        long bytes = 0;
+        for (int i = from; i < to; i++) bytes += get(i).size();
+        return bytes;
+    }
+
+    /** Returns the written size of the segments with records from an offset on. */
+    public long writtenSizeFrom(long offset) {
+        long bytes = 0;
+        for (int i = Math.max(0, floor(offset)); i < count; i++) bytes += segments[i].writtenSize();
+        return bytes;
+    }
+
+    /** Called when a compaction or a repair begins: retention must not remove the segments that it works on. */
+    public void pin() {
+        isPinned = true;
+    }
+
+    public void unpin() {
+        isPinned = false;
+    }
+
+    public boolean isPinned() {
+        return isPinned;
+    }
+
+    /** Closes the files of all segments; they are opened again on use. */
+    public void closeFiles() throws IOException {
+        for (int i = 0; i < count; i++) segments[i].closeFiles();
     }
 
     public void add(Segment segment) {

@@ -51,6 +51,16 @@ final class SegmentRepair {
         return next;
     }
 
+    /** As {@link #readTail}; damage may be that of an index, so it tries once more with rebuilt ones. */
+    static long readTailOrRebuild(Segment segment) throws IOException {
+        try {
+            return readTail(segment);
+        } catch (DamagedLogException indexMayBeWrong) {
+            rebuildIndexes(segment);
+            return readTail(segment);
+        }
+    }
+
     /**
      * Updates the greatest timestamp with the batches from the last index entry on, as far as their headers are
      * readable. An index written by an earlier version may ignore batches whose headers lack the greatest timestamp.

@@ -1,0 +1,185 @@
+package io.tidemark.replication.log;
+
+import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.log.segment.Segment;
+import io.tidemark.replication.log.segment.SegmentFiles;
+import io.tidemark.replication.log.segment.SegmentList;
+import io.tidemark.replication.producer.CompletedTransaction;
+import io.tidemark.replication.producer.ProducerSnapshot;
+import io.tidemark.replication.producer.ProducerSnapshots;
+import io.tidemark.replication.producer.ProducerStates;
+import io.tidemark.replication.record.AppendOrigin;
+import io.tidemark.replication.record.AppendOutcome;
+import io.tidemark.replication.record.RecordBatch;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.apache.kafka.common.InvalidRecordException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the producer states of a log in step with its batches, through appends, truncations and repairs, and takes the
+ * snapshots from which they are restored. Owned by the log's thread; restoring blocks.
+ */
+final class LogProducers {
+    private static final Logger LOG = LoggerFactory.getLogger(LogProducers.class);
+
+    private final ProducerStates states = new ProducerStates();
+    private final SegmentFiles files;
+    private final SegmentList segments;
+    private final LogOffsets offsets;
+    private final AbortedTransactions aborted;
+    private final UnsyncedChanges unsynced;
+
+    LogProducers(SegmentFiles files, SegmentList segments, LogOffsets offsets, AbortedTransactions aborted,
+            UnsyncedChanges unsynced) {
+        this.files = files;
+        this.segments = segments;
+        this.offsets = offsets;
+        this.aborted = aborted;
+        this.unsynced = unsynced;
+    }
+
+    /** The states, for reading only. */
+    ProducerStates states() {
+        return states;
+    }
+
+    long lastStableOffset() {
+        return states.lastStableOffset(offsets.logStartOffset(), offsets.highWatermark());
+    }
+
+    /** Returns why a batch is not appended, or null if it is the next one of its producer. */
+    @Nullable
+    AppendOutcome check(RecordBatch batch, AppendOrigin origin) {
+        return switch (origin) {
+            case CLIENT -> states.check(batch);
+            case COORDINATOR -> batch.isControl() ? null : states.checkFromCoordinator(batch);
+            case MARKER -> states.checkMarker(batch, 1);
+            case LATER_MARKER -> states.checkMarker(batch, 2);
+        };
+    }
+
+    /** Applies a batch that was staged in the active segment. */
+    void appended(RecordBatch batch, long nowMs) throws IOException {
+        apply(batch, segments.active());
+        states.updateLastUsed(batch, nowMs);
+    }
+
+    /** Applies the next batch of the log, and indexes the transaction that it aborts. */
+    void apply(RecordBatch batch, Segment segment) throws IOException {
+        CompletedTransaction completed;
+        try {
+            completed = states.append(batch);
+        } catch (InvalidRecordException e) {
+            LOG.error("A control batch in {} is not a transaction marker: {}", files.directory(),
+                    e.getMessage());
+            return;
+        }
+        if (completed != null && completed.isAborted())
+            aborted.add(segment, completed);
+    }
+
+    void onHighWatermark() {
+        states.onHighWatermark(offsets.highWatermark());
+    }
+
+    void onSegmentsRemoved() {
+        states.truncateFromStart(offsets.logStartOffset());
+    }
+
+    /** Removes the producers that have written nothing for a time; returns their number. */
+    int expire(int afterMs) {
+        return states.expire(files.environment().clock().agreedMs(), afterMs);
+    }
+
+    /** Encodes a snapshot, which the next flush will write. */
+    void takeSnapshot(long offset) {
+        unsynced.addSnapshot(offset, ProducerSnapshot.encode(states));
+    }
+
+    // ---- restoring
+
+    /** Restores the states before the offset {@code end} from the snapshots and the batches. */
+    void restore(long end) throws IOException {
+        ProducerReplay.restore(files, segments, states, end);
+    }
+
+    /**
+     * Loads the snapshot that a clean shutdown has taken at the log's end, or restores the states if it is damaged.
+     *
+     * @param snapshot its content; null if it is in its file
+     */
+    void load(long end, @Nullable ByteBuffer snapshot) throws IOException {
+        try {
+            if (snapshot == null)
+                files.producerSnapshots().read(end, states);
+            else
+                ProducerSnapshot.decode(files.directory(), end, snapshot, states);
+        } catch (CorruptStateFileException e) {
+            restore(end);
+        }
+    }
+
+    /** Applies the offsets of a log that was opened to its restored states. */
+    void opened() {
+        states.endTransactionsBelow(offsets.cleanedUpTo());
+        if (offsets.isFlushed())
+            offsets.advanceDecidedUpTo(states.decidedUpTo(offsets.logEndOffset()));
+        onHighWatermark();
+    }
+
+    /**
+     * Restores the states and the transaction indexes after a batch at {@code offset} has become readable. The
+     * snapshots that were taken after it lack its effects.
+     */
+    void restoreAfterRepair(long offset) throws IOException {
+        files.producerSnapshots().deleteAbove(offset);
+        unsynced.dropSnapshotsAbove(offset);
+        for (int i = Math.max(0, segments.floor(offset)); i < segments.count(); i++)
+            aborted.rebuild(segments.get(i));
+        restore(offsets.logEndOffset());
+        onHighWatermark();
+        takeSnapshot(offsets.logEndOffset());
+    }
+
+    // ---- truncation
+
+    /**
+     * Deletes the snapshots above the new end, which would be wrong once the log has grown again. Keeps those below it:
+     * they may be the only trace of producers whose records retention has deleted.
+     */
+    void keepSnapshotsUpTo(long end) throws IOException {
+        files.producerSnapshots().deleteAbove(end);
+        for (UnsyncedChanges.PendingSnapshot pending : unsynced.snapshots()) {
+            if (pending.offset() <= end)
+                files.producerSnapshots().write(pending.offset(), pending.content().duplicate());
+        }
+        unsynced.dropSnapshots();
+    }
+
+    /** Removes all producers, and deletes all snapshots. */
+    void clear() throws IOException {
+        unsynced.dropSnapshots();
+        files.producerSnapshots().deleteAll();
+        states.reset();
+    }
+
+    /**
+     * Takes the producers of another replica's snapshot, without their open transactions: compaction may have deleted
+     * the markers, and a transaction with further batches begins again with these.
+     */
+    void adopt(long offset, ByteBuffer snapshot) throws IOException {
+        ProducerSnapshots snapshots = files.producerSnapshots();
+        try {
+            ProducerSnapshot.decode(snapshots.file(offset).path(), offset, snapshot.duplicate(), states);
+        } catch (CorruptStateFileException e) {
+            LOG.warn("Failed to load the producer state at the start of a log: {}", e.getMessage());
+            states.reset();
+        }
+        states.endTransactionsBelow(offset);
+        states.onHighWatermark(offset);
+        snapshots.write(offset, ProducerSnapshot.encode(states));
+    }
+}

@@ -2,10 +2,7 @@ package io.tidemark.replication.directory;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Randomness;
-import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.DurableDirectory;
-import io.tidemark.replication.log.ClosedLogState;
-import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
 import io.tidemark.replication.log.LogTruncation;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.segment.SegmentFiles;
@@ -13,15 +10,12 @@ import io.tidemark.replication.space.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,18 +34,13 @@ public final class LogDirectory implements AutoCloseable {
     private final Path path;
     private final MetaProperties metaProperties;
     private final Disk.Lock lock;
-    private final boolean cleanlyStopped;
-    private final long previousBrokerEpoch;
-    private final Map<TopicPartition, CheckpointedOffsets> known;
-    private final Map<TopicPartition, ClosedLogState> closed;
+    private final PreviousRun previousRun;
     private final Map<TopicPartition, PartitionLog> logs = new ConcurrentHashMap<>();
     private final Map<TopicPartition, Path> unfinishedCopies = new ConcurrentHashMap<>();
-    private final Map<TopicPartition, CheckpointedOffsets> missing = new ConcurrentHashMap<>();
     private final LostLogs lost;
     private final boolean listsItsLogs;
     private final ReentrantLock checkpointLock = new ReentrantLock();
-    private final LogStartOffsetCheckpointer checkpointer = new LogStartOffsetCheckpointer(
-            this);
+    private final LogStartOffsetCheckpointer checkpointer = new LogStartOffsetCheckpointer(this);
 
     /** Written under the lock. */
     private final LogCheckpoints checkpoints;
@@ -66,23 +55,19 @@ public final class LogDirectory implements AutoCloseable {
     private boolean isClosed;
 
     private LogDirectory(Disk disk, Path path, MetaProperties metaProperties, Disk.Lock lock,
-            @Nullable ClosedLogsFile closed, long epochWithoutLoss,
-            Map<TopicPartition, CheckpointedOffsets> known)
-            throws IOException {
+            PreviousRun previousRun) throws IOException {
         this.disk = disk;
         this.path = path;
         this.metaProperties = metaProperties;
         this.lock = lock;
-        this.cleanlyStopped = closed != null;
-        this.previousBrokerEpoch = closed == null ? epochWithoutLoss : closed.brokerEpoch();
-        this.closed = new ConcurrentHashMap<>(closed == null ? Map.of() : closed.logs());
-        this.known = new ConcurrentHashMap<>(known);
-        this.lost = new LostLogs(disk, path, readCheckpoint(disk, path.resolve(LostLogs.FILE_NAME)));
+        this.previousRun = previousRun;
+        this.lost = new LostLogs(disk, path,
+                OffsetCheckpoint.readOrEmpty(disk, path.resolve(LostLogs.FILE_NAME)));
         this.listsItsLogs = disk.exists(path.resolve(BrokerEpochMarker.FILE_NAME))
                 && disk.exists(path.resolve(OffsetCheckpoint.HIGH_WATERMARKS));
         this.checkpoints = new LogCheckpoints(disk, path, logs);
         this.newLogs = new NewLogsFile(disk, path);
-        for (TopicPartition each : newLogs.read()) this.known.putIfAbsent(each, CheckpointedOffsets.NOTHING);
+        previousRun.addCreated(newLogs.read());
         this.space = new DiskSpace(disk, path);
     }
 
@@ -117,115 +102,12 @@ public final class LogDirectory implements AutoCloseable {
                     + " is in use by another process; stop that one, or give this node a directory of its own.");
         }
         try {
-            MetaProperties found = identify(disk, path, identity);
-            ClosedLogsFile closed = readClosed(disk, path);
-            boolean hasMarker = closed != null && disk.exists(path.resolve(CleanShutdownMarker.FILE_NAME));
-            Map<TopicPartition, CheckpointedOffsets> known = readCheckpoints(disk, path, hasMarker);
-            long epochWithoutLoss = BrokerEpochMarker.read(disk, path);
-            CleanShutdownMarker.delete(disk, path);
-            ClosedLogsFile.delete(disk, path);
-            return new LogDirectory(disk, path, found, lock, closed, epochWithoutLoss, known);
+            MetaProperties found = MetaProperties.identify(disk, path, identity);
+            return new LogDirectory(disk, path, found, lock, PreviousRun.take(disk, path));
         } catch (IOException | LogDirectoryRefusedException | RuntimeException e) {
             lock.close();
             throw e;
         }
-    }
-
-    private static MetaProperties identify(Disk disk, Path path, MetaProperties identity)
-            throws IOException, LogDirectoryRefusedException {
-        MetaProperties found;
-        try {
-            found = MetaProperties.read(disk, path);
-        } catch (CorruptStateFileException e) {
-            throw new LogDirectoryRefusedException(
-                    "The log directory " + path + " cannot be identified: " + e.getMessage()
-                            + "; restore its meta.properties, or copy that of another directory of the node, without"
-                            + " the lines of directory ids.");
-        }
-        if (found == null)
-            return format(disk, path, identity);
-        if (!found.clusterId().equals(identity.clusterId())) {
-            throw new LogDirectoryRefusedException("The log directory " + path + " belongs to cluster "
-                    + found.clusterId()
-                    + ", not to " + identity.clusterId() + "; correct log.dirs, or move the directory away.");
-        }
-        if (found.nodeId() != identity.nodeId()) {
-            throw new LogDirectoryRefusedException(
-                    "The log directory " + path + " belongs to node " + found.nodeId()
-                            + ", not to node " + identity.nodeId() + "; correct node.id or log.dirs.");
-        }
-        return found;
-    }
-
-    /**
-     * A directory that contains the metadata log gets that log's id: Kafka's tools read it here, and the controllers
-     * read it there.
-     */
-    private static MetaProperties format(Disk disk, Path path, MetaProperties identity) throws IOException {
-        Uuid voter = MetaProperties.idOfMetadataLog(disk, path);
-        MetaProperties made = voter == null ? identity
-                : new MetaProperties(identity.nodeId(), identity.clusterId(), voter);
-        made.write(disk, path);
-        LOG.info("Formatted the log directory {} for node {} of cluster {}", path, made.nodeId(),
-                made.clusterId());
-        return made;
-    }
-
-    /**
-     * Returns the state at a clean shutdown, or null if there was none. Without per-log states the logs' own files are
-     * read.
-     */
-    private static @Nullable ClosedLogsFile readClosed(Disk disk, Path path) throws IOException {
-        try {
-            ClosedLogsFile closed = ClosedLogsFile.read(disk, path);
-            if (closed != null)
-                return closed;
-            CleanShutdownMarker marker = CleanShutdownMarker.read(disk, path);
-            return marker == null ? null : new ClosedLogsFile(marker.brokerEpoch(), Map.of());
-        } catch (CorruptStateFileException e) {
-            LOG.warn("Recovering all logs as after an unclean shutdown: {}", e.getMessage());
-            return null;
-        }
-    }
-
-    private static Map<TopicPartition, CheckpointedOffsets> readCheckpoints(Disk disk, Path path,
-            boolean clean)
-            throws IOException {
-        Map<TopicPartition, Long> starts = readCheckpoint(disk,
-                path.resolve(OffsetCheckpoint.LOG_START_OFFSETS));
-        Map<TopicPartition, Long> recovery = readCheckpoint(disk,
-                path.resolve(OffsetCheckpoint.RECOVERY_POINTS));
-        Map<TopicPartition, Long> highWatermarks = readCheckpoint(disk,
-                path.resolve(OffsetCheckpoint.HIGH_WATERMARKS));
-        Map<TopicPartition, Long> cleaned = readCheckpoint(disk,
-                path.resolve(OffsetCheckpoint.CLEANED_OFFSETS));
-        Map<TopicPartition, CheckpointedOffsets> known = new HashMap<>();
-        for (Map<TopicPartition, Long> checkpoint : List.of(starts, recovery, highWatermarks, cleaned)) {
-            for (TopicPartition partition : checkpoint.keySet()) {
-                known.computeIfAbsent(partition,
-                        p -> new CheckpointedOffsets(starts.getOrDefault(p, 0L), recovery.getOrDefault(p, 0L),
-                                highWatermarks.getOrDefault(p, 0L), clean && recovery.containsKey(p),
-                                cleaned.getOrDefault(p, 0L)));
-            }
-        }
-        return known;
-    }
-
-    /** Treats a corrupt checkpoint as empty: everything in it can be read from the logs. */
-    private static Map<TopicPartition, Long> readCheckpoint(Disk disk, Path file) throws IOException {
-        try {
-            return new OffsetCheckpoint(disk, file).read();
-        } catch (CorruptStateFileException e) {
-            LOG.warn("Ignoring an invalid checkpoint: {}", e.getMessage());
-            return Map.of();
-        }
-    }
-
-    /** Reads for which logs it is known where their segments must begin. Blocks. */
-    Set<TopicPartition> readExactStarts() throws IOException {
-        Path file = path.resolve(OffsetCheckpoint.LOG_START_OFFSETS);
-        boolean areExact = cleanlyStopped || BrokerEpochMarker.areDeletionsMarked(disk, path);
-        return areExact ? readCheckpoint(disk, file).keySet() : Set.of();
     }
 
     public Path path() {
@@ -243,7 +125,7 @@ public final class LogDirectory implements AutoCloseable {
 
     /** Whether the last shutdown was clean, so that no log needed recovery. */
     public boolean wasCleanlyStopped() {
-        return cleanlyStopped;
+        return previousRun.wasClean();
     }
 
     /**
@@ -251,7 +133,11 @@ public final class LogDirectory implements AutoCloseable {
      * cleanly, or it crashed while the machine kept running.
      */
     public long previousBrokerEpoch() {
-        return previousBrokerEpoch;
+        return previousRun.brokerEpoch();
+    }
+
+    PreviousRun previousRun() {
+        return previousRun;
     }
 
     /** Records the current broker epoch, in case the process crashes. Blocks. */
@@ -278,7 +164,17 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     Map<TopicPartition, PartitionLog> logs() {
-        return logs;
+        return Collections.unmodifiableMap(logs);
+    }
+
+    /** Adds a log to those that the checkpoints list. */
+    void register(TopicPartition partition, PartitionLog log) {
+        logs.put(partition, log);
+    }
+
+    /** Leaves a log out of the checkpoints from now on. Does not block. */
+    void unregister(TopicPartition partition) {
+        logs.remove(partition);
     }
 
     /** The empty directories of log moves that an earlier process has not finished. */
@@ -299,45 +195,10 @@ public final class LogDirectory implements AutoCloseable {
         return listsItsLogs;
     }
 
-    /**
-     * Removes the checkpointed offsets of all partitions but {@code found}, so that they are not used for later logs of
-     * the same partitions. Keeps them for {@link #takeMissing}.
-     */
-    void retainOnly(Collection<TopicPartition> found) {
-        Set<TopicPartition> there = Set.copyOf(found);
-        known.forEach((partition, was) -> {
-            if (!there.contains(partition))
-                missing.put(partition, was);
-        });
-        known.keySet().retainAll(there);
-        closed.keySet().retainAll(there);
-    }
-
-    /** Removes and returns the checkpointed offsets of the logs that were not found at the start. */
-    Map<TopicPartition, CheckpointedOffsets> takeMissing() {
-        Map<TopicPartition, CheckpointedOffsets> taken = Map.copyOf(missing);
-        missing.clear();
-        return taken;
-    }
-
     /** Adds a log that was just created, and records on disk that it exists. Blocks. */
     void addNewLog(TopicPartition partition, PartitionLog log) throws IOException {
         logs.put(partition, log);
         write(() -> newLogs.add(partition));
-    }
-
-    /** Removes and returns the state of a log at the last clean shutdown; null if the log's own files must be read. */
-    @Nullable
-    ClosedLogState takeClosed(TopicPartition partition) {
-        return closed.remove(partition);
-    }
-
-    /**
-     * The checkpointed offsets of a log. One without a recovery point was not closed cleanly, and is recovered as after
-     * a crash.
-     */
-    CheckpointedOffsets checkpointedOffsets(TopicPartition partition) {
-        return known.getOrDefault(partition, CheckpointedOffsets.NOTHING);
     }
 
     /**
@@ -345,7 +206,7 @@ public final class LogDirectory implements AutoCloseable {
      */
     void removeLog(TopicPartition partition) throws IOException {
         logs.remove(partition);
-        known.remove(partition);
+        previousRun.remove(partition);
         lost.remove(partition);
         checkpoint();
     }

@@ -64,6 +64,7 @@ final class LogDirectoryLoader {
 
     private final LogStore.Setup setup;
     private final LogDirectory directory;
+    private final PreviousRun previousRun;
 
     /** The directories of the unfinished copies that {@link #run} has found. */
     private final Map<Path, TopicPartition> copies = new LinkedHashMap<>();
@@ -79,6 +80,7 @@ final class LogDirectoryLoader {
     LogDirectoryLoader(LogStore.Setup setup, LogDirectory directory) {
         this.setup = setup;
         this.directory = directory;
+        this.previousRun = directory.previousRun();
         stop = directory.wasCleanlyStopped() ? new StopRequest() : setup.stop();
     }
 
@@ -93,8 +95,8 @@ final class LogDirectoryLoader {
                 if (entry.isDirectory())
                     classify(entry.name(), partitions);
             }
-            directory.retainOnly(partitions);
-            exactStarts = directory.readExactStarts();
+            previousRun.retainOnly(partitions);
+            exactStarts = previousRun.readExactStarts();
             openAll(partitions);
             stop.check(); // Before writing anything that depends on all logs.
         } catch (IOException e) {
@@ -150,19 +152,20 @@ final class LogDirectoryLoader {
     private void open(TopicPartition partition, LogEnvironment environment) {
         try {
             Path path = directory.path().resolve(PartitionDirectoryName.ofLog(partition).toString());
-            ClosedLogState closed = directory.takeClosed(partition);
+            ClosedLogState closed = previousRun.takeClosed(partition);
             PartitionLog log = closed == null ? null : reopen(closed, path, environment);
             if (log == null)
                 log = open(partition, path, environment,
-                        closed == null ? directory.checkpointedOffsets(partition)
+                        closed == null ? previousRun.checkpointedOffsets(partition)
                                 : closed.checkpointedOffsets(),
                         stop);
-            directory.logs().put(partition, log);
+            directory.register(partition, log);
         } catch (CancellationException stopping) {
             LOG.info("Interrupted the recovery of the log of {}; the next start will repeat it", partition);
         } catch (DamagedLogException e) {
             LOG.error("Failed to open the log of {}; skipping it: {}", partition, e.getMessage());
-            directory.lost().addMissing(partition, directory.checkpointedOffsets(partition).highWatermark());
+            directory.lost().addMissing(partition,
+                    previousRun.checkpointedOffsets(partition).highWatermark());
         } catch (IOException e) {
             directory.fail(e);
         }
@@ -211,7 +214,7 @@ final class LogDirectoryLoader {
             directory.removeLog(partition);
             StrayLogs.rename(setup, path, partition, StrayLogs.ofAnotherTopic(topicId));
         }
-        LogRecovery.CheckpointedOffsets checkpointedOffsets = directory.checkpointedOffsets(partition);
+        LogRecovery.CheckpointedOffsets checkpointedOffsets = previousRun.checkpointedOffsets(partition);
         if (disk.exists(path)) {
             new PartitionMetadata(topicId).write(disk, path);
         } else {
@@ -271,7 +274,7 @@ final class LogDirectoryLoader {
         for (var each : List.copyOf(directory.logs().entrySet())) {
             // A log that was being deleted is not closed: without a recovery point it does not count as clean.
             if (each.getValue().isOffline()) {
-                directory.logs().remove(each.getKey());
+                directory.unregister(each.getKey());
                 continue;
             }
             new LogClosing(each.getValue()).transferTo(environments.get(next));

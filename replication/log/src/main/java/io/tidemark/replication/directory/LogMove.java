@@ -172,7 +172,7 @@ public final class LogMove {
             disk.syncDirectory(target.path());
         } catch (IOException e) {
             target.fail(e);
-            target.logs().remove(partition);
+            target.unregister(partition);
             supersedeCopy(log, number + 1);
             throw e;
         }
@@ -196,11 +196,11 @@ public final class LogMove {
             target.fail(e);
             throw e;
         }
-        target.logs().put(partition, copy);
+        target.register(partition, copy);
         try {
             target.checkpoint();
         } catch (IOException e) {
-            target.logs().remove(partition);
+            target.unregister(partition);
             throw e;
         }
     }

@@ -5,7 +5,6 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.StopRequest;
-import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.DuplicateLogs.DuplicateLog;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogOfflineException;
@@ -13,10 +12,7 @@ import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,8 +25,6 @@ import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * All logs of a node, in all of its {@code log.dirs}: opens them at the start, creates, moves and deletes them, and
@@ -38,8 +32,6 @@ import org.slf4j.LoggerFactory;
  * says otherwise.
  */
 public final class LogStore implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(LogStore.class);
-
     /**
      * What a store needs.
      *
@@ -76,20 +68,15 @@ public final class LogStore implements AutoCloseable {
     }
 
     private final Setup setup;
-    private final Map<Path, LogDirectory> directories = new LinkedHashMap<>();
+    private final LogDirectories directories;
     private final Map<TopicPartition, PartitionLog> logs = new ConcurrentHashMap<>();
     private final Map<TopicPartition, LogDirectory> directoryOf = new ConcurrentHashMap<>();
     private final LogMoves moves;
     private final LongAdder moveCount = new LongAdder();
 
-    /** The errors of directories that could not be opened. */
-    private final List<IOException> unopened = new ArrayList<>();
-
-    /** Whether the broker's epoch is recorded in the directories. */
-    private volatile boolean isEpochRecorded;
-
     private LogStore(Setup setup) {
         this.setup = setup;
+        this.directories = new LogDirectories(setup);
         this.moves = new LogMoves(this, setup);
     }
 
@@ -104,13 +91,7 @@ public final class LogStore implements AutoCloseable {
             throws LogDirectoryRefusedException {
         LogStore store = new LogStore(setup);
         try {
-            for (Path path : paths) store.openDirectory(path, nodeId, clusterId);
-            if (store.directories.isEmpty()) {
-                LogDirectoryRefusedException refused = new LogDirectoryRefusedException(
-                        "None of the log directories " + paths + " works.");
-                store.unopened.forEach(refused::addSuppressed);
-                throw refused;
-            }
+            store.directories.open(paths, nodeId, clusterId);
             store.openLogs();
             return store;
         } catch (LogDirectoryRefusedException | RuntimeException e) {
@@ -119,26 +100,15 @@ public final class LogStore implements AutoCloseable {
         }
     }
 
-    private void openDirectory(Path path, int nodeId, String clusterId) throws LogDirectoryRefusedException {
-        Uuid id = new Uuid(setup.randomness().nextLong(), setup.randomness().nextLong());
-        try {
-            directories.put(path,
-                    LogDirectory.open(setup.disk(), path, new MetaProperties(nodeId, clusterId, id)));
-        } catch (IOException e) {
-            unopened.add(e);
-            LOG.error("Failed to open the log directory {}; skipping it: {}", path, e.toString());
-        }
-    }
-
     private void openLogs() {
-        List<LogDirectoryLoader> loaders = directories.values().stream()
+        List<LogDirectoryLoader> loaders = directories.all().stream()
                 .map(each -> new LogDirectoryLoader(setup, each)).toList();
         loaders.forEach(LogDirectoryLoader::run);
-        LossDetection.checkAll(directories.values());
-        for (LogDirectory directory : directories.values()) {
+        LossDetection.checkAll(directories.all());
+        for (LogDirectory directory : directories.all()) {
             // Checkpointed offsets above a recovered log's end must not be applied to the records that are appended next.
             if (!directory.wasCleanlyStopped() || !directory.lost().partitions().isEmpty())
-                checkpoint(directory);
+                LogDirectories.checkpoint(directory);
             directory.logs()
                     .forEach((partition, log) -> addFound(new DuplicateLog(partition, log, directory)));
         }
@@ -168,36 +138,36 @@ public final class LogStore implements AutoCloseable {
      */
     public Set<TopicPartition> lostLogs() {
         Set<TopicPartition> lost = new HashSet<>();
-        for (LogDirectory directory : directories.values()) lost.addAll(directory.lost().partitions());
+        for (LogDirectory directory : directories.all()) lost.addAll(directory.lost().partitions());
         return lost;
     }
 
     /** Whether there are any {@link #lostLogs}. Does not block. */
     public boolean hasLostLogs() {
-        return directories.values().stream().anyMatch(each -> !each.lost().partitions().isEmpty());
+        return directories.all().stream().anyMatch(each -> !each.lost().partitions().isEmpty());
     }
 
     /** Whether one of the {@link #lostLogs} lacks only its end, after a crash. Does not block. */
     public boolean isShortened(TopicPartition partition) {
-        return directories.values().stream().map(each -> each.lost().losses().get(partition))
+        return directories.all().stream().map(each -> each.lost().losses().get(partition))
                 .filter(Objects::nonNull).allMatch(LostLogs.Loss::isShortened);
     }
 
     /** Whether a partition without a log is sure to be among the {@link #lostLogs} if it had one. Does not block. */
     public boolean listsItsLogs() {
         return areAllDirectoriesOnline()
-                && directories.values().stream().allMatch(LogDirectory::listsItsLogs);
+                && directories.all().stream().allMatch(LogDirectory::listsItsLogs);
     }
 
     /** Adds a partition without a log to the lost ones, since the metadata shows that it had one. Does not block. */
     public void addLostLog(TopicPartition partition) {
-        for (LogDirectory each : directories.values())
+        for (LogDirectory each : directories.all())
             each.lost().addMissing(partition, LostLogs.UNKNOWN_END);
     }
 
     /** Removes a partition from the lost ones, after its loss has been reported. Does not block. */
     public void acknowledgeLostLog(TopicPartition partition) {
-        for (LogDirectory directory : directories.values()) directory.lost().remove(partition);
+        for (LogDirectory directory : directories.all()) directory.lost().remove(partition);
     }
 
     // ---- moves between directories
@@ -221,14 +191,14 @@ public final class LogStore implements AutoCloseable {
 
     /** Whether all directories of the node are online. */
     boolean areAllDirectoriesOnline() {
-        return unopened.isEmpty() && directories.values().stream().allMatch(each -> each.failure() == null);
+        return directories.areAllOnline();
     }
 
     // ---- directories and logs
 
     /** The directories that could be opened, including those that have failed since. */
     public List<LogDirectory> directories() {
-        return List.copyOf(directories.values());
+        return List.copyOf(directories.all());
     }
 
     /** The log of a partition, or null if there is none. */
@@ -266,12 +236,7 @@ public final class LogStore implements AutoCloseable {
         if (existing != null)
             return existing;
         LogDirectory directory = preferred != null && preferred.failure() == null ? preferred
-                : directories.values().stream().filter(d -> d.failure() == null)
-                        .min(Comparator.comparingInt(LogDirectory::logCount)).orElse(null);
-        if (directory == null) {
-            Path any = directories.keySet().iterator().next();
-            throw new LogOfflineException(any, new IOException("all log directories are offline"));
-        }
+                : directories.withFewestLogs();
         try {
             directory.checkpointLostLogs(); // the new log hides that the earlier one is missing
             PartitionLog log = new LogDirectoryLoader(setup, directory).create(partition, topicId);
@@ -289,51 +254,23 @@ public final class LogStore implements AutoCloseable {
     private @Nullable PartitionLog existing(TopicPartition partition, Uuid topicId) {
         PartitionLog chosen = logs.get(partition);
         if (chosen != null) {
-            if (isOf(chosen, topicId))
+            if (PartitionMetadata.claim(setup.disk(), chosen, topicId))
                 return chosen;
             moves.deleteUnfinished(partition);
             logs.remove(partition);
             setAside(partition, chosen, Objects.requireNonNull(directoryOf.remove(partition)), topicId);
         }
-        for (LogDirectory directory : directories.values()) {
+        for (LogDirectory directory : directories.all()) {
             PartitionLog duplicate = directory.failure() == null ? directory.logs().get(partition) : null;
             if (duplicate == null)
                 continue;
-            if (isOf(duplicate, topicId)) {
+            if (PartitionMetadata.claim(setup.disk(), duplicate, topicId)) {
                 moved(partition, duplicate, directory);
                 return duplicate;
             }
             setAside(partition, duplicate, directory, topicId);
         }
         return null;
-    }
-
-    /**
-     * Whether a log belongs to a topic. A log without a topic id was created before ids existed, or a power failure has
-     * lost the id; it gets this one.
-     */
-    private boolean isOf(PartitionLog log, Uuid topicId) {
-        try {
-            Uuid known = readTopicId(log);
-            if (known != null)
-                return known.equals(topicId);
-            new PartitionMetadata(topicId).write(setup.disk(), log.directory());
-            log.assignTopicId(topicId);
-            return true;
-        } catch (IOException | CorruptStateFileException e) {
-            throw new LogOfflineException(log.directory(),
-                    new IOException("its topic cannot be determined", e));
-        }
-    }
-
-    /** Reads the topic id once, since it never changes. */
-    private @Nullable Uuid readTopicId(PartitionLog log) throws IOException, CorruptStateFileException {
-        if (log.topicId() == null) {
-            PartitionMetadata metadata = PartitionMetadata.read(setup.disk(), log.directory());
-            if (metadata != null)
-                log.assignTopicId(metadata.topicId());
-        }
-        return log.topicId();
     }
 
     private void setAside(TopicPartition partition, PartitionLog log, LogDirectory directory,
@@ -365,52 +302,19 @@ public final class LogStore implements AutoCloseable {
 
     /** Whether {@link #checkpoint} has nothing to write. Does not block. */
     public boolean isCheckpointed() {
-        boolean mustForget = isEpochRecorded && !areAllDirectoriesOnline();
-        return !mustForget && directories.values().stream().allMatch(LogDirectory::isCheckpointed);
+        return directories.isCheckpointed();
     }
 
     /** Writes the checkpoints of all directories that have changed. A directory that fails goes offline. */
     public void checkpoint() {
-        for (LogDirectory directory : directories.values()) checkpoint(directory);
-        if (isEpochRecorded && !areAllDirectoriesOnline())
-            forgetBrokerEpoch();
+        directories.checkpoint();
     }
 
     /**
      * Records the broker's epoch in all directories, for {@link LogDirectory#previousBrokerEpoch} of the next start.
      */
     public void recordBrokerEpoch(long brokerEpoch) {
-        isEpochRecorded = true;
-        for (LogDirectory directory : directories.values()) {
-            if (directory.failure() != null)
-                continue;
-            try {
-                directory.recordBrokerEpoch(brokerEpoch);
-            } catch (IOException e) {
-                directory.fail(e);
-            }
-        }
-    }
-
-    /** Deletes the recorded epoch after a directory has failed and may have lost writes. One deleted file suffices. */
-    private void forgetBrokerEpoch() {
-        isEpochRecorded = false;
-        for (LogDirectory directory : directories.values()) {
-            try {
-                directory.deleteBrokerEpoch();
-            } catch (IOException e) {
-                LOG.warn("Failed to remove the broker epoch marker in {}: {}", directory.path(),
-                        e.toString());
-            }
-        }
-    }
-
-    private static void checkpoint(LogDirectory directory) {
-        try {
-            directory.checkpoint();
-        } catch (IOException e) {
-            LOG.error("Failed to write the checkpoints in {}: {}", directory.path(), e.toString());
-        }
+        directories.recordBrokerEpoch(brokerEpoch);
     }
 
     /**
@@ -432,31 +336,13 @@ public final class LogStore implements AutoCloseable {
 
     private void closeCleanly(ToLongFunction<LogDirectory> brokerEpochs) {
         moves.close();
-        for (LogDirectory directory : directories.values()) {
-            try {
-                directory.closeCleanly(brokerEpochs.applyAsLong(directory),
-                        new LogDirectoryLoader(setup, directory).closeAll());
-            } catch (IOException e) {
-                LOG.error("Failed to close the log directory {} cleanly: {}", directory.path(),
-                        e.toString());
-            }
-        }
-        directories.clear();
+        directories.closeCleanly(brokerEpochs);
     }
 
     /** Releases everything without a clean shutdown: the next start recovers. */
     @Override
     public void close() {
         moves.close();
-        List<LogDirectory> open = new ArrayList<>(directories.values());
-        directories.clear();
-        for (LogDirectory directory : open) {
-            for (PartitionLog log : directory.logs().values()) log.retire();
-            try {
-                directory.close();
-            } catch (IOException e) {
-                LOG.warn("Failed to release the lock of {}: {}", directory.path(), e.toString());
-            }
-        }
+        directories.close();
     }
 }

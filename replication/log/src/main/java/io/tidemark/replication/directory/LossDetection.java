@@ -30,7 +30,7 @@ final class LossDetection {
      */
     static void checkOpened(LogDirectory directory, TopicPartition partition, PartitionLog log,
             boolean hasCutWrittenBatches) {
-        CheckpointedOffsets recorded = directory.checkpointedOffsets(partition);
+        CheckpointedOffsets recorded = directory.previousRun().checkpointedOffsets(partition);
         boolean isClean = directory.wasCleanlyStopped();
         long committed = isClean || directory.previousBrokerEpoch() >= 0 ? recorded.highWatermark() : 0;
         long expected = Math.max(committed, recorded.recoveryPoint());
@@ -46,7 +46,7 @@ final class LossDetection {
     /** Checks the logs that are not in their directory, which may have been moved to another, and logs all losses. */
     static void checkAll(Collection<LogDirectory> directories) {
         for (LogDirectory directory : directories) {
-            directory.takeMissing().forEach((partition, recorded) -> {
+            directory.previousRun().takeMissing().forEach((partition, recorded) -> {
                 long expected = Math.max(recorded.highWatermark(), recorded.recoveryPoint());
                 // After a crash the checkpoints lag, so a log that they show as empty may have had records.
                 if (expected > 0

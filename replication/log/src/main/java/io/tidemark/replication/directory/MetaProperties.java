@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The identity of a log directory: the file {@code meta.properties}, version 1 of Kafka's. A node that finds another
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 public record MetaProperties(int nodeId, String clusterId, @Nullable Uuid directoryId,
         List<Uuid> formerDirectoryIds, boolean isCopy) {
     public static final String FILE_NAME = "meta.properties";
+
+    private static final Logger LOG = LoggerFactory.getLogger(MetaProperties.class);
 
     /** The maximal number of former ids; the oldest are dropped first. */
     static final int MAX_FORMER_IDS = 64;
@@ -156,5 +160,50 @@ public record MetaProperties(int nodeId, String clusterId, @Nullable Uuid direct
         if (value == null)
             throw new IllegalArgumentException("there is no " + key);
         return value;
+    }
+
+    /**
+     * Returns the properties of a log directory; writes {@code identity} into a new one.
+     *
+     * @throws LogDirectoryRefusedException if they are damaged, or those of another node or cluster
+     */
+    static MetaProperties identify(Disk disk, Path path, MetaProperties identity)
+            throws IOException, LogDirectoryRefusedException {
+        MetaProperties found;
+        try {
+            found = read(disk, path);
+        } catch (CorruptStateFileException e) {
+            throw new LogDirectoryRefusedException(
+                    "The log directory " + path + " cannot be identified: " + e.getMessage()
+                            + "; restore its meta.properties, or copy that of another directory of the node, without"
+                            + " the lines of directory ids.");
+        }
+        if (found == null)
+            return format(disk, path, identity);
+        if (!found.clusterId().equals(identity.clusterId())) {
+            throw new LogDirectoryRefusedException("The log directory " + path + " belongs to cluster "
+                    + found.clusterId()
+                    + ", not to " + identity.clusterId() + "; correct log.dirs, or move the directory away.");
+        }
+        if (found.nodeId() != identity.nodeId()) {
+            throw new LogDirectoryRefusedException(
+                    "The log directory " + path + " belongs to node " + found.nodeId()
+                            + ", not to node " + identity.nodeId() + "; correct node.id or log.dirs.");
+        }
+        return found;
+    }
+
+    /**
+     * A directory that contains the metadata log gets that log's id: Kafka's tools read it here, and the controllers
+     * read it there.
+     */
+    private static MetaProperties format(Disk disk, Path path, MetaProperties identity) throws IOException {
+        Uuid voter = idOfMetadataLog(disk, path);
+        MetaProperties made = voter == null ? identity
+                : new MetaProperties(identity.nodeId(), identity.clusterId(), voter);
+        made.write(disk, path);
+        LOG.info("Formatted the log directory {} for node {} of cluster {}", path, made.nodeId(),
+                made.clusterId());
+        return made;
     }
 }

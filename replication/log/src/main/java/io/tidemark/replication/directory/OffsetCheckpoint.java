@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A checkpoint file with an offset for each partition of a log directory, in Kafka's text format: the line {@code 0},
@@ -34,6 +36,8 @@ record OffsetCheckpoint(Disk disk, Path path) {
     /** The largest file that is read: enough for a million partitions. */
     static final int MAX_BYTES = 64 << 20;
 
+    private static final Logger LOG = LoggerFactory.getLogger(OffsetCheckpoint.class);
+
     /** Replaces all entries; returns when they are synced to disk. */
     void write(Map<TopicPartition, Long> offsets) throws IOException {
         StringBuilder text = CheckpointText.begin(offsets.size());
@@ -49,6 +53,16 @@ record OffsetCheckpoint(Disk disk, Path path) {
         if (text != null)
             CheckpointText.parse(path, text, 3, (line, fields) -> put(offsets, line, fields));
         return offsets;
+    }
+
+    /** Treats a corrupt checkpoint as empty: everything in it can be read from the logs. */
+    static Map<TopicPartition, Long> readOrEmpty(Disk disk, Path file) throws IOException {
+        try {
+            return new OffsetCheckpoint(disk, file).read();
+        } catch (CorruptStateFileException e) {
+            LOG.warn("Ignoring an invalid checkpoint: {}", e.getMessage());
+            return Map.of();
+        }
     }
 
     private void put(Map<TopicPartition, Long> offsets, int line, String[] fields)

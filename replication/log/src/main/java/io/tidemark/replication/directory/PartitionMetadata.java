@@ -4,6 +4,8 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CheckpointText;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.log.LogOfflineException;
+import io.tidemark.replication.log.PartitionLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.kafka.common.Uuid;
@@ -68,5 +70,24 @@ record PartitionMetadata(Uuid topicId) {
             throw new CorruptStateFileException(file, index + 1,
                     "'" + CheckpointText.abbreviate(line) + "' is not '" + key + " VALUE'");
         return fields[1];
+    }
+
+    /**
+     * Returns whether a log belongs to a topic. A log without a topic id was created before ids existed, or a power
+     * failure has lost the id; it gets this one. Reads the file only once, since the id never changes.
+     */
+    static boolean claim(Disk disk, PartitionLog log, Uuid topicId) {
+        try {
+            if (log.topicId() == null) {
+                PartitionMetadata found = read(disk, log.directory());
+                if (found == null)
+                    new PartitionMetadata(topicId).write(disk, log.directory());
+                log.assignTopicId(found == null ? topicId : found.topicId());
+            }
+            return topicId.equals(log.topicId());
+        } catch (IOException | CorruptStateFileException e) {
+            throw new LogOfflineException(log.directory(),
+                    new IOException("its topic cannot be determined", e));
+        }
     }
 }

@@ -5,8 +5,8 @@
  * <p>A {@link io.tidemark.replication.directory.LogStore} has one
  * {@link io.tidemark.replication.directory.LogDirectory} for each configured directory, with its lock, its
  * {@code meta.properties} and its checkpoints. Markers of a clean shutdown and of the broker's epoch show at the next
- * start whether logs need a recovery, and whether they may have lost records. docs/internals/log.md has the files, and
- * the steps of a move between directories.
+ * start whether logs need a recovery, and whether they may have lost records; {@code PreviousRun} has what the start
+ * has read of them. docs/internals/log.md has the files, and the steps of a move between directories.
  *
  * <p><b>Ownership.</b> Stores and directories are thread-safe, and their methods block unless they say otherwise. The
  * logs in them belong to their partitions' shards.

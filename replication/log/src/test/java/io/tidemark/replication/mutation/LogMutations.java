@@ -34,7 +34,7 @@ final class LogMutations {
                     25,
                     LOG + "LogRetention", "segment.timestamps().newestMs()",
                     "segment.timestamps().oldestMs()"),
-            new Mutation("retention.bytes removes one segment too many", LogSeedRunners.Crashes.class, 14,
+            new Mutation("retention.bytes removes one segment too many", LogSeedRunners.Crashes.class, 18,
                     LOG + "LogRetention", "excess >= segments.get(n).size()", "excess > 0"),
             new Mutation("retention removes records that are not replicated", LogSeedRunners.Crashes.class,
                     15,

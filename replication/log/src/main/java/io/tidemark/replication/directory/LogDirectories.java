@@ -1,0 +1,150 @@
+package io.tidemark.replication.directory;
+
+import io.tidemark.replication.log.LogOfflineException;
+import io.tidemark.replication.log.PartitionLog;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import org.apache.kafka.common.Uuid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The log directories of a node, and what is done to all of them: opening, checkpoints, recording the broker's epoch,
+ * and closing. One that fails does not stop the work on the others. Thread-safe once it is open; blocks.
+ */
+final class LogDirectories {
+    private static final Logger LOG = LoggerFactory.getLogger(LogDirectories.class);
+
+    private final LogStore.Setup setup;
+    private final Map<Path, LogDirectory> opened = new LinkedHashMap<>();
+
+    /** The errors of directories that could not be opened. */
+    private final List<IOException> unopened = new ArrayList<>();
+
+    /** Whether the broker's epoch is recorded in the directories. */
+    private volatile boolean isEpochRecorded;
+
+    LogDirectories(LogStore.Setup setup) {
+        this.setup = setup;
+    }
+
+    /** Opens the directories without their logs; refuses as {@link LogStore#open}. */
+    void open(List<Path> paths, int nodeId, String clusterId) throws LogDirectoryRefusedException {
+        for (Path path : paths) {
+            Uuid id = new Uuid(setup.randomness().nextLong(), setup.randomness().nextLong());
+            try {
+                opened.put(path,
+                        LogDirectory.open(setup.disk(), path, new MetaProperties(nodeId, clusterId, id)));
+            } catch (IOException e) {
+                unopened.add(e);
+                LOG.error("Failed to open the log directory {}; skipping it: {}", path, e.toString());
+            }
+        }
+        if (opened.isEmpty()) {
+            LogDirectoryRefusedException refused = new LogDirectoryRefusedException(
+                    "None of the log directories " + paths + " works.");
+            unopened.forEach(refused::addSuppressed);
+            throw refused;
+        }
+    }
+
+    /** The directories that could be opened, including those that have failed since. */
+    Collection<LogDirectory> all() {
+        return opened.values();
+    }
+
+    boolean areAllOnline() {
+        return unopened.isEmpty() && all().stream().allMatch(each -> each.failure() == null);
+    }
+
+    /** Returns the online directory with the fewest logs; throws {@link LogOfflineException} if none is online. */
+    LogDirectory withFewestLogs() {
+        return all().stream().filter(each -> each.failure() == null)
+                .min(Comparator.comparingInt(LogDirectory::logCount))
+                .orElseThrow(() -> new LogOfflineException(opened.keySet().iterator().next(),
+                        new IOException("all log directories are offline")));
+    }
+
+    boolean isCheckpointed() {
+        return !isEpochOutdated() && all().stream().allMatch(LogDirectory::isCheckpointed);
+    }
+
+    void checkpoint() {
+        for (LogDirectory directory : all()) checkpoint(directory);
+        if (isEpochOutdated())
+            deleteBrokerEpoch();
+    }
+
+    static void checkpoint(LogDirectory directory) {
+        try {
+            directory.checkpoint();
+        } catch (IOException e) {
+            LOG.error("Failed to write the checkpoints in {}: {}", directory.path(), e.toString());
+        }
+    }
+
+    void recordBrokerEpoch(long brokerEpoch) {
+        isEpochRecorded = true;
+        for (LogDirectory directory : all()) {
+            if (directory.failure() != null)
+                continue;
+            try {
+                directory.recordBrokerEpoch(brokerEpoch);
+            } catch (IOException e) {
+                directory.fail(e);
+            }
+        }
+    }
+
+    /** The recorded epoch claims that no write is lost, but a failed directory may have lost some. */
+    private boolean isEpochOutdated() {
+        return isEpochRecorded && !areAllOnline();
+    }
+
+    /** One deleted file suffices. */
+    private void deleteBrokerEpoch() {
+        isEpochRecorded = false;
+        for (LogDirectory directory : all()) {
+            try {
+                directory.deleteBrokerEpoch();
+            } catch (IOException e) {
+                LOG.warn("Failed to remove the broker epoch marker in {}: {}", directory.path(),
+                        e.toString());
+            }
+        }
+    }
+
+    void closeCleanly(ToLongFunction<LogDirectory> brokerEpochs) {
+        for (LogDirectory directory : all()) {
+            try {
+                directory.closeCleanly(brokerEpochs.applyAsLong(directory),
+                        new LogDirectoryLoader(setup, directory).closeAll());
+            } catch (IOException e) {
+                LOG.error("Failed to close the log directory {} cleanly: {}", directory.path(),
+                        e.toString());
+            }
+        }
+        opened.clear();
+    }
+
+    /** Retires all logs and releases the directories, without a clean shutdown. */
+    void close() {
+        List<LogDirectory> open = List.copyOf(all());
+        opened.clear();
+        for (LogDirectory directory : open) {
+            for (PartitionLog log : directory.logs().values()) log.retire();
+            try {
+                directory.close();
+            } catch (IOException e) {
+                LOG.warn("Failed to release the lock of {}: {}", directory.path(), e.toString());
+            }
+        }
+    }
+}

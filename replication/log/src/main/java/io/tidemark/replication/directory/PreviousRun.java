@@ -1,0 +1,154 @@
+package io.tidemark.replication.directory;
+
+import io.tidemark.common.port.Disk;
+import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.log.ClosedLogState;
+import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the previous process has left in a log directory: how it stopped, and what it had recorded of each log. The logs
+ * are opened from this, and compared with it. Thread-safe.
+ */
+final class PreviousRun {
+    private static final Logger LOG = LoggerFactory.getLogger(PreviousRun.class);
+
+    private final Disk disk;
+    private final Path path;
+    private final boolean wasClean;
+    private final long brokerEpoch;
+    private final Map<TopicPartition, CheckpointedOffsets> known;
+    private final Map<TopicPartition, ClosedLogState> closed;
+    private final Map<TopicPartition, CheckpointedOffsets> missing = new ConcurrentHashMap<>();
+
+    private PreviousRun(Disk disk, Path path) throws IOException {
+        this.disk = disk;
+        this.path = path;
+        ClosedLogsFile shutdown = readClosed();
+        this.wasClean = shutdown != null;
+        this.closed = new ConcurrentHashMap<>(shutdown == null ? Map.of() : shutdown.logs());
+        this.known = new ConcurrentHashMap<>(
+                readCheckpoints(wasClean && disk.exists(path.resolve(CleanShutdownMarker.FILE_NAME))));
+        long epochWithoutLoss = BrokerEpochMarker.read(disk, path);
+        this.brokerEpoch = shutdown == null ? epochWithoutLoss : shutdown.brokerEpoch();
+    }
+
+    /** Reads a locked directory, and deletes the evidence of a clean shutdown, which the first write outdates. Blocks. */
+    static PreviousRun take(Disk disk, Path path) throws IOException {
+        PreviousRun run = new PreviousRun(disk, path);
+        CleanShutdownMarker.delete(disk, path);
+        ClosedLogsFile.delete(disk, path);
+        return run;
+    }
+
+    /**
+     * Returns the state at a clean shutdown, or null if there was none. Without per-log states the logs' own files are
+     * read.
+     */
+    private @Nullable ClosedLogsFile readClosed() throws IOException {
+        try {
+            ClosedLogsFile closed = ClosedLogsFile.read(disk, path);
+            if (closed != null)
+                return closed;
+            CleanShutdownMarker marker = CleanShutdownMarker.read(disk, path);
+            return marker == null ? null : new ClosedLogsFile(marker.brokerEpoch(), Map.of());
+        } catch (CorruptStateFileException e) {
+            LOG.warn("Recovering all logs as after an unclean shutdown: {}", e.getMessage());
+            return null;
+        }
+    }
+
+    private Map<TopicPartition, CheckpointedOffsets> readCheckpoints(boolean clean)
+            throws IOException {
+        Map<TopicPartition, Long> starts = read(OffsetCheckpoint.LOG_START_OFFSETS);
+        Map<TopicPartition, Long> recovery = read(OffsetCheckpoint.RECOVERY_POINTS);
+        Map<TopicPartition, Long> highWatermarks = read(OffsetCheckpoint.HIGH_WATERMARKS);
+        Map<TopicPartition, Long> cleaned = read(OffsetCheckpoint.CLEANED_OFFSETS);
+        Map<TopicPartition, CheckpointedOffsets> known = new HashMap<>();
+        for (Map<TopicPartition, Long> checkpoint : List.of(starts, recovery, highWatermarks, cleaned)) {
+            for (TopicPartition partition : checkpoint.keySet()) {
+                known.computeIfAbsent(partition,
+                        p -> new CheckpointedOffsets(starts.getOrDefault(p, 0L), recovery.getOrDefault(p, 0L),
+                                highWatermarks.getOrDefault(p, 0L), clean && recovery.containsKey(p),
+                                cleaned.getOrDefault(p, 0L)));
+            }
+        }
+        return known;
+    }
+
+    private Map<TopicPartition, Long> read(String checkpoint) throws IOException {
+        return OffsetCheckpoint.readOrEmpty(disk, path.resolve(checkpoint));
+    }
+
+    /** As {@link LogDirectory#wasCleanlyStopped}. */
+    boolean wasClean() {
+        return wasClean;
+    }
+
+    /** As {@link LogDirectory#previousBrokerEpoch}. */
+    long brokerEpoch() {
+        return brokerEpoch;
+    }
+
+    /** Adds the logs that were created after the last checkpoint. */
+    void addCreated(List<TopicPartition> partitions) {
+        for (TopicPartition each : partitions) known.putIfAbsent(each, CheckpointedOffsets.NOTHING);
+    }
+
+    /** Removes the offsets of a deleted log: a later log of the same partition is another. */
+    void remove(TopicPartition partition) {
+        known.remove(partition);
+    }
+
+    /** Reads for which logs it is known where their segments must begin. Blocks. */
+    Set<TopicPartition> readExactStarts() throws IOException {
+        boolean areExact = wasClean || BrokerEpochMarker.areDeletionsMarked(disk, path);
+        return areExact ? read(OffsetCheckpoint.LOG_START_OFFSETS).keySet() : Set.of();
+    }
+
+    /**
+     * Removes the checkpointed offsets of all partitions but {@code found}, so that they are not used for later logs of
+     * the same partitions. Keeps them for {@link #takeMissing}.
+     */
+    void retainOnly(Collection<TopicPartition> found) {
+        Set<TopicPartition> there = Set.copyOf(found);
+        known.forEach((partition, was) -> {
+            if (!there.contains(partition))
+                missing.put(partition, was);
+        });
+        known.keySet().retainAll(there);
+        closed.keySet().retainAll(there);
+    }
+
+    /** Removes and returns the checkpointed offsets of the logs that were not found at the start. */
+    Map<TopicPartition, CheckpointedOffsets> takeMissing() {
+        Map<TopicPartition, CheckpointedOffsets> taken = Map.copyOf(missing);
+        missing.clear();
+        return taken;
+    }
+
+    /** Removes and returns the state of a log at the last clean shutdown; null if the log's own files must be read. */
+    @Nullable
+    ClosedLogState takeClosed(TopicPartition partition) {
+        return closed.remove(partition);
+    }
+
+    /**
+     * The checkpointed offsets of a log. One without a recovery point was not closed cleanly, and is recovered as after
+     * a crash.
+     */
+    CheckpointedOffsets checkpointedOffsets(TopicPartition partition) {
+        return known.getOrDefault(partition, CheckpointedOffsets.NOTHING);
+    }
+}

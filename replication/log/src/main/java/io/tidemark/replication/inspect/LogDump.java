@@ -121,10 +121,13 @@ public final class LogDump {
         int position = scanner.position();
         try {
             RecordBatch whole = wholeBatch(file, position, size);
-            RecordReader reader = new RecordReader(whole);
-            for (LogRecord record = reader.next(); record != null && sink.wantsMore(); record = reader.next())
-                if (record.offset() >= fromOffset)
-                sink.record(whole, record);
+            try (RecordReader reader = new RecordReader(whole)) {
+                for (LogRecord record = reader.next(); record != null
+                        && sink.wantsMore(); record = reader.next()) {
+                    if (record.offset() >= fromOffset)
+                        sink.record(whole, record);
+                }
+            }
         } catch (UnreadableRecordsException e) {
             sink.damage(new Finding(segment.path(), position, scanner.batch().baseOffset(),
                     "its records cannot be read, although its checksum is right: " + e.getMessage()));

@@ -2,6 +2,7 @@ package io.tidemark.replication.inspect;
 
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.RecordInput;
+import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,7 +13,7 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the whole records of one batch in order, or reports why they are unreadable. Owned by one thread. */
-final class RecordReader {
+final class RecordReader implements Closeable {
     /** The largest batch whose records are read, in its size in the file. */
     static final int MAX_BATCH_BYTES = 64 << 20;
 
@@ -93,5 +94,11 @@ final class RecordReader {
 
     private @Nullable ByteBuffer readBytes() throws IOException {
         return in.bytes(in.number());
+    }
+
+    /** Frees the decompressor's memory outside the heap. */
+    @Override
+    public void close() throws IOException {
+        in.close();
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.replication.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
@@ -12,6 +13,7 @@ import io.tidemark.replication.producer.ProducerState;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.RandomAccessFile;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,6 +51,20 @@ class LogDumpTest {
         assertThat(dump(31, true, 3).values).containsExactly("31=b15", "32=a16", "33=b16");
         assertThat(dump(31, false, 2).batches).containsExactly("30..31", "32..33");
         assertThat(sink.damage).isEmpty();
+    }
+
+    /** A zstd decompressor reserves more than 2 MB outside the heap, which no garbage collection frees. */
+    @Test
+    void theDecompressorOfEachBatchIsFreed() throws Exception {
+        int batches = 2_000;
+        try (TestLogDirectory written = TestLogDirectory.open(directory, LogConfig.DEFAULT)) {
+            for (int i = 0; i < batches; i++)
+                written.append(Batches.of(Compression.zstd().build(), NOW_MS, bytes("a"), bytes("b")));
+        }
+        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        long before = system.getCommittedVirtualMemorySize();
+        assertThat(dump(0, true, Long.MAX_VALUE).values).hasSize(2 * batches);
+        assertThat(system.getCommittedVirtualMemorySize() - before).isLessThan(batches * (1L << 20));
     }
 
     @Test

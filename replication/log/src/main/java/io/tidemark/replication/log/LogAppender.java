@@ -32,7 +32,7 @@ final class LogAppender {
     private final SegmentFiles files;
     private final SegmentList segments;
     private final LeaderEpochs epochs;
-    private final LogOffsets offsets;
+    private final OffsetBounds offsets;
     private final UnsyncedChanges unsynced;
     private final LogIntegrity integrity;
     private final LogProducers producers;
@@ -49,7 +49,7 @@ final class LogAppender {
     /** The wall-clock time at which the active segment got its first batch. */
     private long filledSinceMs = UNKNOWN;
 
-    LogAppender(SegmentFiles files, SegmentList segments, LeaderEpochs epochs, LogOffsets offsets,
+    LogAppender(SegmentFiles files, SegmentList segments, LeaderEpochs epochs, OffsetBounds offsets,
             UnsyncedChanges unsynced, LogIntegrity integrity, LogProducers producers,
             Supplier<LogConfig> config) {
         this.files = files;

@@ -17,7 +17,7 @@ public final class LogClosing {
     private final PartitionLog log;
     private final SegmentFiles files;
     private final SegmentList segments;
-    private final LogOffsets offsets;
+    private final OffsetBounds offsets;
     private final LogAvailability availability;
     private final UnsyncedChanges unsynced;
     private final AbortedTransactions aborted;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class LogCompaction {
     private final SegmentFiles files;
     private final SegmentList segments;
-    private final LogOffsets offsets;
+    private final OffsetBounds offsets;
     private final LogIntegrity integrity;
     private final AbortedTransactions aborted;
     private final LogProducers producers;
@@ -30,7 +30,7 @@ public final class LogCompaction {
     /** The wall-clock time before which no compaction is tried, because the last one has failed. */
     private long pausedUntilMs;
 
-    LogCompaction(SegmentFiles files, SegmentList segments, LogOffsets offsets, LogIntegrity integrity,
+    LogCompaction(SegmentFiles files, SegmentList segments, OffsetBounds offsets, LogIntegrity integrity,
             AbortedTransactions aborted, LogProducers producers, LogAppender appender,
             Supplier<LogConfig> config) {
         this.files = files;

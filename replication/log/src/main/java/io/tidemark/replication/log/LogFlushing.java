@@ -22,7 +22,7 @@ public final class LogFlushing {
 
     private final SegmentFiles files;
     private final SegmentList segments;
-    private final LogOffsets offsets;
+    private final OffsetBounds offsets;
     private final LogAvailability availability;
     private final UnsyncedChanges unsynced;
     private final AbortedTransactions aborted;
@@ -30,7 +30,7 @@ public final class LogFlushing {
     private final LogAppender appender;
     private final Supplier<LogConfig> config;
 
-    LogFlushing(SegmentFiles files, SegmentList segments, LogOffsets offsets, LogAvailability availability,
+    LogFlushing(SegmentFiles files, SegmentList segments, OffsetBounds offsets, LogAvailability availability,
             UnsyncedChanges unsynced, AbortedTransactions aborted, LogProducers producers,
             LogAppender appender, Supplier<LogConfig> config) {
         this.files = files;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class LogIntegrity {
     private final SegmentFiles files;
     private final SegmentList segments;
-    private final LogOffsets offsets;
+    private final OffsetBounds offsets;
     private final UnsyncedChanges unsynced;
     private final Supplier<LogConfig> config;
 
@@ -30,7 +30,7 @@ final class LogIntegrity {
 
     private List<Damage> recoveredDamage = List.of();
 
-    LogIntegrity(SegmentFiles files, SegmentList segments, LogOffsets offsets, UnsyncedChanges unsynced,
+    LogIntegrity(SegmentFiles files, SegmentList segments, OffsetBounds offsets, UnsyncedChanges unsynced,
             Supplier<LogConfig> config) {
         this.files = files;
         this.segments = segments;

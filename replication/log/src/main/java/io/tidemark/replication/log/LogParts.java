@@ -9,14 +9,14 @@ import java.util.function.Supplier;
  * The parts of one log. Each owns its share of the log's state, and uses only parts that are listed before it. No part
  * knows this record: an operation on a log, such as {@link LogTruncation}, takes the parts that it needs from here.
  */
-record LogParts(SegmentFiles files, SegmentList segments, LeaderEpochs epochs, LogOffsets offsets,
+record LogParts(SegmentFiles files, SegmentList segments, LeaderEpochs epochs, OffsetBounds offsets,
         LogAvailability availability, UnsyncedChanges unsynced, LogIntegrity integrity,
         AbortedTransactions aborted, LogProducers producers, LogAppender appender, LogReader reader,
         LogFlushing flushing, LogRetention retention, LogCompaction compaction) {
     /** @param config returns the log's current configuration */
     static LogParts of(SegmentFiles files, SegmentList segments, LeaderEpochs epochs,
             Supplier<LogConfig> config) {
-        var offsets = new LogOffsets();
+        var offsets = new OffsetBounds();
         var availability = new LogAvailability(files);
         var unsynced = new UnsyncedChanges(files, epochs);
         var integrity = new LogIntegrity(files, segments, offsets, unsynced, config);

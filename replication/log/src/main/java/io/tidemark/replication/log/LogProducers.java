@@ -28,11 +28,11 @@ final class LogProducers {
     private final ProducerStates states = new ProducerStates();
     private final SegmentFiles files;
     private final SegmentList segments;
-    private final LogOffsets offsets;
+    private final OffsetBounds offsets;
     private final AbortedTransactions aborted;
     private final UnsyncedChanges unsynced;
 
-    LogProducers(SegmentFiles files, SegmentList segments, LogOffsets offsets, AbortedTransactions aborted,
+    LogProducers(SegmentFiles files, SegmentList segments, OffsetBounds offsets, AbortedTransactions aborted,
             UnsyncedChanges unsynced) {
         this.files = files;
         this.segments = segments;

@@ -41,7 +41,7 @@ final class LogReader {
 
     private final SegmentList segments;
     private final LeaderEpochs epochs;
-    private final LogOffsets offsets;
+    private final OffsetBounds offsets;
     private final LogAvailability availability;
     private final LogIntegrity integrity;
 
@@ -54,7 +54,7 @@ final class LogReader {
     private int position;
     private int firstBytes;
 
-    LogReader(SegmentList segments, LeaderEpochs epochs, LogOffsets offsets, LogAvailability availability,
+    LogReader(SegmentList segments, LeaderEpochs epochs, OffsetBounds offsets, LogAvailability availability,
             LogIntegrity integrity) {
         this.segments = segments;
         this.epochs = epochs;

@@ -65,7 +65,7 @@ public final class LogRestoration {
     private final SegmentFiles files;
     private final SegmentList segments;
     private final LeaderEpochs epochs;
-    private final LogOffsets offsets;
+    private final OffsetBounds offsets;
     private final LogAvailability availability;
     private final LogIntegrity integrity;
     private final AbortedTransactions aborted;

@@ -24,7 +24,7 @@ final class LogRetention {
     private final SegmentFiles files;
     private final SegmentList segments;
     private final LeaderEpochs epochs;
-    private final LogOffsets offsets;
+    private final OffsetBounds offsets;
     private final UnsyncedChanges unsynced;
     private final LogProducers producers;
     private final LogAppender appender;
@@ -36,7 +36,7 @@ final class LogRetention {
     /** The offset below which everything is known to be in remote storage; 0 unless this replica leads. */
     private long copiedUpTo;
 
-    LogRetention(SegmentFiles files, SegmentList segments, LeaderEpochs epochs, LogOffsets offsets,
+    LogRetention(SegmentFiles files, SegmentList segments, LeaderEpochs epochs, OffsetBounds offsets,
             UnsyncedChanges unsynced, LogProducers producers, LogAppender appender,
             Supplier<LogConfig> config) {
         this.files = files;

@@ -25,7 +25,7 @@ public final class LogTruncation {
     private final SegmentFiles files;
     private final SegmentList segments;
     private final LeaderEpochs epochs;
-    private final LogOffsets offsets;
+    private final OffsetBounds offsets;
     private final LogAvailability availability;
     private final UnsyncedChanges unsynced;
     private final AbortedTransactions aborted;

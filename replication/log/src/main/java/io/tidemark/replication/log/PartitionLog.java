@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PartitionLog {
     private final LogParts parts;
-    private final LogOffsets offsets;
+    private final OffsetBounds offsets;
     private final LogAvailability availability;
     private final LogAppender appender;
     private LogConfig config;

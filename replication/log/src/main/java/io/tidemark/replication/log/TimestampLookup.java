@@ -35,7 +35,7 @@ public final class TimestampLookup {
     private static final int MAX_UNPACKED_BEFORE = 16;
 
     private final SegmentList segments;
-    private final LogOffsets offsets;
+    private final OffsetBounds offsets;
     private final LogAvailability availability;
     private final LogIntegrity integrity;
 

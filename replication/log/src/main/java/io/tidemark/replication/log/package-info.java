@@ -6,7 +6,7 @@
  * keeps its share of the state private, and uses only those above it in this list:
  *
  * <pre>
- *   LogOffsets           log start and end, high watermark, recovery point
+ *   OffsetBounds         log start and end, high watermark, recovery point
  *   LogAvailability      offline, retired or on hold
  *   UnsyncedChanges      the snapshots, epochs and directory entries that the next flush covers
  *   LogIntegrity         which gaps are losses; the damage that recovery has found

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * repair lowers one. Changed by the log's thread. Any thread may read them, for checkpoints and metrics, except for
  * {@link #decidedUpTo}.
  */
-final class LogOffsets {
+final class OffsetBounds {
     private volatile long logStartOffset;
     private volatile long logEndOffset;
     private volatile long highWatermark;

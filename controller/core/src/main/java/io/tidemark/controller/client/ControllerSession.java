@@ -22,7 +22,6 @@ import io.tidemark.controller.client.SessionState.Stopped;
 import io.tidemark.controller.client.SessionState.WithEpoch;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
@@ -37,18 +36,13 @@ import org.slf4j.LoggerFactory;
  *
  * <p>One call is in flight at a time. A heartbeat is sent every interval, and at once when it has something to report:
  * another controller is active, the image has advanced while the broker is fenced, or the broker has become ready or
- * is shutting down. A controller that does not respond within a fraction of a second is suspected. After a heartbeat
- * without a response a hello is sent first: a broker whose requests arrive, but which receives no responses, must not
- * keep its leaderships.
+ * is shutting down. A controller that does not respond within a fraction of a second is suspected.
  *
  * <p>When a controller does not know this broker's epoch, the metadata decides: if another process has registered or
  * the broker was unregistered, this process must end; if this process itself was registered twice, it registers again;
  * if the metadata does not show the reason yet, it waits.
  */
 final class ControllerSession {
-    /** The minimum time between two heartbeats, in milliseconds. */
-    static final int MIN_GAP_MS = 20;
-
     /** The first pause after a failed registration, in milliseconds; and the maximum. */
     static final int FIRST_RETRY_MS = 20;
     static final int MAX_RETRY_MS = 500;
@@ -57,9 +51,6 @@ final class ControllerSession {
      * The timeout of a registration, in milliseconds: the controller first completes the removal of the previous one.
      */
     static final int REGISTRATION_TIMEOUT_MS = 10_000;
-
-    /** The timeout of a heartbeat or a hello, in milliseconds. */
-    static final int HEARTBEAT_TIMEOUT_MS = 1_000;
 
     /**
      * How long a broker that is shutting down waits when no controller responds, in addition to the heartbeat
@@ -70,13 +61,13 @@ final class ControllerSession {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerSession.class);
 
     private final Shard shard;
-    private final Clock clock;
     private final ControllerChannel channel;
     private final BrokerDescription broker;
     private final SessionTiming timing;
     private final SessionListener listener;
     private final WatchedCall call;
     private final Backoff backoff;
+    private final Heartbeats heartbeats;
     private SessionState state = new Starting();
     private String clusterId;
     private ClusterImage image = ClusterImage.EMPTY;
@@ -84,12 +75,7 @@ final class ControllerSession {
     private Shard.Timer deadlineTimer = () -> {};
     private Shard.Timer silenceTimer = () -> {};
     private String lastError = "the active controller did not respond";
-    private long heartbeatSentNanos;
     private boolean ready;
-    private boolean urgent;
-
-    /** Whether the last heartbeat got no response, or was declined. */
-    private boolean heartbeatLost;
     private boolean epochUnknown;
     private LogDirectoryStatus logDirectoryStatus = LogDirectoryStatus.NO_FAILURES;
     private DirectoryAssignmentReporter reporter;
@@ -102,7 +88,6 @@ final class ControllerSession {
     ControllerSession(Shard shard, Clock clock, Randomness randomness, ControllerChannel channel,
             BrokerDescription broker, String clusterId, SessionTiming timing, SessionListener listener) {
         this.shard = shard;
-        this.clock = clock;
         this.channel = channel;
         this.broker = broker;
         this.clusterId = clusterId;
@@ -110,6 +95,8 @@ final class ControllerSession {
         this.listener = listener;
         call = new WatchedCall(shard, channel);
         backoff = new Backoff(randomness, FIRST_RETRY_MS, MAX_RETRY_MS);
+        heartbeats = new Heartbeats(broker.nodeId(), timing.heartbeatIntervalMs(), clock, call, backoff,
+                this::scheduleNext);
         reporter = new DirectoryAssignmentReporter(broker.nodeId(), logDirectoryStatus, (_, _, _) -> {});
         channel.addListener(_ -> onControllerFound());
     }
@@ -215,7 +202,7 @@ final class ControllerSession {
 
     private void onControllerFound() {
         backoff.reset();
-        heartbeatLost = false;
+        heartbeats.onControllerFound();
         call.abandon();
         sendNext();
     }
@@ -252,7 +239,7 @@ final class ControllerSession {
     // ---- the cluster id
 
     private void requestClusterId() {
-        call.send(HelloRequest.newBuilder().setNodeId(broker.nodeId()).build(), HEARTBEAT_TIMEOUT_MS,
+        call.send(HelloRequest.newBuilder().setNodeId(broker.nodeId()).build(), Heartbeats.TIMEOUT_MS,
                 outcome -> {
                     if (outcome instanceof Outcome.Answered<Message>(HelloResponse hello)
                             && !hello.getClusterId().isEmpty())
@@ -346,15 +333,8 @@ final class ControllerSession {
     // ---- heartbeats
 
     private void heartbeatSoon() {
-        if (!(state instanceof WithEpoch))
-            return;
-        urgent = true;
-        if (!call.isUnderWay())
-            scheduleNext(Math.max(0, MIN_GAP_MS - sinceHeartbeatMs()));
-    }
-
-    private long sinceHeartbeatMs() {
-        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - heartbeatSentNanos);
+        if (state instanceof WithEpoch)
+            heartbeats.expedite();
     }
 
     private void heartbeat(long epoch, boolean wantShutDown) {
@@ -364,12 +344,11 @@ final class ControllerSession {
                     + " have failed; see the log for the cause.");
             return;
         }
-        if (heartbeatLost) {
-            sendHello();
-            return;
-        }
-        urgent = false;
-        heartbeatSentNanos = clock.monotonicNanos();
+        heartbeats.send(() -> heartbeatRequest(epoch, wantShutDown, offline),
+                response -> onHeartbeat(epoch, response));
+    }
+
+    private BrokerHeartbeatRequestData heartbeatRequest(long epoch, boolean wantShutDown, Set<Uuid> offline) {
         reporter.reportMissing(image, epoch);
         BrokerHeartbeatRequestData request = new BrokerHeartbeatRequestData()
                 .setBrokerId(broker.nodeId())
@@ -379,42 +358,16 @@ final class ControllerSession {
                 .setWantShutDown(wantShutDown)
                 .setOfflineLogDirs(List.copyOf(offline));
         LogEndField.add(request, logDirectoryStatus.logEnds());
-        call.send(KafkaCall.HEARTBEAT.request(request), HEARTBEAT_TIMEOUT_MS, outcome -> {
-            heartbeatLost = !(outcome instanceof Outcome.Answered);
-            if (outcome instanceof Outcome.Answered<Message>(ForwardResponse response))
-                onHeartbeat(epoch, response);
-            else
-                scheduleNext(Math.min(backoff.nextMs(), timing.heartbeatIntervalMs()));
-        });
+        return request;
     }
 
-    /** Sends a hello, which shows whether responses arrive but does not count as a heartbeat. */
-    private void sendHello() {
-        call.send(HelloRequest.newBuilder().setNodeId(broker.nodeId()).build(), HEARTBEAT_TIMEOUT_MS,
-                outcome -> {
-                    heartbeatLost = !(outcome instanceof Outcome.Answered);
-                    scheduleNext(
-                            heartbeatLost ? Math.min(backoff.nextMs(), timing.heartbeatIntervalMs()) : 0);
-                });
-    }
-
-    private void onHeartbeat(long epoch, ForwardResponse answer) {
-        backoff.reset();
-        try {
-            BrokerHeartbeatResponseData response = KafkaCall.HEARTBEAT.response(answer.getBody(),
-                    BrokerHeartbeatResponseData.class);
-            Errors error = Errors.forCode(response.errorCode());
-            switch (error) {
-                case NONE -> onState(response);
-                case STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED -> onEpochUnknown(epoch, error);
-                default -> LOG.warn("Heartbeat failed with {}", error);
-            }
-        } catch (MalformedFrame e) {
-            LOG.warn("Failed to parse a heartbeat response", e);
+    private void onHeartbeat(long epoch, BrokerHeartbeatResponseData response) {
+        Errors error = Errors.forCode(response.errorCode());
+        switch (error) {
+            case NONE -> onState(response);
+            case STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED -> onEpochUnknown(epoch, error);
+            default -> LOG.warn("Heartbeat failed with {}", error);
         }
-        long pauseMs = timing.heartbeatIntervalMs() - sinceHeartbeatMs();
-        if (!call.isUnderWay())
-            scheduleNext(urgent ? Math.max(0, MIN_GAP_MS - sinceHeartbeatMs()) : Math.max(0, pauseMs));
     }
 
     private void onState(BrokerHeartbeatResponseData response) {
@@ -425,7 +378,7 @@ final class ControllerSession {
             deadlineTimer.cancel();
         }
         if (!response.isFenced())
-            listener.onHeartbeatConfirmed(heartbeatSentNanos);
+            listener.onHeartbeatConfirmed(heartbeats.sentNanos());
         if (state instanceof Registered(long epoch) && !response.isFenced()) {
             enter(new Running(epoch));
             listener.onUnfenced(epoch);

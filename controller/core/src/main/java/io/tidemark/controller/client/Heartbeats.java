@@ -1,0 +1,118 @@
+package io.tidemark.controller.client;
+
+import com.google.protobuf.Message;
+import io.tidemark.common.port.Backoff;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Outcome;
+import io.tidemark.common.wire.MalformedFrame;
+import io.tidemark.controller.call.ForwardResponse;
+import io.tidemark.controller.call.HelloRequest;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
+import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the heartbeats of a {@link ControllerSession}, and decides when the next one is due. After a heartbeat without
+ * a response a hello is sent first: a broker whose requests arrive, but which receives no responses, must not keep its
+ * leaderships. Confined to the session's shard.
+ */
+final class Heartbeats {
+    /** The minimum time between two heartbeats, in milliseconds. */
+    static final int MIN_GAP_MS = 20;
+
+    /** The timeout of a heartbeat or a hello, in milliseconds. */
+    static final int TIMEOUT_MS = 1_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
+
+    private final int nodeId;
+    private final long intervalMs;
+    private final Clock clock;
+    private final WatchedCall call;
+    private final Backoff backoff;
+    private final LongConsumer scheduleNext;
+    private long sentNanos;
+    private boolean isUrgent;
+
+    /** Whether the last heartbeat got no response, or was declined. */
+    private boolean isLost;
+
+    /** @param scheduleNext sets the delay until the session's next request, in milliseconds */
+    Heartbeats(int nodeId, long intervalMs, Clock clock, WatchedCall call, Backoff backoff,
+            LongConsumer scheduleNext) {
+        this.nodeId = nodeId;
+        this.intervalMs = intervalMs;
+        this.clock = clock;
+        this.call = call;
+        this.backoff = backoff;
+        this.scheduleNext = scheduleNext;
+    }
+
+    /** Sends a heartbeat, or the hello that must precede it. Only a response that can be parsed is passed on. */
+    void send(Supplier<BrokerHeartbeatRequestData> request, Consumer<BrokerHeartbeatResponseData> callback) {
+        if (isLost) {
+            sendHello();
+            return;
+        }
+        isUrgent = false;
+        sentNanos = clock.monotonicNanos();
+        call.send(KafkaCall.HEARTBEAT.request(request.get()), TIMEOUT_MS, outcome -> {
+            isLost = !(outcome instanceof Outcome.Answered);
+            if (outcome instanceof Outcome.Answered<Message>(ForwardResponse response))
+                onResponse(response, callback);
+            else
+                scheduleNext.accept(retryMs());
+        });
+    }
+
+    /** Sends a hello, which shows whether responses arrive but does not count as a heartbeat. */
+    private void sendHello() {
+        call.send(HelloRequest.newBuilder().setNodeId(nodeId).build(), TIMEOUT_MS, outcome -> {
+            isLost = !(outcome instanceof Outcome.Answered);
+            scheduleNext.accept(isLost ? retryMs() : 0);
+        });
+    }
+
+    private void onResponse(ForwardResponse response, Consumer<BrokerHeartbeatResponseData> callback) {
+        backoff.reset();
+        try {
+            callback.accept(
+                    KafkaCall.HEARTBEAT.response(response.getBody(), BrokerHeartbeatResponseData.class));
+        } catch (MalformedFrame e) {
+            LOG.warn("Failed to parse a heartbeat response", e);
+        }
+        scheduleIfIdle();
+    }
+
+    /** Sends the next heartbeat as soon as possible, since there is something to report. */
+    void expedite() {
+        isUrgent = true;
+        scheduleIfIdle();
+    }
+
+    private void scheduleIfIdle() {
+        if (call.isUnderWay())
+            return;
+        long sinceMs = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - sentNanos);
+        scheduleNext.accept(Math.max(0, (isUrgent ? MIN_GAP_MS : intervalMs) - sinceMs));
+    }
+
+    private long retryMs() {
+        return Math.min(backoff.nextMs(), intervalMs);
+    }
+
+    /** Called when a controller was found: its response has arrived, so no hello is needed. */
+    void onControllerFound() {
+        isLost = false;
+    }
+
+    /** Returns when the last heartbeat was sent, as a monotonic time. */
+    long sentNanos() {
+        return sentNanos;
+    }
+}

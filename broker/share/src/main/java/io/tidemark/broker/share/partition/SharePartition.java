@@ -1,12 +1,9 @@
 package io.tidemark.broker.share.partition;
 
 import io.tidemark.broker.share.DeadLetters;
-import io.tidemark.broker.share.DeadLetters.GivenUp;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.ShareStateStore;
-import io.tidemark.broker.share.ShareStateStore.SummaryResult;
-import io.tidemark.broker.share.StateUpdate;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult.Failed;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult.Found;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult.Nothing;
@@ -43,28 +40,22 @@ final class SharePartition {
     /** The pause before the state is read or written again after the store has given up. */
     static final int RETRY_MS = 500;
 
-    /** How often to look whether earlier leaders have stopped, while acknowledgements wait for that. */
-    private static final int SUCCESSION_CHECK_MS = 10;
-
     /** What all share partitions of a shard use. */
     record Ports(Shard shard, Clock clock, Randomness randomness, ShareStateStore store,
-            DeadLetters deadLetters, ShareGroupRules rules) {}
+            DeadLetters deadLetters, ShareGroupRules rules) {
+        /** Returns the monotonic time. */
+        long nowMs() {
+            return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
+        }
+    }
 
     private sealed interface State {
         record Loading() implements State {}
 
-        record Open(InFlightRecords records, int stateEpoch) implements State {}
+        record Open(InFlightRecords records, StateWriter writer) implements State {}
 
         record Ended(Errors why) implements State {}
     }
-
-    /**
-     * A write that is on its way.
-     *
-     * @param givenUp the records whose dead letters follow it
-     * @param changes the number of changes that are stored with it
-     */
-    private record PendingWrite(StateUpdate update, List<RecordRun> givenUp, long changes, long sentMs) {}
 
     private final SharePartitionId id;
     private final SourceLog log;
@@ -72,17 +63,8 @@ final class SharePartition {
     private final Runnable whenEnded;
     private final Set<Long> sessions = new HashSet<>();
     private final Set<Runnable> waiting = new LinkedHashSet<>();
-    private final Confirmations confirmations = new Confirmations();
     private State state = new State.Loading();
-    private final Succession succession;
     private final StateLoader loader;
-    private boolean isWriting;
-    private long storedChanges;
-    private long storedStartOffset;
-
-    /** Whether the state is to be stored although nothing has changed. */
-    private boolean isProofWanted;
-    private boolean isConfirmScheduled;
 
     /** Whether somebody waits because too many records are undecided. */
     private boolean isFull;
@@ -95,7 +77,6 @@ final class SharePartition {
         this.log = log;
         this.ports = ports;
         this.whenEnded = whenEnded;
-        succession = new Succession(log);
         loader = new StateLoader(id, log, ports, this::open);
     }
 
@@ -108,60 +89,41 @@ final class SharePartition {
 
     private void open(ShareState found) {
         InFlightRecords records = new InFlightRecords(found, rules().deliveryLimit(), ports.randomness());
-        state = new State.Open(records, found.stateEpoch());
-        storedStartOffset = found.startOffset();
-        succession.begin(nowMs());
+        StateWriter writer = new StateWriter(id, log, ports, found, records, new StateWriter.Callbacks(
+                this::changed, this::wake, this::endIfIdle, () -> end(Errors.NOT_LEADER_OR_FOLLOWER)));
+        state = new State.Open(records, writer);
         // If the log has lost its end, what is stored for these offsets must not count for the records that get them.
         if (!found.batches().isEmpty() && log.read(records.endOffset(), 1, false) instanceof OutOfRange range
                 && range.logEndOffset() < records.endOffset())
             records.lostFrom(range.logEndOffset());
-        writeDeadLetters(records.archiving());
+        writer.writeDeadLetters(records.archiving());
         wake();
-    }
-
-    /** Whether another leader has read the state, or it was reset or deleted. A write without a state is invalid. */
-    private static boolean isFenced(Errors error) {
-        return error == Errors.FENCED_LEADER_EPOCH || error == Errors.FENCED_STATE_EPOCH
-                || error == Errors.UNKNOWN_TOPIC_OR_PARTITION || error == Errors.GROUP_ID_NOT_FOUND
-                || error == Errors.INVALID_REQUEST;
     }
 
     // ---- sessions
 
     private void endIfIdle() {
-        boolean isSettled = !(state instanceof State.Open(InFlightRecords records, _))
-                || (records.changes() == storedChanges && records.archiving().isEmpty()
-                        && confirmations.isEmpty() && records.nextEventMs(nowMs()).isEmpty());
-        if (sessions.isEmpty() && !isWriting && isSettled)
+        boolean isSettled = !(state instanceof State.Open(InFlightRecords records, StateWriter writer))
+                || (writer.isIdle() && records.archiving().isEmpty()
+                        && records.nextEventMs(ports.nowMs()).isEmpty());
+        if (sessions.isEmpty() && isSettled)
             end(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     void join(long session) {
         if (!sessions.add(session))
             return;
-        if (state instanceof State.Open(_, int stateEpoch))
-            verifyState(stateEpoch, storedStartOffset);
+        if (state instanceof State.Open(_, StateWriter writer))
+            writer.verifyState();
         else
             loader.clearStateMissing();
-    }
-
-    /**
-     * Ends if the offsets were reset or deleted since the state was read. That needs a group without members, but the
-     * session of a consumer that hangs keeps this object. A group that was deleted and created again repeats its epochs.
-     */
-    private void verifyState(int stateEpoch, long startOffset) {
-        ports.store().summarize(id, result -> {
-            if (result instanceof SummaryResult.Summary stored
-                    && (stored.stateEpoch() != stateEpoch || stored.startOffset() < startOffset))
-                ports.shard().execute(() -> end(Errors.NOT_LEADER_OR_FOLLOWER));
-        });
     }
 
     /** Takes back what a session has, since it has ended or does not read this partition any more. */
     void leave(long session) {
         sessions.remove(session);
         if (state instanceof State.Open(InFlightRecords records, _))
-            records.releaseAll(session, nowMs(), rules());
+            records.releaseAll(session, ports.nowMs(), rules());
         changed();
         endIfIdle();
     }
@@ -172,13 +134,13 @@ final class SharePartition {
     int readableBytes(int maxBytes) {
         if (checkLeader() != Errors.NONE || !(state instanceof State.Open(InFlightRecords records, _)))
             return 0;
-        OptionalLong from = records.nextReadable(nowMs(), rules());
+        OptionalLong from = records.nextReadable(ports.nowMs(), rules());
         return from.isEmpty() ? 0 : log.size(from.getAsLong(), maxBytes);
     }
 
     SessionHoldings holdings(long session) {
         return state instanceof State.Open(InFlightRecords records, _)
-                ? records.holdings(session, nowMs(), rules()) : SessionHoldings.NONE;
+                ? records.holdings(session, ports.nowMs(), rules()) : SessionHoldings.NONE;
     }
 
     /**
@@ -192,19 +154,15 @@ final class SharePartition {
         Errors error = checkLeader();
         if (error != Errors.NONE)
             return TakenRecords.failed(error);
-        if (!(state instanceof State.Open(InFlightRecords records, _)))
+        if (!(state instanceof State.Open(InFlightRecords records, StateWriter writer))
+                || !writer.proveLeadership())
             return null;
-        if (!succession.mayDeliver(nowMs())) {
-            isProofWanted = true;
-            write();
-            return null;
-        }
         records.deletedBelow(log.startOffset());
         DeliveryRules rules = rules();
-        OptionalLong from = records.nextReadable(nowMs(), rules);
+        OptionalLong from = records.nextReadable(ports.nowMs(), rules);
         isFull = from.isEmpty();
         TakenRecords taken = isFull ? null : take(wish, maxBytes, records, from.orElseThrow(), rules);
-        settle(records);
+        settle(records, writer);
         // Others may wait although there is more than this session wanted.
         if (taken != null)
             wakeIfReadable(records);
@@ -226,7 +184,7 @@ final class SharePartition {
         return switch (log.read(from, maxBytes, ports.rules().isReadCommitted(id.groupId()))) {
             case Found found when !wish.isFirst() && found.bytes().remaining() > maxBytes -> null;
             case Found found ->
-                give(records.acquire(wish, from, found.batches(), nowMs(), rules), found, rules);
+                give(records.acquire(wish, from, found.batches(), ports.nowMs(), rules), found, rules);
             case Nothing _ -> null;
             case OutOfRange range -> follow(range, records, from);
             case Failed(Errors error) -> TakenRecords.failed(error);
@@ -305,10 +263,11 @@ final class SharePartition {
      */
     void acknowledge(long session, List<Acknowledgement> all, Consumer<Errors> callback) {
         Errors error = checkLeader();
-        if (error == Errors.NONE && state instanceof State.Open(InFlightRecords records, _)) {
-            error = records.acknowledge(session, all, nowMs(), rules());
+        if (error == Errors.NONE
+                && state instanceof State.Open(InFlightRecords records, StateWriter writer)) {
+            error = records.acknowledge(session, all, ports.nowMs(), rules());
             if (error == Errors.NONE) {
-                confirmations.add(records.changes(), callback);
+                writer.whenStored(callback);
                 changed();
                 return;
             }
@@ -318,41 +277,24 @@ final class SharePartition {
 
     /** Called when records have changed for another reason than a delivery. */
     private void changed() {
-        if (!(state instanceof State.Open(InFlightRecords records, _)))
+        if (!(state instanceof State.Open(InFlightRecords records, StateWriter writer)))
             return;
-        settle(records);
+        settle(records, writer);
         wakeIfReadable(records);
     }
 
     /** Stores what has changed, and sets the timer. */
-    private void settle(InFlightRecords records) {
-        confirm();
-        write();
-        OptionalLong next = records.nextEventMs(nowMs());
+    private void settle(InFlightRecords records, StateWriter writer) {
+        writer.flush();
+        OptionalLong next = records.nextEventMs(ports.nowMs());
         if (next.isPresent() && next.getAsLong() < timerMs)
             setTimer(next.getAsLong());
-    }
-
-    /** Confirms what is stored, unless an earlier leader may still give out the same records. */
-    private void confirm() {
-        if (succession.mayConfirm(nowMs())) {
-            confirmations.answer(storedChanges, Errors.NONE);
-            return;
-        }
-        if (isConfirmScheduled || confirmations.isEmpty())
-            return;
-        isConfirmScheduled = true;
-        ports.shard().schedule(SUCCESSION_CHECK_MS, () -> {
-            isConfirmScheduled = false;
-            confirm();
-            endIfIdle();
-        });
     }
 
     private void wakeIfReadable(InFlightRecords records) {
         if (waiting.isEmpty())
             return;
-        OptionalLong next = records.nextReadable(nowMs(), rules());
+        OptionalLong next = records.nextReadable(ports.nowMs(), rules());
         if (next.isPresent() && (isFull || next.getAsLong() < records.endOffset()))
             wake();
     }
@@ -360,81 +302,16 @@ final class SharePartition {
     private void setTimer(long atMs) {
         timer.cancel();
         timerMs = atMs;
-        timer = ports.shard().schedule(atMs - nowMs(), () -> {
+        timer = ports.shard().schedule(atMs - ports.nowMs(), () -> {
             timerMs = Long.MAX_VALUE;
             if (!(state instanceof State.Open(InFlightRecords records, _)))
                 return;
-            long expired = records.expire(nowMs(), rules());
+            long expired = records.expire(ports.nowMs(), rules());
             if (expired > 0)
                 LOG.debug("The locks of {} records of {} have expired", expired, id);
             changed();
             endIfIdle();
         });
-    }
-
-    // ---- storing
-
-    /** Stores the changes since the last write, in a task of its own, so that it has those of this turn's requests. */
-    private void write() {
-        if (isWriting || !(state instanceof State.Open open)
-                || (open.records().changes() == storedChanges && !isProofWanted))
-            return;
-        isWriting = true;
-        ports.shard().execute(() -> write(open));
-    }
-
-    private void write(State.Open open) {
-        if (state instanceof State.Ended)
-            return;
-        InFlightRecords records = open.records();
-        List<RecordRun> givenUp = records.archiving().stream().filter(each -> !each.isStored()).toList();
-        PendingWrite write = new PendingWrite(records.takeUpdate(open.stateEpoch(), log.leaderEpoch()),
-                givenUp,
-                records.changes(), nowMs());
-        ports.store().write(id, write.update(),
-                error -> ports.shard().execute(() -> written(open, write, error)));
-    }
-
-    private void written(State.Open open, PendingWrite write, Errors error) {
-        isWriting = false;
-        if (!(state instanceof State.Open))
-            return;
-        if (isFenced(error)) {
-            end(Errors.NOT_LEADER_OR_FOLLOWER);
-            return;
-        }
-        if (error != Errors.NONE) {
-            LOG.debug("Failed to write the state of {}: {}", id, error);
-            open.records().notStored(write.update());
-            confirmations.answer(write.changes(), Errors.COORDINATOR_NOT_AVAILABLE);
-            isWriting = true;
-            ports.shard().schedule(RETRY_MS, () -> write(open));
-            return;
-        }
-        storedChanges = write.changes();
-        storedStartOffset = write.update().startOffset();
-        succession.stored(write.sentMs());
-        writeDeadLetters(write.givenUp());
-        changed();
-        if (isProofWanted) {
-            isProofWanted = false;
-            wake();
-        }
-        endIfIdle();
-    }
-
-    private void writeDeadLetters(List<RecordRun> givenUp) {
-        for (RecordRun each : givenUp)
-            ports.deadLetters().write(
-                    new GivenUp(id, log.leaderEpoch(), each.first(), each.last(),
-                            each.condition().deliveryCount(), each.condition().isRejected()),
-                    () -> ports.shard().execute(() -> archived(each)));
-    }
-
-    private void archived(RecordRun run) {
-        if (state instanceof State.Open(InFlightRecords records, _))
-            records.archived(run.first(), run.last());
-        changed();
     }
 
     // ---- the end
@@ -443,11 +320,13 @@ final class SharePartition {
     void end(Errors why) {
         if (state instanceof State.Ended)
             return;
+        State before = state;
         state = new State.Ended(why);
         loader.cancel();
         timer.cancel();
         log.close();
-        confirmations.answerAll(why);
+        if (before instanceof State.Open(_, StateWriter writer))
+            writer.end(why);
         whenEnded.run();
         wake();
     }
@@ -455,15 +334,12 @@ final class SharePartition {
     /** Returns what is in flight; null while the state is being read. */
     @Nullable
     InFlightSummary summary() {
-        return state instanceof State.Open(InFlightRecords records, _) ? records.summary(nowMs()) : null;
+        return state instanceof State.Open(InFlightRecords records, _) ? records.summary(ports.nowMs())
+                : null;
     }
 
     private DeliveryRules rules() {
         return ports.rules().of(id.groupId());
-    }
-
-    private long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(ports.clock().monotonicNanos());
     }
 
     @Override

@@ -30,19 +30,16 @@ final class Succession {
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     private final SourceLog log;
-    private long readMs;
+    private final long readMs;
     private long provenMs = NEVER;
 
     /** Whether no earlier leader gives out records any more, which then stays so. */
     private boolean isSole;
 
-    Succession(SourceLog log) {
+    /** @param readMs when this leader has read the state, from when on earlier ones cannot store theirs */
+    Succession(SourceLog log, long readMs) {
         this.log = log;
-    }
-
-    /** Called when this leader has read the state, from when on earlier ones cannot store theirs. */
-    void begin(long nowMs) {
-        readMs = nowMs;
+        this.readMs = readMs;
     }
 
     /** Called when a write has succeeded. */

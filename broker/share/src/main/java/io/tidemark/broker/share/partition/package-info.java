@@ -7,7 +7,7 @@
  *   another broker leads, or the state was reset -> the share partition ends; the next fetch loads the stored state
  * </pre>
  *
- * <p>A record is given to one session at a time; {@code Delivery} selects those that go together. What a consumer has acknowledged is confirmed once it is stored. There is
+ * <p>A record is given to one session at a time; {@code Delivery} selects those that go together. What a consumer has acknowledged is confirmed once it is stored. {@code StateWriter} has
  * one write at a time for each share partition, which has the changes of all consumers since the last one. {@code
  * Succession} keeps a leader that was replaced from giving out what its successor has seen accepted.
  *

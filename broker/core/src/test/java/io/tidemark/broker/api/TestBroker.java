@@ -136,7 +136,7 @@ public final class TestBroker implements AutoCloseable {
         network = new ClientNetwork(config, shards, SystemClock.INSTANCE,
                 new ConnectionSecurity(NodeTls.load(config),
                         NodeAuthentication.load(config, () -> images.get().access(), SystemClock.INSTANCE),
-                        io, new RefusalLog(shards.shard(0))));
+                        io, new RefusalLog(shards.shard(0), SystemClock.INSTANCE)));
         network.bind();
         ApiRouter router = new ApiRouter(handlers(feature, random),
                 List.of(quotas.filter(_ -> areClientsBrokers)),

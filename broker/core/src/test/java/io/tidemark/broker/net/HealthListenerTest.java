@@ -70,7 +70,7 @@ class HealthListenerTest {
                 new ConnectionSecurity(
                         NodeTls.load(config),
                         NodeAuthentication.load(config, ClusterImage.EMPTY::access, SystemClock.INSTANCE),
-                        handshakes, new RefusalLog(shards.shard(0), requests::add)))) {
+                        handshakes, new RefusalLog(shards.shard(0), SystemClock.INSTANCE, requests::add)))) {
             network.bind();
             network.accept(ServedVersions.allStable(), node, ApiVersionsResponseData::new);
             assertThat(network.listeners()).hasSize(1);

@@ -118,7 +118,7 @@ final class TestNetwork implements AutoCloseable {
                 () -> new ApiVersionsResponseData().setErrorCode(Errors.UNSUPPORTED_VERSION.code()),
                 ListenerSecurity.of(config, listenerConfig, new ConnectionSecurity(NodeTls.load(config),
                         NodeAuthentication.load(config, ClusterImage.EMPTY::access, clock), handshakes,
-                        new RefusalLog(shards.shard(0), refusals::add))));
+                        new RefusalLog(shards.shard(0), SystemClock.INSTANCE, refusals::add))));
         addressQuotas = new AddressQuotas(new RateWindows(11, 1_000), clock);
         quota = new ConnectionQuota(limits(maxConnections, Integer.MAX_VALUE), addressQuotas, clock);
         clientListener = new ClientListener(listenerConfig, shards, quota);

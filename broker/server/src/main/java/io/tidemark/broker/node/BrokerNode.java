@@ -105,7 +105,7 @@ final class BrokerNode {
         registration = new BrokerRegistrationState(this::onEpoch, contact);
         images = new MetadataCache(config, contact);
         security = new ConnectionSecurity(tls.listeners(), authentication(images), handshakes,
-                new RefusalLog(shard()));
+                new RefusalLog(shard(), environment.clock()));
         network = new ClientNetwork(config, shards, environment.clock(), security);
         networkMetrics = new NetworkMetrics(shards.all(), network, environment.clock());
         RpcTransport transport = new RpcTransport(shard().eventLoop(), workers, RpcCallServer.TYPES,

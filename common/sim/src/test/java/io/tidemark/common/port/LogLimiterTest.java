@@ -3,6 +3,8 @@ package io.tidemark.common.port;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.sim.SimulatedClock;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LogLimiterTest {
@@ -44,5 +46,33 @@ class LogLimiterTest {
             clock.advanceMs(INTERVAL_MS);
             assertThat(limiter.takeOverflow()).isEqualTo(3);
         }
+    }
+
+    @Test
+    void aLineThatOvertakesTheTimerReportsTheRepeatsOnlyOnce() {
+        List<Runnable> timers = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
+        LogLimiter<String>.Timed timed = limiter.withTimer((_, task) -> timers.add(task), _ -> {});
+        for (String each : List.of("first", "second", "third"))
+            timed.log("a", repeats -> lines.add(each + " " + repeats));
+        clock.advanceMs(INTERVAL_MS);
+        timed.log("a", repeats -> lines.add("fourth " + repeats));
+        timers.removeFirst().run();
+        assertThat(lines).containsExactly("first 0", "fourth 2");
+        assertThat(timers).isEmpty();
+    }
+
+    @Test
+    void aKeyWithAHeldLineIsNotReplacedBeforeItsTimerHasRun() {
+        List<Runnable> timers = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
+        LogLimiter<String>.Timed timed = limiter.withTimer((_, task) -> timers.add(task),
+                count -> lines.add("others " + count));
+        for (String key : List.of("a", "b", "a", "a"))
+            timed.log(key, repeats -> lines.add(key + " " + repeats));
+        clock.advanceMs(INTERVAL_MS);
+        timed.log("c", repeats -> lines.add("c " + repeats));
+        List.copyOf(timers).forEach(Runnable::run);
+        assertThat(lines).containsExactly("a 0", "b 0", "a 1", "others 1");
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.controller.rpc;
 
 import io.netty.channel.EventLoop;
+import io.tidemark.common.port.LogLimiter;
 import io.tidemark.common.text.Printable;
 import io.tidemark.controller.rpc.RpcCounters.Refusal;
 import java.net.SocketAddress;
@@ -26,42 +27,32 @@ final class RefusedConnections {
 
     private static final Logger LOG = LoggerFactory.getLogger(RefusedConnections.class);
 
-    private final EventLoop loop;
     private final RpcCounters counters;
+    private final LogLimiter<String>.Timed limiter;
     private final Map<Refusal, Integer> unreported = new EnumMap<>(Refusal.class);
-    private String lastReason = "";
-    private boolean reportScheduled;
 
     RefusedConnections(EventLoop loop, RpcCounters counters) {
-        this.loop = loop;
         this.counters = counters;
+        limiter = new LogLimiter<String>(loop.ticker()::nanoTime, EVERY_MS, 1)
+                .withTimer((delayMs, task) -> loop.schedule(task, delayMs, TimeUnit.MILLISECONDS), _ -> {});
     }
 
     /** Records a connection that was closed or is about to be. */
     void add(Refusal refusal, @Nullable SocketAddress remote, @Nullable String reason) {
         counters.add(refusal);
-        String quoted = Printable.of(String.valueOf(reason), MAX_REASON_CHARS);
-        if (reportScheduled) {
-            unreported.merge(refusal, 1, Integer::sum);
-            lastReason = remote + ", " + quoted;
-            return;
-        }
-        LOG.warn("Closed a connection to the controller listener (1 {}): {}, {}", refusal, remote, quoted);
-        reportScheduled = true;
-        loop.schedule(this::report, EVERY_MS, TimeUnit.MILLISECONDS);
+        unreported.merge(refusal, 1, Integer::sum);
+        String last = remote + ", " + Printable.of(String.valueOf(reason), MAX_REASON_CHARS);
+        limiter.log("closed", suppressed -> report(suppressed == 0, last));
     }
 
-    private void report() {
-        if (unreported.isEmpty()) {
-            reportScheduled = false;
-            return;
-        }
-        LOG.warn("Closed connections to the controller listener in the last {} s ({}); the last one: {}",
-                EVERY_MS / 1_000,
-                unreported.entrySet().stream().map(each -> each.getValue() + " " + each.getKey())
-                        .collect(Collectors.joining(", ")),
-                lastReason);
+    private void report(boolean isSingle, String last) {
+        String counts = unreported.entrySet().stream().map(each -> each.getValue() + " " + each.getKey())
+                .collect(Collectors.joining(", "));
         unreported.clear();
-        loop.schedule(this::report, EVERY_MS, TimeUnit.MILLISECONDS);
+        if (isSingle)
+            LOG.warn("Closed a connection to the controller listener ({}): {}", counts, last);
+        else
+            LOG.warn("Closed connections to the controller listener in the last {} s ({}); the last one: {}",
+                    EVERY_MS / 1_000, counts, last);
     }
 }

@@ -1,13 +1,10 @@
 package io.tidemark.broker.net.security;
 
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.LogLimiter;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.text.Printable;
 import java.net.InetAddress;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,26 +27,19 @@ public final class RefusalLog {
     /** What is logged apart. */
     private record Key(String cause, InetAddress address) {}
 
-    /** The refused connections of one cause and address since the last line about them. */
-    private static final class Repeated {
-        private final AtomicLong count = new AtomicLong();
-        private volatile String last = "";
-    }
-
-    private final Shard shard;
     private final Consumer<String> warnings;
-    private final Map<Key, Repeated> apart = new ConcurrentHashMap<>();
-    private final AtomicLong others = new AtomicLong();
-    private final AtomicBoolean isReportDue = new AtomicBoolean();
+    private final LogLimiter<Key>.Timed limiter;
 
     /** @param shard runs the periodic reports */
-    public RefusalLog(Shard shard) {
-        this(shard, LOG::warn);
+    public RefusalLog(Shard shard, Clock clock) {
+        this(shard, clock, LOG::warn);
     }
 
-    public RefusalLog(Shard shard, Consumer<String> warnings) {
-        this.shard = shard;
+    public RefusalLog(Shard shard, Clock clock, Consumer<String> warnings) {
         this.warnings = warnings;
+        limiter = new LogLimiter<Key>(clock, EVERY_MS, MAX_APART).withTimer(shard::schedule, count -> warnings
+                .accept("Refused %d connections from other addresses in %d s".formatted(count,
+                        EVERY_MS / 1_000)));
     }
 
     /**
@@ -59,49 +49,13 @@ public final class RefusalLog {
      * @param sentence names the cause and the remedy; may quote the client's input, but no secrets
      */
     public void add(String cause, InetAddress address, String sentence) {
-        scheduleReport();
-        Key key = new Key(cause, address);
-        Repeated known = apart.get(key);
-        if (known != null) {
-            known.last = sentence;
-            known.count.incrementAndGet();
-        } else if (apart.size() >= MAX_APART)
-            others.incrementAndGet();
-        else if (apart.putIfAbsent(key, new Repeated()) == null)
-            warnings.accept("Refused a connection from %s: %s".formatted(address.getHostAddress(),
-                    Printable.of(sentence, MAX_CHARS)));
-        else
-            add(cause, address, sentence);
-    }
-
-    private void scheduleReport() {
-        if (isReportDue.get() || !isReportDue.compareAndSet(false, true))
-            return;
-        try {
-            shard.schedule(EVERY_MS, this::report);
-        } catch (RejectedExecutionException stopping) {
-            isReportDue.set(false);
-        }
-    }
-
-    /** Logs how many connections were refused since the last report, and forgets the causes that have ended. */
-    private void report() {
-        apart.forEach((key, repeated) -> {
-            long count = repeated.count.getAndSet(0);
-            if (count == 0)
-                apart.remove(key);
-            else
-                warnings.accept(
-                        "Refused %d more connections from %s in %d s, the last one: %s".formatted(count,
-                                key.address().getHostAddress(), EVERY_MS / 1_000,
-                                Printable.of(repeated.last, MAX_CHARS)));
+        limiter.log(new Key(cause, address), suppressed -> {
+            String from = address.getHostAddress();
+            String why = Printable.of(sentence, MAX_CHARS);
+            warnings.accept(suppressed == 0 ? "Refused a connection from %s: %s".formatted(from, why)
+                    : "Refused %d more connections from %s in %d s, the last one: %s".formatted(
+                            suppressed + 1,
+                            from, EVERY_MS / 1_000, why));
         });
-        long more = others.getAndSet(0);
-        if (more > 0)
-            warnings.accept(
-                    "Refused %d connections from other addresses in %d s".formatted(more, EVERY_MS / 1_000));
-        isReportDue.set(false);
-        if (!apart.isEmpty())
-            scheduleReport();
     }
 }

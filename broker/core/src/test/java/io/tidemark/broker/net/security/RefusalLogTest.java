@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class RefusalLogTest {
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final List<String> lines = new ArrayList<>();
-    private final RefusalLog log = new RefusalLog(scheduler.shard("a"), lines::add);
+    private final RefusalLog log = new RefusalLog(scheduler.shard("a"), scheduler.clock(), lines::add);
 
     private static InetAddress address(int last) throws Exception {
         return InetAddress.getByAddress(new byte[] {10, 0, (byte) (last >> 8), (byte) last});
@@ -34,7 +34,7 @@ class RefusalLogTest {
         scheduler.runForMs(RefusalLog.EVERY_MS + 1, 100);
         assertThat(lines).containsExactlyInAnyOrder(
                 "Refused 999 more connections from 10.0.0.1 in 60 s, the last one: expired 999",
-                "Refused 1 more connections from 10.0.0.2 in 60 s, the last one: expired 1");
+                "Refused a connection from 10.0.0.2: expired 1");
         lines.clear();
         scheduler.runForMs(RefusalLog.EVERY_MS + 1, 100);
         refuse(1, "expired", 1);

@@ -67,7 +67,7 @@ final class ControllerSession {
     private final SessionListener listener;
     private final WatchedCall call;
     private final Backoff backoff;
-    private final Heartbeats heartbeats;
+    private final HeartbeatPacer heartbeats;
     private SessionState state = new Starting();
     private String clusterId;
     private ClusterImage image = ClusterImage.EMPTY;
@@ -95,7 +95,7 @@ final class ControllerSession {
         this.listener = listener;
         call = new WatchedCall(shard, channel);
         backoff = new Backoff(randomness, FIRST_RETRY_MS, MAX_RETRY_MS);
-        heartbeats = new Heartbeats(broker.nodeId(), timing.heartbeatIntervalMs(), clock, call, backoff,
+        heartbeats = new HeartbeatPacer(broker.nodeId(), timing.heartbeatIntervalMs(), clock, call, backoff,
                 this::scheduleNext);
         reporter = new DirectoryAssignmentReporter(broker.nodeId(), logDirectoryStatus, (_, _, _) -> {});
         channel.addListener(_ -> onControllerFound());
@@ -239,7 +239,7 @@ final class ControllerSession {
     // ---- the cluster id
 
     private void requestClusterId() {
-        call.send(HelloRequest.newBuilder().setNodeId(broker.nodeId()).build(), Heartbeats.TIMEOUT_MS,
+        call.send(HelloRequest.newBuilder().setNodeId(broker.nodeId()).build(), HeartbeatPacer.TIMEOUT_MS,
                 outcome -> {
                     if (outcome instanceof Outcome.Answered<Message>(HelloResponse hello)
                             && !hello.getClusterId().isEmpty())

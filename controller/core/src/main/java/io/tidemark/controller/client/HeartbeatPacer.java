@@ -21,14 +21,14 @@ import org.slf4j.LoggerFactory;
  * a response a hello is sent first: a broker whose requests arrive, but which receives no responses, must not keep its
  * leaderships. Confined to the session's shard.
  */
-final class Heartbeats {
+final class HeartbeatPacer {
     /** The minimum time between two heartbeats, in milliseconds. */
     static final int MIN_GAP_MS = 20;
 
     /** The timeout of a heartbeat or a hello, in milliseconds. */
     static final int TIMEOUT_MS = 1_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
+    private static final Logger LOG = LoggerFactory.getLogger(HeartbeatPacer.class);
 
     private final int nodeId;
     private final long intervalMs;
@@ -43,7 +43,7 @@ final class Heartbeats {
     private boolean isLost;
 
     /** @param scheduleNext sets the delay until the session's next request, in milliseconds */
-    Heartbeats(int nodeId, long intervalMs, Clock clock, WatchedCall call, Backoff backoff,
+    HeartbeatPacer(int nodeId, long intervalMs, Clock clock, WatchedCall call, Backoff backoff,
             LongConsumer scheduleNext) {
         this.nodeId = nodeId;
         this.intervalMs = intervalMs;

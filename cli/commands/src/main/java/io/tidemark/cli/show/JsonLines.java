@@ -19,18 +19,22 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes records as JSON objects, one per line, without characters that a terminal would interpret.
  *
  * <p>A record's components are the fields, in their order, so renaming or reordering them changes the output. A value
- * is a string, a path, a number, a boolean, a collection, a map, another record, or null, which an empty optional
- * stands for as well. A {@link ByteBuffer} is a string if it is valid UTF-8, and otherwise base64 under a key that ends
+ * is a string, a path, a number, a boolean, a collection, a stream of longs, a map, another record, or null, which an
+ * empty optional stands for as well.
+ *
+ * <p>A {@link ByteBuffer} is a string if it is valid UTF-8, and otherwise base64 under a key that ends
  * in {@value #BASE64}.
  *
  * <p>Jackson's object mapper is not used, because it would add to the start-up time of every command.
@@ -141,14 +145,17 @@ public final class JsonLines {
         else if (value instanceof Long || value instanceof Integer || value instanceof Short)
             generator.writeNumber(((Number) value).longValue());
         else if (value instanceof Collection<?> elements)
-            writeArray(elements);
+            writeArray(elements.iterator());
+        else if (value instanceof LongStream numbers)
+            writeArray(numbers.iterator());
         else
             writeObject(value);
     }
 
-    private void writeArray(Collection<?> elements) throws IOException {
+    private void writeArray(Iterator<?> elements) throws IOException {
         generator.writeStartArray();
-        for (Object each : elements) writeValue(each);
+        while (elements.hasNext())
+            writeValue(elements.next());
         generator.writeEndArray();
     }
 

@@ -1,14 +1,18 @@
 package io.tidemark.cli.verify.history;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.OmitNull;
 import io.tidemark.common.port.SystemClock;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the history of one process. Each line is in the file when a method returns, so that a process that is killed
@@ -21,7 +25,7 @@ public final class HistoryWriter implements AutoCloseable {
 
     /** Creates the file, which must not exist yet. */
     public HistoryWriter(Path file) throws IOException {
-        this(Files.newBufferedWriter(file, java.nio.file.StandardOpenOption.CREATE_NEW));
+        this(Files.newBufferedWriter(file, StandardOpenOption.CREATE_NEW));
     }
 
     /** @param out is flushed after each line */
@@ -32,14 +36,11 @@ public final class HistoryWriter implements AutoCloseable {
 
     /** Adds a client, before its first operation. */
     public synchronized void client(HistoryClient client) {
-        write(json -> {
-            json.writeStringField("client", client.name());
-            json.writeNumberField("number", client.number());
-            json.writeBooleanField("idempotent", client.isIdempotent());
-            json.writeNumberField("acks", client.acks());
-            json.writeBooleanField("committed", client.isReadCommitted());
-            json.writeStringField("group", client.group());
-        });
+        record Line(String client, int number, boolean idempotent, int acks, boolean committed,
+                String group) {}
+
+        write(new Line(client.name(), client.number(), client.isIdempotent(), client.acks(),
+                client.isReadCommitted(), client.group()));
     }
 
     /**
@@ -49,17 +50,13 @@ public final class HistoryWriter implements AutoCloseable {
      * @return the operation's number, for {@link #end}
      */
     public synchronized long begin(int client, OperationKind kind, String detail, List<OperationStep> steps) {
-        long number = ++operations;
-        write(json -> {
-            json.writeNumberField("begin", number);
-            json.writeNumberField("client", client);
-            json.writeNumberField("at", SystemClock.INSTANCE.monotonicNanos());
-            json.writeStringField("kind", kind.name().toLowerCase(Locale.ROOT));
-            if (!detail.isEmpty())
-                json.writeStringField("detail", detail);
-            writeSteps(json, steps);
-        });
-        return number;
+        record Line(long begin, int client, long at, String kind, @OmitNull @Nullable String detail,
+                List<Record> steps) {}
+
+        write(new Line(++operations, client, SystemClock.INSTANCE.monotonicNanos(),
+                kind.name().toLowerCase(Locale.ROOT), detail.isEmpty() ? null : detail,
+                steps.stream().map(HistoryWriter::json).toList()));
+        return operations;
     }
 
     /**
@@ -70,61 +67,37 @@ public final class HistoryWriter implements AutoCloseable {
      */
     public synchronized void end(long number, OperationResult result, String error,
             List<OperationStep> steps) {
-        write(json -> {
-            json.writeNumberField("end", number);
-            json.writeNumberField("at", SystemClock.INSTANCE.monotonicNanos());
-            json.writeStringField("result", result.name().toLowerCase(Locale.ROOT));
-            if (!error.isEmpty())
-                json.writeStringField("error", error);
-            writeSteps(json, steps);
-        });
+        record Line(long end, long at, String result, @OmitNull @Nullable String error, List<Record> steps) {}
+
+        write(new Line(number, SystemClock.INSTANCE.monotonicNanos(), result.name().toLowerCase(Locale.ROOT),
+                error.isEmpty() ? null : error, steps.stream().map(HistoryWriter::json).toList()));
     }
 
-    private void write(JsonLines.Fields fields) {
-        lines.line(fields);
+    private void write(Record line) {
+        lines.write(line);
         try {
             out.flush();
         } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
+            throw new UncheckedIOException(e);
         }
     }
 
-    private static void writeSteps(JsonGenerator json, List<OperationStep> steps) throws IOException {
-        json.writeArrayFieldStart("steps");
-        for (OperationStep each : steps) {
-            json.writeStartObject();
-            String partition = each.topic() + "-" + each.partition();
-            switch (each) {
-                case OperationStep.Sent sent -> {
-                    json.writeStringField("send", partition);
-                    json.writeNumberField("value", sent.value());
-                    if (sent.offset() != OperationStep.UNKNOWN_OFFSET)
-                        json.writeNumberField("offset", sent.offset());
-                }
-                case OperationStep.Polled polled -> writePolled(json, partition, polled);
-                case OperationStep.Position position -> {
-                    json.writeStringField("position", partition);
-                    json.writeNumberField("offset", position.offset());
-                }
-                case OperationStep.Topic topic -> {
-                    json.writeStringField("topic", topic.topic());
-                    json.writeNumberField("partitions", topic.partitions());
-                }
-            }
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-    }
+    private static Record json(OperationStep step) {
+        record Send(String send, long value, @OmitNull @Nullable Long offset) {}
+        record Poll(String poll, LongStream records) {}
+        record Position(String position, long offset) {}
+        record Topic(String topic, int partitions) {}
 
-    private static void writePolled(JsonGenerator json, String partition, OperationStep.Polled polled)
-            throws IOException {
-        json.writeStringField("poll", partition);
-        json.writeArrayFieldStart("records");
-        for (OperationStep.ReadRecordValue each : polled.records()) {
-            json.writeNumber(each.offset());
-            json.writeNumber(each.value());
-        }
-        json.writeEndArray();
+        String partition = step.topic() + "-" + step.partition();
+        return switch (step) {
+            case OperationStep.Sent sent -> new Send(partition, sent.value(),
+                    sent.offset() == OperationStep.UNKNOWN_OFFSET ? null : (Long) sent.offset());
+            case OperationStep.Polled polled -> new Poll(partition,
+                    polled.records().stream()
+                            .flatMapToLong(each -> LongStream.of(each.offset(), each.value())));
+            case OperationStep.Position position -> new Position(partition, position.offset());
+            case OperationStep.Topic topic -> new Topic(topic.topic(), topic.partitions());
+        };
     }
 
     @Override

@@ -13,4 +13,10 @@ public final class CommandException extends Exception {
     public CommandException(String sentence, @Nullable Throwable cause) {
         super(sentence, cause);
     }
+
+    /** Keeps the thread's interrupt, and returns the failure of a command that was interrupted. */
+    public static CommandException interrupted(InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        return new CommandException("Interrupted before completion", cause);
+    }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.deploy;
 
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.deploy.node.NodeCommand;
 import io.tidemark.deploy.node.NodeProcess;
 import java.io.PrintWriter;
@@ -7,27 +8,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /**
  * The program {@code tidemark}: runs the command of the command line and exits with its exit code. {@link Commands} names
  * the commands.
  */
 @Command(name = "tidemark", description = "Runs and inspects Tidemark, a log cluster for Kafka clients.", versionProvider = Version.class, mixinStandardHelpOptions = true, scope = ScopeType.INHERIT)
-public final class Tidemark implements Callable<Integer> {
+public final class Tidemark extends ConsoleCommand {
     /** When this environment variable is set and not empty, a failure shows its stack trace. */
     static final String DEBUG_VARIABLE = "TIDEMARK_DEBUG";
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Show the stack trace of a failure, as does a non-empty "
             + DEBUG_VARIABLE + ".")
@@ -81,6 +75,6 @@ public final class Tidemark implements Callable<Integer> {
     /** Fails, since a command is required. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "No command was given");
+        throw usageError("No command was given");
     }
 }

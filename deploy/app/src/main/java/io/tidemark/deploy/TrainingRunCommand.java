@@ -1,11 +1,9 @@
 package io.tidemark.deploy;
 
+import io.tidemark.cli.ConsoleCommand;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * Runs several command lines in one process. While the JVM records what it loads, this makes one cache for all of them;
@@ -13,10 +11,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "training-run", hidden = true, description = "Runs several command lines in one process.", footer = {
     "", "Example:", "  tidemark training-run -- --help 'topics list'"})
-final class TrainingRunCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class TrainingRunCommand extends ConsoleCommand {
     @Parameters(paramLabel = "COMMAND", arity = "1..*", description = "A command line, as one argument.")
     private List<String> commandLines;
 
@@ -27,8 +22,8 @@ final class TrainingRunCommand implements Callable<Integer> {
     public Integer call() {
         int highest = 0;
         for (String line : commandLines) {
-            int exitCode = Tidemark.run(line.split(" "), System.getenv(), spec.commandLine().getOut(),
-                    spec.commandLine().getErr());
+            int exitCode = Tidemark.run(line.split(" "), System.getenv(), out(),
+                    err());
             highest = Math.max(highest, exitCode);
         }
         return highest;

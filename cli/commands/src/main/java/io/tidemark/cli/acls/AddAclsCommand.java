@@ -4,7 +4,6 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -38,13 +37,12 @@ final class AddAclsCommand extends ConnectingCommand implements OptionHints {
             if (!isDryRun && !added.acls().isEmpty())
                 clusterClient.await(clusterClient.admin().createAcls(added.acls()).all());
         }
-        PrintWriter out = spec.commandLine().getOut();
         if (added.acls().isEmpty()) {
-            out.println("Nothing to add: the cluster has these ACLs");
+            out().println("Nothing to add: the cluster has these ACLs");
             return 0;
         }
-        out.println((isDryRun ? "This would add " : "Added ") + added.count() + ":");
-        added.print(out, "  ");
+        out().println((isDryRun ? "This would add " : "Added ") + added.count() + ":");
+        added.print(out(), "  ");
         return 0;
     }
 

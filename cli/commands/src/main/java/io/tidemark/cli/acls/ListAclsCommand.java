@@ -5,7 +5,6 @@ import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.JsonLines;
-import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,17 +38,14 @@ final class ListAclsCommand extends ConnectingCommand implements OptionHints {
 
     @Override
     public Integer call() throws CommandException {
-        AclList acls;
-        try (ClusterClient clusterClient = options.connect()) {
-            acls = AclList.of(read(clusterClient).stream().filter(this::countsForUser).toList());
-        }
-        PrintWriter out = spec.commandLine().getOut();
+        AclList acls = options
+                .query(client -> AclList.of(read(client).stream().filter(this::countsForUser).toList()));
         if (json) {
-            acls.printJson(new JsonLines(out));
+            acls.printJson(new JsonLines(out()));
             return 0;
         }
-        acls.print(out, "");
-        out.println(acls.acls().isEmpty() ? "No ACLs" : acls.count());
+        acls.print(out(), "");
+        out().println(acls.acls().isEmpty() ? "No ACLs" : acls.count());
         return 0;
     }
 

@@ -4,7 +4,6 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.acl.AclBinding;
@@ -41,9 +40,8 @@ final class RemoveAclsCommand extends ConnectingCommand implements OptionHints {
             if (!isDryRun)
                 remove(clusterClient, removed.acls());
         }
-        PrintWriter out = spec.commandLine().getOut();
-        out.println((isDryRun ? "This would remove " : "Removed ") + removed.count() + ":");
-        removed.print(out, "  ");
+        out().println((isDryRun ? "This would remove " : "Removed ") + removed.count() + ":");
+        removed.print(out(), "  ");
         return 0;
     }
 

@@ -12,7 +12,6 @@ import io.tidemark.common.balance.BalancePlanner;
 import io.tidemark.common.balance.CopyRateControl;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -71,7 +70,7 @@ public final class BalanceCommand extends ConnectingCommand {
 
     private void printNextSteps() {
         for (int each : drained)
-            spec.commandLine().getOut().println(
+            out().println(
                     "Broker %d has no replicas now; once it is stopped, 'tidemark brokers unregister %d' removes it"
                             .formatted(each, each));
     }
@@ -84,12 +83,11 @@ public final class BalanceCommand extends ConnectingCommand {
 
     /** Shows a plan that is not confirmed, and returns what is missing. */
     private String showOnly(BalanceView view) {
-        PrintWriter out = spec.commandLine().getOut();
         if (moves.isJson())
-            view.printJson(new JsonLines(out));
+            view.printJson(new JsonLines(out()));
         else
-            view.print(out);
-        out.flush();
+            view.print(out());
+        out().flush();
         return "Nothing was moved: this would move " + view.summary() + "; add --yes to confirm";
     }
 }

@@ -36,14 +36,10 @@ final class EndOffsetProbe implements BrokerLatency {
         if (request.isEmpty())
             return OptionalLong.empty();
         long started = clock.monotonicNanos();
-        try {
-            client.await(client.admin().listOffsets(request).all());
-        } catch (CommandException e) {
-            if (e.getCause() instanceof RetriableException)
-                return OptionalLong.empty();
-            throw e;
-        }
-        return OptionalLong.of(clock.monotonicNanos() - started);
+        return client.awaitUnless(RetriableException.class, client.admin().listOffsets(request).all())
+                .isEmpty()
+                        ? OptionalLong.empty()
+                        : OptionalLong.of(clock.monotonicNanos() - started);
     }
 
     /** The first partition by name that each broker leads, so that repeated measurements ask for the same. */

@@ -1,6 +1,7 @@
 package io.tidemark.cli.balance;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.Pause;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.layout.BrokerStorage;
 import io.tidemark.cli.layout.ObservedLayout;
@@ -32,20 +33,11 @@ record LoadSample(Map<Integer, BrokerStorage> storage, Map<TopicPartition, Long>
         long started = clock.monotonicNanos();
         while (clock.monotonicNanos() - started < DURATION_NANOS) {
             probe.measure(partitions).ifPresent(latencies::add);
-            pause();
+            Pause.ofMillis(PAUSE_MS);
         }
         Map<Integer, BrokerStorage> storage = BrokerStorage.read(client, observed.storage().keySet());
         long nanos = clock.monotonicNanos() - started;
         return new LoadSample(storage, growth(observed, storage, nanos), latencies.median());
-    }
-
-    private static void pause() throws CommandException {
-        try {
-            TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandException("Interrupted before completion", e);
-        }
     }
 
     private static Map<TopicPartition, TopicPartitionInfo> partitions(ObservedLayout observed) {

@@ -1,29 +1,16 @@
 package io.tidemark.cli.brokers;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.CommandGroup;
 import io.tidemark.cli.layout.ObservedLayout;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The parent of the commands about brokers. */
 @Command(name = "brokers", description = "Lists, drains, replaces and unregisters brokers.", subcommands = {
     ListBrokersCommand.class, DescribeBrokerCommand.class, DrainBrokerCommand.class,
     ReplaceBrokerCommand.class,
     UnregisterBrokerCommand.class}, footer = {"", "Example:", "  tidemark brokers list"})
-public final class BrokersCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    /** Called without a subcommand, which is an error. */
-    @Override
-    public Integer call() {
-        throw new ParameterException(spec.commandLine(),
-                "Specify a subcommand: list, describe, drain, replace or unregister");
-    }
-
+public final class BrokersCommand extends CommandGroup {
     /** The broker with that id, which is registered or holds replicas. */
     static BrokerSummary find(ObservedLayout observed, int id) throws CommandException {
         return BrokerSummary.of(observed).stream().filter(each -> each.id() == id).findFirst()

@@ -1,7 +1,6 @@
 package io.tidemark.cli.brokers;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.layout.BrokerStorage;
 import io.tidemark.cli.layout.ObservedLayout;
@@ -36,15 +35,11 @@ final class DescribeBrokerCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        BrokerSummary broker;
-        try (ClusterClient client = options.connect()) {
-            broker = BrokersCommand.find(ObservedLayout.read(client), id);
-        }
-        PrintWriter out = spec.commandLine().getOut();
+        BrokerSummary broker = options.query(client -> BrokersCommand.find(ObservedLayout.read(client), id));
         if (json)
-            new JsonLines(out).write(BrokerJson.withDirectories(broker));
+            new JsonLines(out()).write(BrokerJson.withDirectories(broker));
         else
-            print(broker, out);
+            print(broker, out());
         return 0;
     }
 

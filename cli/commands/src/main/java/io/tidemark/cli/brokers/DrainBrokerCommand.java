@@ -31,7 +31,7 @@ final class DrainBrokerCommand extends ConnectingCommand {
             boolean isDone = new PlanExecution(client, moves, spec.commandLine()).run(observed,
                     PlanGoal.without(observed.layout(), Set.of(id)).plan(observed.layout()));
             if (isDone && moves.showsNextStep())
-                spec.commandLine().getOut().println(BrokersCommand.nextStep(broker));
+                out().println(BrokersCommand.nextStep(broker));
             return isDone ? 0 : 1;
         }
     }

@@ -1,14 +1,12 @@
 package io.tidemark.cli.brokers;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.layout.BrokerStorage;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.show.DataSize;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Table;
-import java.io.PrintWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,13 +21,9 @@ final class ListBrokersCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        List<BrokerSummary> brokers;
-        try (ClusterClient client = options.connect()) {
-            brokers = BrokerSummary.of(ObservedLayout.read(client));
-        }
-        PrintWriter out = spec.commandLine().getOut();
+        List<BrokerSummary> brokers = options.query(client -> BrokerSummary.of(ObservedLayout.read(client)));
         if (json) {
-            brokers.stream().map(BrokerJson::of).forEach(new JsonLines(out)::write);
+            brokers.stream().map(BrokerJson::of).forEach(new JsonLines(out())::write);
             return 0;
         }
         Table table = new Table("BROKER", "STATE", "ADDRESS", "RACK", "LEADS", "REPLICAS", "OUT OF SYNC",
@@ -39,7 +33,7 @@ final class ListBrokersCommand extends ConnectingCommand {
             table.row(each.id(), each.state().text(), each.address(), each.rack(), each.leaders(),
                     each.replicas(),
                     each.outOfSync().size(), size(each.storage()), free(each.storage()));
-        table.print(out, "");
+        table.print(out(), "");
         return 0;
     }
 

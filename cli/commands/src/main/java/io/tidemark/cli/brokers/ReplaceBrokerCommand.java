@@ -9,7 +9,6 @@ import io.tidemark.cli.reassign.MoveOptions;
 import io.tidemark.cli.reassign.PlanExecution;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Gives everything that one broker holds to another. */
@@ -30,8 +29,7 @@ final class ReplaceBrokerCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         if (old == replacement)
-            throw new ParameterException(spec.commandLine(),
-                    "A broker cannot replace itself; give the new one a node.id of its own");
+            throw usageError("A broker cannot replace itself; give the new one a node.id of its own");
         try (ClusterClient client = options.connect()) {
             ObservedLayout observed = ObservedLayout.read(client);
             BrokerSummary broker = BrokersCommand.find(observed, old);
@@ -40,7 +38,7 @@ final class ReplaceBrokerCommand extends ConnectingCommand {
             boolean isDone = new PlanExecution(client, moves, spec.commandLine()).run(observed,
                     PlanGoal.replace(observed.layout(), old, replacement).plan(observed.layout()));
             if (isDone && moves.showsNextStep())
-                spec.commandLine().getOut().println(BrokersCommand.nextStep(broker));
+                out().println(BrokersCommand.nextStep(broker));
             return isDone ? 0 : 1;
         }
     }

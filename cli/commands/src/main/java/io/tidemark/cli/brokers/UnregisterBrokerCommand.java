@@ -26,7 +26,7 @@ final class UnregisterBrokerCommand extends ConnectingCommand {
             if (!isDryRun)
                 client.await(client.admin().unregisterBroker(id).all());
         }
-        spec.commandLine().getOut().println(
+        out().println(
                 isDryRun ? "This would unregister broker " + id : "Unregistered broker " + id);
         return 0;
     }

@@ -2,14 +2,18 @@ package io.tidemark.cli.cluster;
 
 import io.tidemark.cli.CommandException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -152,9 +156,32 @@ public final class ClusterClient implements AutoCloseable {
         } catch (ExecutionException e) {
             throw failure(e.getCause() == null ? e : e.getCause());
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandException("Interrupted before completion", e);
+            throw CommandException.interrupted(e);
         }
+    }
+
+    /** As {@link #await}, but returns nothing if the request fails with the expected error. */
+    public <T> Optional<T> awaitUnless(Class<? extends KafkaException> expected, KafkaFuture<T> future)
+            throws CommandException {
+        try {
+            return Optional.of(await(future));
+        } catch (CommandException e) {
+            if (expected.isInstance(e.getCause()))
+                return Optional.empty();
+            throw e;
+        }
+    }
+
+    /** Describes those of the topics that exist, by their names. */
+    public Map<String, TopicDescription> existingTopics(Collection<String> names,
+            @Nullable Integer timeoutMs) throws CommandException {
+        Map<String, TopicDescription> topics = new LinkedHashMap<>();
+        for (KafkaFuture<TopicDescription> each : admin()
+                .describeTopics(names, new DescribeTopicsOptions().timeoutMs(timeoutMs)).topicNameValues()
+                .values())
+            awaitUnless(UnknownTopicOrPartitionException.class, each)
+                    .ifPresent(topic -> topics.put(topic.name(), topic));
+        return topics;
     }
 
     /** Waits for a result, but not for brokers that are down if no controller can replace them. */

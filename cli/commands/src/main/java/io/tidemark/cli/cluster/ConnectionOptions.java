@@ -46,4 +46,17 @@ public class ConnectionOptions {
         String servers = System.getenv(BOOTSTRAP_VARIABLE);
         return servers == null || servers.isBlank() ? DEFAULT_BOOTSTRAP : servers;
     }
+
+    /** Reads from a cluster. */
+    @FunctionalInterface
+    public interface Query<T> {
+        T run(ClusterClient client) throws CommandException;
+    }
+
+    /** Connects for one query. */
+    public <T> T query(Query<T> query) throws CommandException {
+        try (ClusterClient client = connect()) {
+            return query.run(client);
+        }
+    }
 }

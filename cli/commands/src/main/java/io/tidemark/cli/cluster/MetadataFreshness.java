@@ -92,8 +92,7 @@ public final class MetadataFreshness {
         } catch (ExecutionException | TimeoutException unknown) {
             return Optional.empty();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandException("Interrupted before completion", e);
+            throw CommandException.interrupted(e);
         }
     }
 }

@@ -67,8 +67,7 @@ public final class NodeStatusClient {
                 results.put(each.getKey(), await(each.getValue(), deadlineMs));
             pool.close(0);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandException("Interrupted before completion", e);
+            throw CommandException.interrupted(e);
         }
         for (NodeStatusResult each : results.values())
             requireRight(each);

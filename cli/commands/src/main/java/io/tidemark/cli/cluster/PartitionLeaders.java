@@ -10,10 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
  * Finds the partitions that have no leader before a request for them is made: the admin client would ask for metadata
@@ -52,11 +50,8 @@ final class PartitionLeaders {
         Set<String> topics = partitions.stream().filter(each -> !led.contains(each))
                 .map(TopicPartition::topic).collect(Collectors.toSet());
         Set<TopicPartition> existing = new HashSet<>();
-        if (!topics.isEmpty()) {
-            for (KafkaFuture<TopicDescription> each : clusterClient.admin().describeTopics(topics)
-                    .topicNameValues().values())
-                read(each, existing);
-        }
+        if (!topics.isEmpty())
+            clusterClient.existingTopics(topics, null).values().forEach(each -> add(each, existing));
         Map<TopicPartition, String> missing = new HashMap<>();
         partitions.stream().filter(each -> !led.contains(each))
                 .forEach(each -> missing.put(each,
@@ -64,19 +59,12 @@ final class PartitionLeaders {
         return missing;
     }
 
-    private void read(KafkaFuture<TopicDescription> described, Set<TopicPartition> existing)
-            throws CommandException {
-        try {
-            TopicDescription topic = clusterClient.await(described);
-            for (TopicPartitionInfo each : topic.partitions()) {
-                TopicPartition partition = new TopicPartition(topic.name(), each.partition());
-                existing.add(partition);
-                if (each.leader() != null && !each.leader().isEmpty())
-                    led.add(partition);
-            }
-        } catch (CommandException e) {
-            if (!(e.getCause() instanceof UnknownTopicOrPartitionException))
-                throw e;
+    private void add(TopicDescription topic, Set<TopicPartition> existing) {
+        for (TopicPartitionInfo each : topic.partitions()) {
+            TopicPartition partition = new TopicPartition(topic.name(), each.partition());
+            existing.add(partition);
+            if (each.leader() != null && !each.leader().isEmpty())
+                led.add(partition);
         }
     }
 }

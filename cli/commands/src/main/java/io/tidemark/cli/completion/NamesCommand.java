@@ -32,7 +32,7 @@ public final class NamesCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         try (ClusterClient clusterClient = options.connect()) {
-            plainWords(names(clusterClient)).forEach(spec.commandLine().getOut()::println);
+            plainWords(names(clusterClient)).forEach(out()::println);
         }
         return 0;
     }

@@ -2,7 +2,6 @@ package io.tidemark.cli.configs;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
@@ -42,19 +41,15 @@ final class DescribeConfigsCommand extends ConnectingCommand implements OptionHi
     @Override
     public Integer call() throws CommandException {
         ConfigResource chosen = resource.toConfigResource();
-        Map<String, ConfigEntry> configs;
-        try (ClusterClient clusterClient = options.connect()) {
-            configs = ResourceConfigs.read(clusterClient, chosen);
-        }
+        Map<String, ConfigEntry> configs = options.query(client -> ResourceConfigs.read(client, chosen));
         Collection<ConfigEntry> shown = keys.isEmpty()
                 ? configs.values().stream().filter(each -> all || !each.isDefault()).toList()
                 : named(chosen, configs);
-        PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            JsonLines lines = new JsonLines(out);
+            JsonLines lines = new JsonLines(out());
             shown.forEach(each -> lines.write(ResourceConfigs.json(chosen, each)));
         } else {
-            print(chosen, shown, out);
+            print(chosen, shown, out());
         }
         return 0;
     }

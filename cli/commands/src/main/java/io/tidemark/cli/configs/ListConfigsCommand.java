@@ -71,13 +71,13 @@ final class ListConfigsCommand extends ConnectingCommand {
         Table table = new Table("SET FOR", "CONFIG", "VALUE");
         settings.forEach(each -> table.row(ResourceConfigs.describe(each.resource()), each.entry().name(),
                 ResourceConfigs.shownValue(each.entry())));
-        table.print(spec.commandLine().getOut(), "");
-        spec.commandLine().getOut().println(
+        table.print(out(), "");
+        out().println(
                 settings.isEmpty() ? "No settings" : ConsoleText.count(settings.size(), "setting"));
     }
 
     private void printJson(List<Setting> settings) {
-        JsonLines lines = new JsonLines(spec.commandLine().getOut());
+        JsonLines lines = new JsonLines(out());
         settings.forEach(each -> lines.write(ResourceConfigs.json(each.resource(), each.entry())));
     }
 }

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Sets configs of one resource. */
@@ -42,12 +41,12 @@ final class SetConfigsCommand extends ConnectingCommand implements OptionHints {
             all.putAll(PropertiesFile.read(file));
         all.putAll(values);
         if (all.isEmpty())
-            throw new ParameterException(spec.commandLine(), "Specify what to set, as KEY=VALUE");
+            throw usageError("Specify what to set, as KEY=VALUE");
         ConfigResource chosen = resource.toConfigResource();
         if (chosen.type() == ConfigResource.Type.BROKER_LOGGER)
             all.replaceAll((_, level) -> level.toUpperCase(Locale.ROOT));
         ConfigChangeReport.run(options, new ConfigChange(chosen, all, List.of()), chosen, dryRun,
-                spec.commandLine().getOut());
+                out());
         return 0;
     }
 

@@ -27,7 +27,7 @@ final class UnsetConfigsCommand extends ConnectingCommand implements OptionHints
     @Override
     public Integer call() throws CommandException {
         ConfigChangeReport.run(options, new ConfigChange(resource.toConfigResource(), Map.of(), keys),
-                resource.toConfigResource(), dryRun, spec.commandLine().getOut());
+                resource.toConfigResource(), dryRun, out());
         return 0;
     }
 

@@ -12,7 +12,6 @@ import io.tidemark.cli.cluster.Position.End;
 import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.common.port.SystemClock;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Prints a topic's records. */
@@ -96,9 +94,8 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
             Map<TopicPartition, Long> ends = untilEnd || last != null ? offsets.latest(partitions) : Map.of();
             ConsumeLimits limits = new ConsumeLimits(max, timeout, untilEnd ? ends : Map.of());
             Consumer<byte[], byte[]> consumer = clusterClient.consumer(requiredConfig(), DEFAULTS);
-            PrintWriter out = spec.commandLine().getOut();
             ConsumeLoop loop = new ConsumeLoop(consumer,
-                    json ? RecordPrinter.json(out) : RecordPrinter.text(out, keys), out, limits,
+                    json ? RecordPrinter.json(out()) : RecordPrinter.text(out(), keys), out(), limits,
                     SystemClock.INSTANCE);
             try {
                 Map<TopicPartition, Long> positions = group != null ? Map.of()
@@ -147,10 +144,6 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
 
     private boolean isGiven(String option) {
         return spec.commandLine().getParseResult().hasMatchedOption(option);
-    }
-
-    private ParameterException usageError(String sentence) {
-        return new ParameterException(spec.commandLine(), sentence);
     }
 
     private Map<TopicPartition, Long> positions(LogOffsets offsets, List<TopicPartition> partitions,

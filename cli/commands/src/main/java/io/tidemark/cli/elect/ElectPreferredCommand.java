@@ -9,7 +9,6 @@ import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.PartitionJson;
 import io.tidemark.cli.show.Table;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.ElectionType;
@@ -58,7 +57,6 @@ final class ElectPreferredCommand extends ConnectingCommand {
     }
 
     private void print(List<Outcome> outcomes) {
-        PrintWriter out = spec.commandLine().getOut();
         Table table = new Table("TOPIC", "PARTITION", "LED BY", dryRun ? "WOULD BE" : "NOW", "PROBLEM");
         for (Outcome each : outcomes) {
             Candidate candidate = each.candidate();
@@ -67,15 +65,15 @@ final class ElectPreferredCommand extends ConnectingCommand {
                     each.isElected() ? Integer.toString(candidate.preferred()) : before,
                     each.problem().orElse(null));
         }
-        table.print(out, "");
+        table.print(out(), "");
         if (outcomes.isEmpty())
-            out.println("All partitions already have their preferred leader");
+            out().println("All partitions already have their preferred leader");
     }
 
     private void printJson(List<Outcome> outcomes) {
         record Line(@Inline PartitionJson partition, int leaderBefore, int preferredLeader, boolean elected,
                 Optional<String> problem, boolean dryRun) {}
-        JsonLines lines = new JsonLines(spec.commandLine().getOut());
+        JsonLines lines = new JsonLines(out());
         for (Outcome each : outcomes)
             lines.write(new Line(PartitionJson.of(each.candidate().partition()), each.candidate().leader(),
                     each.candidate().preferred(), each.isElected(), each.problem(), dryRun));

@@ -17,7 +17,6 @@ import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** Lets replicas lead that may lack records. */
 @Command(name = "unclean", description = "Elects an out-of-sync replica for partitions without a leader. Records that only the "
@@ -41,7 +40,7 @@ final class ElectUncleanCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         if (partitions.topic == null)
-            throw new ParameterException(spec.commandLine(), "Specify a topic with --topic");
+            throw usageError("Specify a topic with --topic");
         try (ClusterClient clusterClient = options.connect()) {
             List<Candidate> candidates = partitions.read(clusterClient, spec.commandLine()).stream()
                     .filter(each -> !each.hasLeader()).toList();
@@ -61,7 +60,7 @@ final class ElectUncleanCommand extends ConnectingCommand {
         if (json) {
             record Line(@Inline PartitionJson partition, List<Integer> replicas,
                     Collection<Integer> haveAllRecords) {}
-            JsonLines lines = new JsonLines(spec.commandLine().getOut());
+            JsonLines lines = new JsonLines(out());
             candidates.forEach(each -> lines
                     .write(new Line(PartitionJson.of(each.partition()), ids(each), each.complete())));
             return;
@@ -69,9 +68,9 @@ final class ElectUncleanCommand extends ConnectingCommand {
         Table table = new Table("TOPIC", "PARTITION", "REPLICAS", "HAVE ALL RECORDS");
         candidates.forEach(each -> table.row(each.partition().topic(), each.partition().partition(),
                 BrokerIdList.text(ids(each)), BrokerIdList.text(each.complete())));
-        table.print(spec.commandLine().getOut(), "");
+        table.print(out(), "");
         if (candidates.isEmpty())
-            spec.commandLine().getOut().println("Every partition has a leader");
+            out().println("Every partition has a leader");
     }
 
     private static List<Integer> ids(Candidate candidate) {
@@ -87,7 +86,6 @@ final class ElectUncleanCommand extends ConnectingCommand {
                             ConsoleText.count(outcomes.size(), "partition"),
                             failed.getFirst().candidate().partition().partition(),
                             failed.getFirst().problem().orElse("")));
-        spec.commandLine().getErr()
-                .println(ConsoleText.count(outcomes.size(), "partition") + " got a leader");
+        err().println(ConsoleText.count(outcomes.size(), "partition") + " got a leader");
     }
 }

@@ -1,7 +1,6 @@
 package io.tidemark.cli.features;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Table;
@@ -21,15 +20,11 @@ final class DescribeFeaturesCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        FeatureLevels features;
-        try (ClusterClient clusterClient = options.connect()) {
-            features = FeatureLevels.read(clusterClient);
-        }
-        PrintWriter out = spec.commandLine().getOut();
+        FeatureLevels features = options.query(FeatureLevels::read);
         if (json)
-            printJson(features, new JsonLines(out));
+            printJson(features, new JsonLines(out()));
         else
-            print(features, out);
+            print(features, out());
         return 0;
     }
 

@@ -24,7 +24,7 @@ final class DowngradeFeaturesCommand extends ConnectingCommand {
         try (ClusterClient clusterClient = options.connect()) {
             FeatureLevels.read(clusterClient).update(clusterClient, levels, UpgradeType.SAFE_DOWNGRADE,
                     dryRun,
-                    spec.commandLine().getOut());
+                    out());
         }
         return 0;
     }

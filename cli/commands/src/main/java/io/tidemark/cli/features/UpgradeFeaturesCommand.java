@@ -27,10 +27,10 @@ final class UpgradeFeaturesCommand extends ConnectingCommand {
             FeatureLevels features = FeatureLevels.read(clusterClient);
             Map<String, Integer> wanted = levels.isEmpty() ? features.possibleUpgrades() : levels;
             if (wanted.isEmpty())
-                spec.commandLine().getOut().println("All features are already at their highest level");
+                out().println("All features are already at their highest level");
             else
                 features.update(clusterClient, wanted, UpgradeType.UPGRADE, dryRun,
-                        spec.commandLine().getOut());
+                        out());
         }
         return 0;
     }

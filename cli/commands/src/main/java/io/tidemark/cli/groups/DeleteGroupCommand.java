@@ -42,14 +42,14 @@ final class DeleteGroupCommand extends ConnectingCommand {
                     throw new CommandException("Nothing was deleted: " + loss + "; add --yes to confirm");
                 if (group.members() > 0)
                     throw new CommandException("The group has active members; stop them first");
-                spec.commandLine().getOut().println(ConsoleText.sanitize(loss));
+                out().println(ConsoleText.sanitize(loss));
                 printLeft(topicsLeft);
                 return 0;
             }
             // Of the three requests for it, which are one in the protocol, each deletes groups of every kind.
             clusterClient.await(clusterClient.admin().deleteConsumerGroups(List.of(name)).all());
         }
-        spec.commandLine().getOut().println("Deleted '" + ConsoleText.sanitize(name) + "'");
+        out().println("Deleted '" + ConsoleText.sanitize(name) + "'");
         printLeft(topicsLeft);
         return 0;
     }
@@ -75,7 +75,7 @@ final class DeleteGroupCommand extends ConnectingCommand {
 
     private void printLeft(Set<String> topics) {
         if (!topics.isEmpty())
-            spec.commandLine().getOut().println(ConsoleText.sanitize(
+            out().println(ConsoleText.sanitize(
                     "Its internal topics stay, and 'tidemark topics delete' deletes them: "
                             + String.join(", ", topics)));
     }

@@ -4,7 +4,6 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.ConsoleText;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -12,7 +11,6 @@ import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Deletes some committed offsets of a group. */
@@ -39,8 +37,7 @@ final class DeleteOffsetsCommand extends ConnectingCommand {
     public Integer call() throws CommandException {
         partitionOptions.check();
         if (!partitionOptions.isGiven())
-            throw new ParameterException(spec.commandLine(),
-                    "Specify --topic or --all-topics");
+            throw usageError("Specify --topic or --all-topics");
         OffsetChanges changes;
         try (ClusterClient clusterClient = options.connect()) {
             StoredOffsets stored = StoredOffsets.of(clusterClient, name);
@@ -65,13 +62,12 @@ final class DeleteOffsetsCommand extends ConnectingCommand {
     }
 
     private void print(OffsetChanges changes) {
-        PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            changes.printJson(out, dryRun);
+            changes.printJson(out(), dryRun);
             return;
         }
-        out.println("'%s' %s:".formatted(ConsoleText.sanitize(name),
+        out().println("'%s' %s:".formatted(ConsoleText.sanitize(name),
                 dryRun ? "would have no offset any more in" : "has no offset any more in"));
-        changes.print(out);
+        changes.print(out());
     }
 }

@@ -11,7 +11,6 @@ import io.tidemark.cli.groups.kind.KnownGroup.Streams;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.common.port.SystemClock;
-import java.io.PrintWriter;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
@@ -43,14 +42,13 @@ final class DescribeGroupCommand extends ConnectingCommand {
             if (timeLag)
                 agesMs = TimeLag.read(clusterClient, group.nextRecords(), SystemClock.INSTANCE);
         }
-        PrintWriter out = spec.commandLine().getOut();
         if (json)
-            new JsonLines(out).write(group.json(agesMs));
+            new JsonLines(out()).write(group.json(agesMs));
         else
-            group.print(out, agesMs);
+            group.print(out(), agesMs);
         String problem = group.problem();
         if (problem != null)
-            spec.commandLine().getErr().println(ConsoleText.sanitize(problem));
+            err().println(ConsoleText.sanitize(problem));
         freshness.require();
         String unavailable = group.unavailable();
         if (unavailable != null)

@@ -1,7 +1,6 @@
 package io.tidemark.cli.groups;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -19,14 +18,12 @@ final class ExportOffsetsCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        Map<TopicPartition, OffsetAndMetadata> committed;
-        try (ClusterClient clusterClient = options.connect()) {
-            committed = StoredOffsets.of(clusterClient, name).read();
-        }
+        Map<TopicPartition, OffsetAndMetadata> committed = options
+                .query(client -> StoredOffsets.of(client, name).read());
         if (committed.isEmpty())
             throw new CommandException(
                     "The group '" + name + "' has no offsets; 'tidemark groups list' lists them");
-        OffsetLines.write(committed, spec.commandLine().getOut());
+        OffsetLines.write(committed, out());
         return 0;
     }
 }

@@ -5,6 +5,7 @@ import io.tidemark.cli.cluster.ClusterClient;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -16,16 +17,16 @@ public final class GroupOffsets {
     /** The committed offsets; empty for a group that does not exist. */
     public static Map<TopicPartition, OffsetAndMetadata> committed(ClusterClient clusterClient, String group)
             throws CommandException {
-        try {
-            Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>(clusterClient
-                    .await(clusterClient.admin().listConsumerGroupOffsets(group)
-                            .partitionsToOffsetAndMetadata()));
-            offsets.values().removeIf(Objects::isNull);
-            return offsets;
-        } catch (CommandException e) {
-            if (e.getCause() instanceof GroupIdNotFoundException)
-                return Map.of();
-            throw e;
-        }
+        return await(clusterClient, clusterClient.admin().listConsumerGroupOffsets(group));
+    }
+
+    /** Waits for the offsets of one group. Omits partitions without one; a group that does not exist has none. */
+    public static Map<TopicPartition, OffsetAndMetadata> await(ClusterClient clusterClient,
+            ListConsumerGroupOffsetsResult request) throws CommandException {
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>(clusterClient
+                .awaitUnless(GroupIdNotFoundException.class, request.partitionsToOffsetAndMetadata())
+                .orElse(Map.of()));
+        offsets.values().removeIf(Objects::isNull);
+        return offsets;
     }
 }

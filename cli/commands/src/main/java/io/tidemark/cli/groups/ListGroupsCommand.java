@@ -41,11 +41,10 @@ final class ListGroupsCommand extends ConnectingCommand {
             groups = clusterClient.await(clusterClient.admin().listGroups().all()).stream()
                     .filter(this::isChosen).sorted(Comparator.comparing(GroupListing::groupId)).toList();
         }
-        PrintWriter out = spec.commandLine().getOut();
         if (json)
-            printJson(groups, new JsonLines(out));
+            printJson(groups, new JsonLines(out()));
         else
-            print(groups, out);
+            print(groups, out());
         freshness.require();
         return 0;
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.PartitionJson;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -35,8 +35,7 @@ final class OffsetLines {
         record Line(@Inline PartitionJson partition, @Nullable Long offset) {}
         JsonLines lines = new JsonLines(out);
         offsets.entrySet().stream()
-                .sorted(Comparator.comparing((Map.Entry<TopicPartition, ?> each) -> each.getKey().topic())
-                        .thenComparingInt(each -> each.getKey().partition()))
+                .sorted(Map.Entry.comparingByKey(TopicPartitions.BY_NAME))
                 .forEach(each -> lines.write(
                         new Line(PartitionJson.of(each.getKey()), DescribedGroup.offset(each.getValue()))));
     }

@@ -6,7 +6,6 @@ import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.Position;
 import io.tidemark.cli.show.ConsoleText;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Sets the offsets of a group. */
@@ -98,11 +96,9 @@ final class ResetGroupCommand extends ConnectingCommand {
     private void check() {
         partitionOptions.check();
         if (Stream.of(to, shift, file).filter(Objects::nonNull).count() != 1)
-            throw new ParameterException(spec.commandLine(),
-                    "Specify one of --to, --shift and --file");
+            throw usageError("Specify one of --to, --shift and --file");
         if (file == null && !partitionOptions.isGiven())
-            throw new ParameterException(spec.commandLine(),
-                    "Specify --topic or --all-topics");
+            throw usageError("Specify --topic or --all-topics");
     }
 
     private List<TopicPartition> partitions(ClusterClient clusterClient,
@@ -129,23 +125,22 @@ final class ResetGroupCommand extends ConnectingCommand {
             return log.notBeyondEnd(to, partitions);
         if (shift != null)
             return new OffsetShift(shift).apply(log, partitions, before,
-                    spec.commandLine().getErr()::println);
+                    err()::println);
         Map<TopicPartition, Long> wanted = new HashMap<>(saved);
         wanted.keySet().retainAll(Set.copyOf(partitions));
         return log.notBeyondEnd(wanted);
     }
 
     private void print(OffsetChanges changes, boolean isNew) {
-        PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            changes.printJson(out, dryRun);
+            changes.printJson(out(), dryRun);
             return;
         }
         String topic = changes.onlyTopic();
-        out.println(
+        out().println(
                 "%s'%s' %s%s from:".formatted(isNew ? "The new group " : "", ConsoleText.sanitize(name),
                         dryRun ? "would go on" : "goes on",
                         topic == null ? "" : " in '" + ConsoleText.sanitize(topic) + "'"));
-        changes.print(out);
+        changes.print(out());
     }
 }

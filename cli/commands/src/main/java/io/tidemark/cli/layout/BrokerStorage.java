@@ -29,15 +29,10 @@ public record BrokerStorage(SortedMap<String, LogDirDescription> directories) {
             return storage;
         Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> answers = client.admin()
                 .describeLogDirs(List.copyOf(brokers)).descriptions();
-        for (Map.Entry<Integer, KafkaFuture<Map<String, LogDirDescription>>> answer : answers.entrySet()) {
-            try {
-                storage.put(answer.getKey(),
-                        new BrokerStorage(new TreeMap<>(client.await(answer.getValue()))));
-            } catch (CommandException e) {
-                if (!(e.getCause() instanceof RetriableException))
-                    throw e;
-            }
-        }
+        for (Map.Entry<Integer, KafkaFuture<Map<String, LogDirDescription>>> answer : answers.entrySet())
+            client.awaitUnless(RetriableException.class, answer.getValue())
+                    .ifPresent(
+                            found -> storage.put(answer.getKey(), new BrokerStorage(new TreeMap<>(found))));
         return storage;
     }
 
@@ -72,11 +67,5 @@ public record BrokerStorage(SortedMap<String, LogDirDescription> directories) {
     public OptionalLong usableBytes() {
         return directories.values().stream().filter(each -> each.usableBytes().isPresent())
                 .mapToLong(each -> each.usableBytes().getAsLong()).min();
-    }
-
-    /** The paths of the directories that have failed. */
-    public List<String> failed() {
-        return directories.entrySet().stream().filter(each -> each.getValue().error() != null)
-                .map(Map.Entry::getKey).toList();
     }
 }

@@ -17,7 +17,6 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
  * Where the replicas of a running cluster lie, with what the plan of a reassignment does not need.
@@ -57,17 +56,7 @@ public record ObservedLayout(ReplicaLayout layout, Collection<Node> nodes, List<
     /** Describes topics; omits those that were deleted meanwhile. */
     public static List<TopicDescription> describe(ClusterClient client, Collection<String> names)
             throws CommandException {
-        List<TopicDescription> topics = new ArrayList<>();
-        for (KafkaFuture<TopicDescription> each : client.admin().describeTopics(names).topicNameValues()
-                .values()) {
-            try {
-                topics.add(client.await(each));
-            } catch (CommandException e) {
-                if (!(e.getCause() instanceof UnknownTopicOrPartitionException))
-                    throw e;
-            }
-        }
-        return topics;
+        return List.copyOf(client.existingTopics(names, null).values());
     }
 
     private static Map<TopicPartition, Long> largest(Map<Integer, BrokerStorage> storage) {

@@ -12,7 +12,6 @@ import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.SystemClock;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** Measures how fast records are read. */
 @Command(name = "consume", description = "Reads a topic from its start to its end, and shows the throughput and how long the consumer "
@@ -62,13 +60,13 @@ final class PerfConsumeCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         if (records != null && records < 1)
-            throw new ParameterException(spec.commandLine(), "--records must be at least 1");
+            throw usageError("--records must be at least 1");
         if (size < 1)
-            throw new ParameterException(spec.commandLine(), "--size must be at least 1");
+            throw usageError("--size must be at least 1");
         EarlyEnd end = new EarlyEnd();
         try (GracefulShutdown _ = new GracefulShutdown(end::request, STOP_TIMEOUT);
                 ClusterClient clusterClient = options.connect();
-                MeasuredTopic topic = topicOptions.open(clusterClient, spec.commandLine().getErr())) {
+                MeasuredTopic topic = topicOptions.open(clusterClient, err())) {
             print(topic, measure(clusterClient, topic, end));
         }
         return 0;
@@ -76,7 +74,7 @@ final class PerfConsumeCommand extends ConnectingCommand {
 
     private ReadMeasurement measure(ClusterClient clusterClient, MeasuredTopic topic, EarlyEnd end)
             throws CommandException {
-        try (Progress progress = new Progress(spec.commandLine().getErr(), SystemClock.INSTANCE)) {
+        try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
             if (topicOptions.isNew())
                 fill(clusterClient, topic, progress, end);
             ReadMeasurement measurement = new ReadMeasurement(SystemClock.INSTANCE, progress, end);
@@ -136,17 +134,16 @@ final class PerfConsumeCommand extends ConnectingCommand {
     }
 
     private void print(MeasuredTopic topic, ReadMeasurement measurement) {
-        PrintWriter out = spec.commandLine().getOut();
         if (json) {
             record Line(String topic, @Inline Record throughput, @Nullable Record fetchWaitMs) {}
-            new JsonLines(out)
+            new JsonLines(out())
                     .write(new Line(topic.name(), measurement.total().json(), measurement.waits().json()));
         } else {
-            out.println("Read " + measurement.total());
+            out().println("Read " + measurement.total());
             Table table = Quantiles.table();
             measurement.waits().addTo(table, "wait for records");
-            table.print(out, "  ");
+            table.print(out(), "  ");
         }
-        out.flush();
+        out().flush();
     }
 }

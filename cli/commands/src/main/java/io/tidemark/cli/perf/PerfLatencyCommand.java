@@ -12,7 +12,6 @@ import io.tidemark.cli.show.Progress;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** Measures how long records take from a producer to a consumer. */
 @Command(name = "latency", description = "Sends records at a steady rate and reads them at the same time. Shows how long they take until "
@@ -63,12 +61,11 @@ final class PerfLatencyCommand extends ConnectingCommand {
     public Integer call() throws CommandException {
         load.check();
         if (size < RoundTrip.MARK_BYTES)
-            throw new ParameterException(spec.commandLine(),
-                    "--size is " + RoundTrip.MARK_BYTES + " or more");
+            throw usageError("--size is " + RoundTrip.MARK_BYTES + " or more");
         EarlyEnd end = new EarlyEnd();
         try (GracefulShutdown _ = new GracefulShutdown(end::request, STOP_TIMEOUT);
                 ClusterClient clusterClient = options.connect();
-                MeasuredTopic topic = topicOptions.open(clusterClient, spec.commandLine().getErr())) {
+                MeasuredTopic topic = topicOptions.open(clusterClient, err())) {
             topic.announceWrites();
             RoundTrip roundTrip = new RoundTrip(topic, size, SystemClock.INSTANCE, end);
             try (GeneratorThreads generator = GeneratorThreads.connect(clusterClient, 1, PRODUCER_CONFIG,
@@ -96,7 +93,7 @@ final class PerfLatencyCommand extends ConnectingCommand {
             Consumer<byte[], byte[]> consumer, EarlyEnd end)
             throws CommandException {
         Latencies latencies;
-        try (Progress progress = new Progress(spec.commandLine().getErr(), SystemClock.INSTANCE)) {
+        try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
             run(load.warmUp(DEFAULT_PACE), roundTrip, generator, consumer, progress);
             latencies = run(load.measured(DEFAULT_PACE), roundTrip, generator, consumer, progress);
         }
@@ -129,19 +126,18 @@ final class PerfLatencyCommand extends ConnectingCommand {
     }
 
     private void print(MeasuredTopic topic, Latencies latencies) {
-        PrintWriter out = spec.commandLine().getOut();
         if (json) {
             record Line(String topic, @Inline Record throughput, @Nullable Record acknowledgedMs,
                     @Nullable Record readMs) {}
-            new JsonLines(out).write(new Line(topic.name(), latencies.sent().json(),
+            new JsonLines(out()).write(new Line(topic.name(), latencies.sent().json(),
                     latencies.acknowledged().json(), latencies.read().json()));
         } else {
-            out.println("Sent " + latencies.sent());
+            out().println("Sent " + latencies.sent());
             Table table = Quantiles.table();
             latencies.acknowledged().addTo(table, "acknowledged");
             latencies.read().addTo(table, "read");
-            table.print(out, "  ");
+            table.print(out(), "  ");
         }
-        out.flush();
+        out().flush();
     }
 }

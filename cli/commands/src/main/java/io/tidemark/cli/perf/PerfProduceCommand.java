@@ -12,7 +12,6 @@ import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.SystemClock;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** Measures how fast records are written. */
 @Command(name = "produce", description = "Writes records of random text as fast as the cluster takes them, or at a rate, "
@@ -78,7 +76,7 @@ final class PerfProduceCommand extends ConnectingCommand {
         EarlyEnd end = new EarlyEnd();
         try (GracefulShutdown _ = new GracefulShutdown(end::request, STOP_TIMEOUT);
                 ClusterClient clusterClient = options.connect();
-                MeasuredTopic topic = topicOptions.open(clusterClient, spec.commandLine().getErr());
+                MeasuredTopic topic = topicOptions.open(clusterClient, err());
                 GeneratorThreads generators = GeneratorThreads.connect(clusterClient, producers,
                         producerConfig(),
                         () -> randomValues(topic.name()), end)) {
@@ -94,12 +92,11 @@ final class PerfProduceCommand extends ConnectingCommand {
     private void check() {
         load.check();
         if (size < 1)
-            throw new ParameterException(spec.commandLine(), "--size must be at least 1");
+            throw usageError("--size must be at least 1");
         if (producers < 1 || producers > MAX_PRODUCERS)
-            throw new ParameterException(spec.commandLine(),
-                    "--producers must be from 1 to " + MAX_PRODUCERS);
+            throw usageError("--producers must be from 1 to " + MAX_PRODUCERS);
         if (!new Acks().contains(acks))
-            throw new ParameterException(spec.commandLine(), "--acks must be all, 1 or 0");
+            throw usageError("--acks must be all, 1 or 0");
     }
 
     private Map<String, Object> producerConfig() {
@@ -121,7 +118,7 @@ final class PerfProduceCommand extends ConnectingCommand {
 
     private void measure(MeasuredTopic topic, GeneratorThreads generators, EarlyEnd end) {
         Written written;
-        try (Progress progress = new Progress(spec.commandLine().getErr(), SystemClock.INSTANCE)) {
+        try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
             run(load.warmUp(Pace.UNLIMITED), generators, progress, end);
             written = run(load.measured(Pace.UNLIMITED), generators, progress, end);
         }
@@ -142,17 +139,16 @@ final class PerfProduceCommand extends ConnectingCommand {
     }
 
     private void print(MeasuredTopic topic, Written written) {
-        PrintWriter out = spec.commandLine().getOut();
         if (json) {
             record Line(String topic, @Inline Record throughput, @Nullable Record acknowledgedMs) {}
-            new JsonLines(out)
+            new JsonLines(out())
                     .write(new Line(topic.name(), written.throughput().json(), written.latency().json()));
         } else {
-            out.println("Wrote " + written.throughput());
+            out().println("Wrote " + written.throughput());
             Table table = Quantiles.table();
             written.latency().addTo(table, "acknowledged");
-            table.print(out, "  ");
+            table.print(out(), "  ");
         }
-        out.flush();
+        out().flush();
     }
 }

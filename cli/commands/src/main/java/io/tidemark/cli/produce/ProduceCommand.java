@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Writes lines of files or of stdin to a topic. */
@@ -90,7 +89,7 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
                 RecordSender sender = new RecordSender(producer, limits.partitions());
                 try (GracefulShutdown _ = new GracefulShutdown(() -> stop(sender), Duration.ZERO);
                         DelayWatch _ = DelayWatch.start(clusterClient, topic, sender,
-                                spec.commandLine().getErr())) {
+                                err())) {
                     String malformed = sendAll(lines, format, sender);
                     sender.finish();
                     return sender.isStopped() ? 1 : conclude(clusterClient, lines, sender, malformed);
@@ -112,14 +111,13 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
 
     private LineFormat format() {
         if (json && keySeparator != null)
-            throw new ParameterException(spec.commandLine(),
-                    "--key-separator cannot be used with --json, where the key is a field");
+            throw usageError("--key-separator cannot be used with --json, where the key is a field");
         if (partition != null && partition < 0)
-            throw new ParameterException(spec.commandLine(), "--partition must be at least 0");
+            throw usageError("--partition must be at least 0");
         if (keySeparator == null)
             return json ? new LineFormat.Json() : new LineFormat.Value();
         if (keySeparator.isEmpty())
-            throw new ParameterException(spec.commandLine(), "--key-separator must not be empty");
+            throw usageError("--key-separator must not be empty");
         return new LineFormat.KeyAndValue(keySeparator.replace("\\t", "\t"));
     }
 
@@ -136,7 +134,7 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
             throws CommandException {
         try (lines;
                 ReadingProgress progress = new ReadingProgress(lines, sender,
-                        new Progress(spec.commandLine().getErr(), SystemClock.INSTANCE),
+                        new Progress(err(), SystemClock.INSTANCE),
                         SystemClock.INSTANCE)) {
             for (byte[] text = lines.next(); text != null && sender.isAccepting(); text = lines.next()) {
                 ProducerRecord<byte[], byte[]> record = format.record(topic, partition, text);
@@ -166,7 +164,7 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
         if (hasWarnedOfEncoding || TextEncoding.isUtf8(text))
             return;
         hasWarnedOfEncoding = true;
-        spec.commandLine().getErr().println(
+        err().println(
                 lines.describe(lines.lineNumber()) + " is not in UTF-8 and is written byte for byte; "
                         + "'iconv -f WINDOWS-1252 -t UTF-8' changes a text of Windows");
     }
@@ -181,7 +179,7 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
                     + reason(clusterClient, failure.cause()) + "; " + acknowledged, failure.cause());
         if (malformed != null)
             throw new CommandException(malformed + "; " + acknowledged);
-        spec.commandLine().getErr().println(acknowledged);
+        err().println(acknowledged);
         return 0;
     }
 
@@ -193,7 +191,7 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
 
     private void stop(RecordSender sender) {
         sender.stop(STOP_TIMEOUT);
-        spec.commandLine().getErr().println(acknowledged(sender));
+        err().println(acknowledged(sender));
     }
 
     private static String acknowledged(RecordSender sender) {

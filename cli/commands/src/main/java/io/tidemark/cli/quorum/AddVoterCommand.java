@@ -40,7 +40,7 @@ final class AddVoterCommand extends ConnectingCommand {
                                         new AddRaftVoterOptions().setClusterId(controller.clusterId()))
                                 .all());
         }
-        spec.commandLine().getOut().println("%s controller %d at %s:%d: %s".formatted(
+        out().println("%s controller %d at %s:%d: %s".formatted(
                 isDryRun ? "This would add" : "Added", id, controller.voter().host(),
                 controller.voter().port(),
                 QuorumState.tolerance(voters)));

@@ -1,7 +1,6 @@
 package io.tidemark.cli.quorum;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.quorum.QuorumState.Member;
 import io.tidemark.cli.show.JsonLines;
@@ -23,15 +22,11 @@ final class DescribeQuorumCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        QuorumState quorum;
-        try (ClusterClient client = options.connect()) {
-            quorum = QuorumCommand.read(client);
-        }
-        PrintWriter out = spec.commandLine().getOut();
+        QuorumState quorum = options.query(QuorumCommand::read);
         if (json)
-            new JsonLines(out).write(json(quorum));
+            new JsonLines(out()).write(json(quorum));
         else
-            print(quorum, out);
+            print(quorum, out());
         return 0;
     }
 

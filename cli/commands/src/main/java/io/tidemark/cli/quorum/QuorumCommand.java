@@ -1,28 +1,16 @@
 package io.tidemark.cli.quorum;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.CommandGroup;
 import io.tidemark.cli.cluster.ClusterClient;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.errors.TimeoutException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The parent of the commands about the controllers. */
 @Command(name = "quorum", description = "Shows the controller quorum, and adds and removes voters.", subcommands = {
     DescribeQuorumCommand.class, AddVoterCommand.class, RemoveVoterCommand.class}, footer = {"", "Example:",
         "  tidemark quorum describe"})
-public final class QuorumCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    /** Called without a subcommand, which is an error. */
-    @Override
-    public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Specify a subcommand: describe, add or remove");
-    }
-
+public final class QuorumCommand extends CommandGroup {
     /** Reads the state from the active controller. */
     static QuorumState read(ClusterClient client) throws CommandException {
         try {

@@ -30,7 +30,7 @@ final class RemoveVoterCommand extends ConnectingCommand {
             if (!isDryRun)
                 client.await(client.admin().removeRaftVoter(id, voter.directoryId()).all());
         }
-        spec.commandLine().getOut().println("%s the vote of controller %d: %s".formatted(
+        out().println("%s the vote of controller %d: %s".formatted(
                 isDryRun ? "This would remove" : "Removed", id, QuorumState.tolerance(voters)));
         return 0;
     }

@@ -1,7 +1,6 @@
 package io.tidemark.cli.quotas;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
@@ -38,31 +37,24 @@ final class ListQuotasCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        PrintWriter out = spec.commandLine().getOut();
         if (throttled) {
-            ThrottledClients found;
-            try (ClusterClient cluster = options.connect()) {
-                found = ThrottledClients.read(cluster);
-            }
+            ThrottledClients found = options.query(ThrottledClients::read);
             if (json)
-                found.printJson(out);
+                found.printJson(out());
             else
-                found.print(out);
-            return found.report(spec.commandLine().getErr());
+                found.print(out());
+            return found.report(err());
         }
         List<Quota> quotas = quotas();
         if (json)
-            printJson(quotas, out);
+            printJson(quotas, out());
         else
-            print(quotas, out);
+            print(quotas, out());
         return 0;
     }
 
     private List<Quota> quotas() throws CommandException {
-        Map<ClientQuotaEntity, Map<String, Double>> all;
-        try (ClusterClient cluster = options.connect()) {
-            all = QuotaEntities.all(cluster);
-        }
+        Map<ClientQuotaEntity, Map<String, Double>> all = options.query(QuotaEntities::all);
         List<Quota> quotas = new ArrayList<>();
         all.forEach((entity, values) -> values
                 .forEach((key, value) -> quotas.add(new Quota(entity, key, value))));

@@ -29,7 +29,7 @@ final class RemoveQuotasCommand extends ConnectingCommand implements OptionHints
     public Integer call() throws CommandException {
         TreeMap<String, @Nullable Double> removed = new TreeMap<>();
         keys.forEach(each -> removed.put(each, null));
-        new QuotaChange(entity.toEntity(spec), removed).run(options, dryRun, spec.commandLine().getOut());
+        new QuotaChange(entity.toEntity(spec), removed).run(options, dryRun, out());
         return 0;
     }
 

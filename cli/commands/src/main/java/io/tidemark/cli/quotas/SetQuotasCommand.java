@@ -39,7 +39,7 @@ final class SetQuotasCommand extends ConnectingCommand implements OptionHints {
         } catch (TypeConversionException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }
-        new QuotaChange(entity.toEntity(spec), parsed).run(options, dryRun, spec.commandLine().getOut());
+        new QuotaChange(entity.toEntity(spec), parsed).run(options, dryRun, out());
         return 0;
     }
 

@@ -46,7 +46,7 @@ final class CancelCommand extends ConnectingCommand {
                     new CopyThrottle(client).remove();
             }
         }
-        print(partitions, spec.commandLine().getOut());
+        print(partitions, out());
         return 0;
     }
 

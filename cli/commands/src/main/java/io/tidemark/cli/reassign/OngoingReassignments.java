@@ -2,6 +2,7 @@ package io.tidemark.cli.reassign;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.layout.BrokerStorage;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.layout.PlannedMove;
@@ -45,8 +46,7 @@ final class OngoingReassignments {
         List<PlannedMove> read = new ArrayList<>();
         all.forEach((partition, reassignment) -> read
                 .add(Reassignments.toMove(partition, reassignment, sizes.getOrDefault(partition, 0L))));
-        read.sort(Comparator.comparing((PlannedMove each) -> each.partition().topic())
-                .thenComparingInt(each -> each.partition().partition()));
+        read.sort(Comparator.comparing(PlannedMove::partition, TopicPartitions.BY_NAME));
         moves = read;
         return read;
     }

@@ -1,30 +1,23 @@
 package io.tidemark.cli.reassign;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.cluster.ConnectionOptions;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.layout.PlanFile;
 import io.tidemark.cli.layout.ReassignmentPlan;
 import io.tidemark.cli.show.JsonLines;
-import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Plans a reassignment, shows it, and writes it to a file. */
 @Command(name = "plan", description = "Shows which replicas would move, and what each broker gains and loses. Changes nothing.", footer = {
     "", "Examples:", "  tidemark reassign plan --brokers 1,2,3,4 --out plan.json",
     "  tidemark reassign plan --topics orders --replicas 3"})
-final class PlanCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class PlanCommand extends ConsoleCommand {
     @Mixin
     private ConnectionOptions options;
 
@@ -40,24 +33,20 @@ final class PlanCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandException {
         plan.check(spec.commandLine(), null);
-        ObservedLayout observed;
-        try (ClusterClient client = options.connect()) {
-            observed = ObservedLayout.read(client);
-        }
+        ObservedLayout observed = options.query(ObservedLayout::read);
         ReassignmentPlan planned = plan.plan(observed.layout(), null);
         PlanReport report = new PlanReport(observed.layout(), planned);
         if (file != null)
             PlanFile.write(file, planned);
-        PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            JsonLines lines = new JsonLines(out);
+            JsonLines lines = new JsonLines(out());
             report.printJson(lines);
             planned.changes(observed.layout()).forEach(lines::write);
         } else if (planned.isEmpty()) {
-            out.println("Nothing has to move");
+            out().println("Nothing has to move");
         } else {
-            report.print(out);
-            out.println("This would move " + report.summary() + "; 'tidemark reassign run' "
+            report.print(out());
+            out().println("This would move " + report.summary() + "; 'tidemark reassign run' "
                     + (file == null ? "with the same options" : "--plan " + file) + " does it");
         }
         return 0;

@@ -286,8 +286,7 @@ public final class PlanExecution {
             if (stop.await(POLL_MS, TimeUnit.MILLISECONDS))
                 return;
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandException("Interrupted before completion", e);
+            throw CommandException.interrupted(e);
         }
     }
 

@@ -1,26 +1,21 @@
 package io.tidemark.cli.reassign;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectionOptions;
 import io.tidemark.cli.layout.ObservedLayout;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Carries out a plan, from a file or from the options of {@link PlanCommand}. */
 @Command(name = "run", description = "Moves replicas as 'plan' shows with the same options, and waits until they have moved.", footer = {
     "", "Examples:", "  tidemark reassign run --brokers 1,2,3,4 --throttle 50MB",
     "  tidemark reassign run --plan plan.json"})
-final class RunPlanCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class RunPlanCommand extends ConsoleCommand {
     @Mixin
     private ConnectionOptions options;
 

@@ -34,22 +34,21 @@ final class WatchCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        PrintWriter out = spec.commandLine().getOut();
         try (ClusterClient client = options.connect();
                 GracefulShutdown _ = new GracefulShutdown(stop::countDown, STOP_TIMEOUT)) {
             OngoingReassignments ongoing = new OngoingReassignments(client, SystemClock.INSTANCE);
             List<PlannedMove> moves = ongoing.read();
             if (!json)
-                ongoing.print(out);
+                ongoing.print(out());
             if (isOnce && json)
-                print(ongoing.status(), out);
+                print(ongoing.status(), out());
             if (isOnce)
                 return 0;
-            boolean isEnded = follow(ongoing, moves, out);
+            boolean isEnded = follow(ongoing, moves, out());
             if (isEnded && removeThrottle)
                 new CopyThrottle(client).remove();
             if (!json && isEnded)
-                out.println(moves.isEmpty() ? "No partition is being moved"
+                out().println(moves.isEmpty() ? "No partition is being moved"
                         : "Done: nothing is being moved any more");
         }
         return 0;
@@ -60,7 +59,7 @@ final class WatchCommand extends ConnectingCommand {
             throws CommandException {
         List<PlannedMove> moves = first;
         CopyStatus shown = null;
-        try (Progress progress = new Progress(spec.commandLine().getErr(), SystemClock.INSTANCE)) {
+        try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
             while (!moves.isEmpty() && stop.getCount() > 0) {
                 CopyStatus status = ongoing.status();
                 if (!json)

@@ -10,7 +10,6 @@ import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Table;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.DeletedRecords;
@@ -23,7 +22,6 @@ import org.apache.kafka.common.config.TopicConfig;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Deletes a topic's records before a position. */
@@ -59,8 +57,7 @@ final class DeleteRecordsCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         if (chosen.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("--partition"))
-            throw new ParameterException(spec.commandLine(),
-                    "--partition names no partition; leave it out for all");
+            throw usageError("--partition names no partition; leave it out for all");
         try (ClusterClient clusterClient = options.connect()) {
             List<TopicPartition> partitions = TopicPartitions.read(clusterClient, topic, chosen,
                     AclOperation.DELETE);
@@ -122,22 +119,21 @@ final class DeleteRecordsCommand extends ConnectingCommand {
     }
 
     private void print(List<Deletion> deletions) {
-        PrintWriter out = spec.commandLine().getOut();
         if (json) {
             record Line(String topic, int partition, long firstOffsetBefore, long firstOffsetAfter,
                     long records, boolean dryRun) {}
-            JsonLines lines = new JsonLines(out);
+            JsonLines lines = new JsonLines(out());
             for (Deletion each : deletions)
                 lines.write(new Line(topic, each.partition(), each.first(),
                         Math.max(each.first(), each.before()), each.records(), dryRun));
             return;
         }
-        out.println("%s %s of '%s':".formatted(dryRun ? "This would delete" : "Deleted", total(deletions),
+        out().println("%s %s of '%s':".formatted(dryRun ? "This would delete" : "Deleted", total(deletions),
                 topic));
         Table table = new Table("PARTITION", "FIRST BEFORE", "FIRST AFTER", "RECORDS");
         deletions.forEach(
                 each -> table.row(each.partition(), each.first(), Math.max(each.first(), each.before()),
                         each.records()));
-        table.print(out, "  ");
+        table.print(out(), "  ");
     }
 }

@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +29,14 @@ record OriginTopics(Map<String, Integer> partitions) {
             throws CommandException {
         Set<String> topics = named.isEmpty() ? ofGroup(clusterClient, group) : new TreeSet<>(named);
         Map<String, Integer> partitions = new HashMap<>();
-        for (Map.Entry<String, KafkaFuture<TopicDescription>> each : clusterClient.admin()
-                .describeTopics(topics).topicNameValues().entrySet())
-            partitions.put(each.getKey(), count(clusterClient, each.getKey(), each.getValue()));
+        topics.forEach(each -> partitions.put(each, 0));
+        for (TopicDescription each : clusterClient.existingTopics(topics, null).values()) {
+            if (each.isInternal())
+                throw new CommandException(
+                        "'" + each.name()
+                                + "' is a topic of the cluster itself, to which no dead letter goes back");
+            partitions.put(each.name(), each.partitions().size());
+        }
         return new OriginTopics(partitions);
     }
 
@@ -47,21 +50,6 @@ record OriginTopics(Map<String, Integer> partitions) {
                 throw e;
         }
         return topics;
-    }
-
-    private static int count(ClusterClient clusterClient, String topic, KafkaFuture<TopicDescription> future)
-            throws CommandException {
-        try {
-            TopicDescription description = clusterClient.await(future);
-            if (description.isInternal())
-                throw new CommandException("'" + topic
-                        + "' is a topic of the cluster itself, to which no dead letter goes back");
-            return description.partitions().size();
-        } catch (CommandException e) {
-            if (e.getCause() instanceof UnknownTopicOrPartitionException)
-                return 0;
-            throw e;
-        }
     }
 
     /** Returns why a record cannot go to a partition, as a part of a sentence; null if it can. */

@@ -16,7 +16,6 @@ import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -36,7 +35,6 @@ import org.apache.kafka.common.errors.ProducerFencedException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Sends dead letters back to where they came from. */
@@ -111,21 +109,20 @@ public final class RedriveCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         if (max < 1)
-            throw new ParameterException(spec.commandLine(), "--max must be at least 1");
-        PrintWriter out = spec.commandLine().getOut();
+            throw usageError("--max must be at least 1");
         Clock clock = SystemClock.INSTANCE;
         RedriveReport report;
         try (ClusterClient clusterClient = options.connect();
-                Progress progress = new Progress(spec.commandLine().getErr(), clock)) {
-            report = new RedriveReport(json ? new JsonLines(out) : null, !isSending(), progress, clock);
+                Progress progress = new Progress(err(), clock)) {
+            report = new RedriveReport(json ? new JsonLines(out()) : null, !isSending(), progress, clock);
             List<TopicPartition> letters = TopicPartitions.read(clusterClient, lettersTopic(clusterClient),
                     List.of(), AclOperation.READ);
             OriginTopics origins = OriginTopics.read(clusterClient, group, topics);
             run(clusterClient, letters, origins, report, clock);
         }
         if (!json)
-            report.print(out);
-        out.flush();
+            report.print(out());
+        out().flush();
         return result(report);
     }
 
@@ -137,7 +134,7 @@ public final class RedriveCommand extends ConnectingCommand {
             throw new CommandException(
                     ConsoleText.count(report.skipped(), "dead letter") + " could not be sent back");
         if (report.sent() == 0 && !json)
-            spec.commandLine().getOut().println("No dead letters to send");
+            out().println("No dead letters to send");
         return 0;
     }
 

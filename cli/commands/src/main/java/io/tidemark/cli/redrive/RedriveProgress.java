@@ -2,15 +2,16 @@ package io.tidemark.cli.redrive;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.groups.GroupOffsets;
 import io.tidemark.cli.groups.kind.ShareGroupOffsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
 /** Reads which dead letters of a share group earlier runs have handled. */
 final class RedriveProgress {
@@ -25,20 +26,12 @@ final class RedriveProgress {
             List<TopicPartition> partitions, boolean isStable) throws CommandException {
         String group = ShareGroupOffsets.redriveGroup(shareGroup);
         Map<TopicPartition, HandledLetters> progress = new HashMap<>();
-        try {
-            Map<TopicPartition, OffsetAndMetadata> committed = clusterClient.await(clusterClient.admin()
-                    .listConsumerGroupOffsets(
-                            Map.of(group, new ListConsumerGroupOffsetsSpec().topicPartitions(partitions)),
-                            new ListConsumerGroupOffsetsOptions().requireStable(isStable))
-                    .partitionsToOffsetAndMetadata(group));
-            for (Map.Entry<TopicPartition, OffsetAndMetadata> each : committed.entrySet()) {
-                if (each.getValue() != null)
-                    progress.put(each.getKey(), parse(group, each.getKey(), each.getValue()));
-            }
-        } catch (CommandException e) {
-            if (!(e.getCause() instanceof GroupIdNotFoundException))
-                throw e;
-        }
+        ListConsumerGroupOffsetsResult request = clusterClient.admin().listConsumerGroupOffsets(
+                Map.of(group, new ListConsumerGroupOffsetsSpec().topicPartitions(partitions)),
+                new ListConsumerGroupOffsetsOptions().requireStable(isStable));
+        for (Map.Entry<TopicPartition, OffsetAndMetadata> each : GroupOffsets.await(clusterClient, request)
+                .entrySet())
+            progress.put(each.getKey(), parse(group, each.getKey(), each.getValue()));
         return progress;
     }
 

@@ -49,16 +49,16 @@ public final class ScrubCommand extends ConnectingCommand {
     public Integer call() throws CommandException, InterruptedException {
         ClusterScrub scrub;
         try (ClusterClient client = options.connect();
-                Progress progress = new Progress(spec.commandLine().getErr(), SystemClock.INSTANCE)) {
+                Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
             for (String each : topics)
                 client.topic(each);
             scrub = run(client, nodes(client), progress);
         }
         ScrubReport report = new ScrubReport(scrub);
         if (json)
-            new JsonLines(spec.commandLine().getOut()).write(report.json());
+            new JsonLines(out()).write(report.json());
         else
-            report.print(spec.commandLine().getOut());
+            report.print(out());
         return report.exitCode();
     }
 

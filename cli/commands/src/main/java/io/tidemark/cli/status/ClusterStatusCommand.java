@@ -11,7 +11,6 @@ import io.tidemark.cli.health.read.ClusterReader;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.common.port.SystemClock;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -41,18 +40,17 @@ final class ClusterStatusCommand extends ConnectingCommand {
         ObservedCluster cluster = read();
         ClusterDiagnosis diagnosis = ClusterDiagnosis.of(cluster);
         List<HealthFinding> findings = diagnosis.findings();
-        PrintWriter out = spec.commandLine().getOut();
         if (json)
-            new JsonLines(out).write(StatusJson.of(cluster, diagnosis, findings));
+            new JsonLines(out()).write(StatusJson.of(cluster, diagnosis, findings));
         else
-            new StatusText(cluster, diagnosis, findings).print(out);
+            new StatusText(cluster, diagnosis, findings).print(out());
         return HealthFinding.isWell(findings) ? 0 : 1;
     }
 
     /** Reads the cluster's state, again and again until it is well or the time of {@code --wait} has passed. */
     private ObservedCluster read() throws CommandException, InterruptedException {
         long startNanos = SystemClock.INSTANCE.monotonicNanos();
-        try (Progress progress = new Progress(spec.commandLine().getErr(), SystemClock.INSTANCE)) {
+        try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
             while (true) {
                 boolean isLast = SystemClock.INSTANCE.monotonicNanos() - startNanos >= patience.toNanos();
                 try (ClusterClient clusterClient = options.connect()) {

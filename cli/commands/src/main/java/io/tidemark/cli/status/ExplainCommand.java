@@ -1,7 +1,6 @@
 package io.tidemark.cli.status;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.health.HealthFinding;
 import io.tidemark.cli.health.Subject;
@@ -12,7 +11,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Explains what is wrong with one thing. */
@@ -33,16 +31,13 @@ public final class ExplainCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         if ((name == null) != (kind == Subject.Kind.CLUSTER))
-            throw new ParameterException(spec.commandLine(), kind == Subject.Kind.CLUSTER
+            throw usageError(kind == Subject.Kind.CLUSTER
                     ? "There is one cluster; it takes no name"
                     : "Specify the " + kind + ", such as 'explain " + kind + " "
                             + (kind == Subject.Kind.BROKER ? "2'" : "NAME'"));
-        Explanation explanation;
-        try (ClusterClient clusterClient = options.connect()) {
-            explanation = new Explainer(clusterClient, spec.commandLine().getErr()).explain(kind,
-                    name == null ? "" : name);
-        }
-        print(explanation, spec.commandLine().getOut());
+        Explanation explanation = options.query(client -> new Explainer(client, err()).explain(kind,
+                name == null ? "" : name));
+        print(explanation, out());
         return explanation.isWell() ? 0 : 1;
     }
 

@@ -7,7 +7,6 @@ import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.configs.ConfigChange;
 import io.tidemark.cli.show.Table;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.CreatePartitionsOptions;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -57,12 +55,10 @@ final class AlterTopicCommand extends ConnectingCommand {
         ConfigChange change = new ConfigChange(new ConfigResource(ConfigResource.Type.TOPIC, name), configs,
                 deletedConfigs);
         if (partitions == null && change.isEmpty())
-            throw new ParameterException(spec.commandLine(),
-                    "Specify what to change, with --partitions, --config or --delete-config");
+            throw usageError("Specify what to change, with --partitions, --config or --delete-config");
         for (String key : deletedConfigs) {
             if (configs.containsKey(key))
-                throw new ParameterException(spec.commandLine(),
-                        key + " is in both --config and --delete-config; keep one of them");
+                throw usageError(key + " is in both --config and --delete-config; keep one of them");
         }
         Table table = new Table("SETTING", "BEFORE", "AFTER");
         boolean hasMorePartitions;
@@ -114,12 +110,10 @@ final class AlterTopicCommand extends ConnectingCommand {
     }
 
     private void print(Table table, boolean hasMorePartitions) {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println((dryRun ? "This would change '" : "Changed '") + name + "':");
-        table.print(out, "  ");
+        out().println((dryRun ? "This would change '" : "Changed '") + name + "':");
+        table.print(out(), "  ");
         if (hasMorePartitions)
-            spec.commandLine().getErr()
-                    .println("With more partitions, new records of a key may go to another "
-                            + "partition than its old ones, so their order is lost to readers at this point");
+            err().println("With more partitions, new records of a key may go to another "
+                    + "partition than its old ones, so their order is lost to readers at this point");
     }
 }

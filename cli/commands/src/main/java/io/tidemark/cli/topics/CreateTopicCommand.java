@@ -66,7 +66,7 @@ final class CreateTopicCommand extends ConnectingCommand {
         try (ClusterClient clusterClient = options.connect()) {
             CreateTopicsResult created = clusterClient.admin().createTopics(List.of(topic),
                     new CreateTopicsOptions().validateOnly(dryRun));
-            spec.commandLine().getOut().println(result(clusterClient, created));
+            out().println(result(clusterClient, created));
         }
         return 0;
     }

@@ -46,7 +46,7 @@ final class DeleteTopicsCommand extends ConnectingCommand {
                                         records(clusterClient, partitions)));
             clusterClient.await(clusterClient.admin().deleteTopics(names).all());
         }
-        names.forEach(name -> spec.commandLine().getOut().println("Deleted '" + name + "'"));
+        names.forEach(name -> out().println("Deleted '" + name + "'"));
         return 0;
     }
 

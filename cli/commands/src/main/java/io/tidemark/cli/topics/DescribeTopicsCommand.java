@@ -6,7 +6,6 @@ import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.MetadataFreshness;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.show.JsonLines;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,15 +38,14 @@ final class DescribeTopicsCommand extends ConnectingCommand {
             for (String name : names)
                 topics.add(new DescribedTopic(clusterClient.topic(name), configs(clusterClient, name)));
         }
-        PrintWriter out = spec.commandLine().getOut();
-        JsonLines lines = new JsonLines(out);
+        JsonLines lines = new JsonLines(out());
         String gap = "";
         for (DescribedTopic topic : topics) {
             if (json) {
                 lines.write(topic.json());
             } else {
-                out.print(gap);
-                topic.print(out);
+                out().print(gap);
+                topic.print(out());
                 gap = System.lineSeparator();
             }
         }

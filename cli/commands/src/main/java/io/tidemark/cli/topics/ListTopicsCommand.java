@@ -34,11 +34,10 @@ final class ListTopicsCommand extends ConnectingCommand {
             freshness = clusterClient.checkFreshness();
             topics = read(clusterClient);
         }
-        PrintWriter out = spec.commandLine().getOut();
         if (json)
-            topics.forEach(new JsonLines(out)::write);
+            topics.forEach(new JsonLines(out())::write);
         else
-            print(topics, out);
+            print(topics, out());
         freshness.require();
         return 0;
     }

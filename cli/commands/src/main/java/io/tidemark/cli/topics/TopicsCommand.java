@@ -1,10 +1,7 @@
 package io.tidemark.cli.topics;
 
-import java.util.concurrent.Callable;
+import io.tidemark.cli.CommandGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The parent of the commands about topics. */
 @Command(name = "topics", description = "Creates, lists, describes, alters and deletes topics.", subcommands = {
@@ -13,14 +10,4 @@ import picocli.CommandLine.Spec;
     DeleteTopicsCommand.class}, footer = {"",
         "Example:",
         "  tidemark topics list"})
-public final class TopicsCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    /** Called without a subcommand, which is an error. */
-    @Override
-    public Integer call() {
-        throw new ParameterException(spec.commandLine(),
-                "Specify a subcommand: create, list, describe, alter or delete");
-    }
-}
+public final class TopicsCommand extends CommandGroup {}

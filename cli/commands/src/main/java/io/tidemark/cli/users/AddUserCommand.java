@@ -7,7 +7,6 @@ import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.PropertiesFile;
 import io.tidemark.cli.show.ConsoleText;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,7 +44,6 @@ final class AddUserCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        PrintWriter out = spec.commandLine().getOut();
         List<ScramMechanism> chosen = chosenMechanisms();
         ClientConfig clientConfig = clientConfig();
         try (ClusterClient clusterClient = options.connect()) {
@@ -57,9 +55,9 @@ final class AddUserCommand extends ConnectingCommand {
             if (!dryRun && file != null)
                 addWithFile(credentials, chosen, file, clientConfig);
             else if (!dryRun)
-                credentials.set(user, chosen, passwordOptions, out);
+                credentials.set(user, chosen, passwordOptions, out());
         }
-        out.println(ConsoleText.sanitize((dryRun ? "This would add '" : "Added '") + user + "'"));
+        out().println(ConsoleText.sanitize((dryRun ? "This would add '" : "Added '") + user + "'"));
         return 0;
     }
 

@@ -1,12 +1,10 @@
 package io.tidemark.cli.users;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Table;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
@@ -23,10 +21,8 @@ final class ListUsersCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        List<UserScramCredentialsDescription> users;
-        try (ClusterClient clusterClient = options.connect()) {
-            users = new UserCredentials(clusterClient).all();
-        }
+        List<UserScramCredentialsDescription> users = options
+                .query(client -> new UserCredentials(client).all());
         if (json)
             printJson(users);
         else
@@ -35,18 +31,17 @@ final class ListUsersCommand extends ConnectingCommand {
     }
 
     private void print(List<UserScramCredentialsDescription> users) {
-        PrintWriter out = spec.commandLine().getOut();
         Table table = new Table("USER", "MECHANISMS");
         users.forEach(each -> table.row(each.name(), each.credentialInfos().stream()
                 .map(info -> info.mechanism().mechanismName()).sorted().collect(Collectors.joining(", "))));
-        table.print(out, "");
-        out.println(users.isEmpty() ? "No users" : ConsoleText.count(users.size(), "user"));
+        table.print(out(), "");
+        out().println(users.isEmpty() ? "No users" : ConsoleText.count(users.size(), "user"));
     }
 
     private void printJson(List<UserScramCredentialsDescription> users) {
         record Credential(String mechanism, int iterations) {}
         record Line(String user, List<Credential> credentials) {}
-        JsonLines lines = new JsonLines(spec.commandLine().getOut());
+        JsonLines lines = new JsonLines(out());
         for (UserScramCredentialsDescription user : users)
             lines.write(new Line(user.name(),
                     user.credentialInfos().stream()

@@ -4,7 +4,6 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.ConsoleText;
-import java.io.PrintWriter;
 import java.util.List;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
@@ -28,7 +27,6 @@ final class RemoveUserCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        PrintWriter out = spec.commandLine().getOut();
         int rules;
         try (ClusterClient clusterClient = options.connect()) {
             UserCredentials credentials = new UserCredentials(clusterClient);
@@ -37,9 +35,9 @@ final class RemoveUserCommand extends ConnectingCommand {
                 credentials.remove(user, mechanisms);
             rules = rules(clusterClient);
         }
-        out.println(ConsoleText.sanitize((dryRun ? "This would remove '" : "Removed '") + user + "'"));
+        out().println(ConsoleText.sanitize((dryRun ? "This would remove '" : "Removed '") + user + "'"));
         if (rules > 0)
-            out.println(
+            out().println(
                     ConsoleText.count(rules, "ACL") + " of that name stay, and would be for a new user of the"
                             + " same name, too");
         return 0;

@@ -4,7 +4,6 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.ConsoleText;
-import java.io.PrintWriter;
 import java.util.List;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import picocli.CommandLine.Command;
@@ -27,16 +26,14 @@ final class SetPasswordCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        PrintWriter out = spec.commandLine().getOut();
         try (ClusterClient clusterClient = options.connect()) {
             UserCredentials credentials = new UserCredentials(clusterClient);
             List<ScramMechanism> mechanisms = credentials.required(user);
             if (!dryRun)
-                credentials.set(user, mechanisms, passwordOptions, out);
+                credentials.set(user, mechanisms, passwordOptions, out());
         }
-        out.println(ConsoleText.sanitize(
+        out().println(ConsoleText.sanitize(
                 (dryRun ? "This would change the password of '" : "Changed the password of '") + user + "'"));
         return 0;
     }
-
 }

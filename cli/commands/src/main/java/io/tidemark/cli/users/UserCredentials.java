@@ -32,16 +32,11 @@ record UserCredentials(ClusterClient clusterClient) {
 
     /** Returns the mechanisms with which a user can log in; empty if there is no such user. */
     List<ScramMechanism> mechanisms(String user) throws CommandException {
-        try {
-            return clusterClient.await(clusterClient.admin().describeUserScramCredentials(List.of(user))
-                    .description(user)).credentialInfos().stream().map(ScramCredentialInfo::mechanism)
-                    .sorted()
-                    .toList();
-        } catch (CommandException e) {
-            if (e.getCause() instanceof ResourceNotFoundException)
-                return List.of();
-            throw e;
-        }
+        return clusterClient.awaitUnless(ResourceNotFoundException.class,
+                clusterClient.admin().describeUserScramCredentials(List.of(user)).description(user)).stream()
+                .flatMap(found -> found.credentialInfos().stream()).map(ScramCredentialInfo::mechanism)
+                .sorted()
+                .toList();
     }
 
     /** As {@link #mechanisms}, for a user who must exist. */

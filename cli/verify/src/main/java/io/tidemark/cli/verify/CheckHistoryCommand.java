@@ -1,26 +1,20 @@
 package io.tidemark.cli.verify;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.show.JsonLines;
-import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Checks a history that was kept. */
 @Command(name = "check", description = "Checks the history of an earlier run again. Needs no cluster. Exits with 1 if a "
         + "guarantee was violated.", footer = {
             "", "Examples:", "  tidemark verify --history run-1",
             "  tidemark verify check run-1 --report run-1.html"})
-final class CheckHistoryCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class CheckHistoryCommand extends ConsoleCommand {
     @Parameters(paramLabel = "DIR", description = "The directory of the history.")
     private Path directory;
 
@@ -33,11 +27,10 @@ final class CheckHistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandException {
         Verdict verdict = Verdict.of(directory);
-        PrintWriter out = spec.commandLine().getOut();
         if (json)
-            new JsonLines(out).write(verdict.json());
+            new JsonLines(out()).write(verdict.json());
         else
-            verdict.print(out);
+            verdict.print(out());
         report.write(directory, verdict.result(), "History", "tidemark verify check " + directory);
         return verdict.exitCode();
     }

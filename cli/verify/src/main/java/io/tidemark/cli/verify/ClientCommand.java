@@ -1,6 +1,7 @@
 package io.tidemark.cli.verify;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.verify.workload.ClientLoop;
 import io.tidemark.cli.verify.workload.ClientThreads;
@@ -9,14 +10,10 @@ import io.tidemark.cli.verify.workload.ProcessContext;
 import io.tidemark.cli.verify.workload.WorkloadPlan;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * Loads a cluster under test until the process is asked to end. Whatever happens to the cluster, the clients go on.
@@ -25,12 +22,9 @@ import picocli.CommandLine.Spec;
 @Command(name = "client", hidden = true, description = "Runs clients of one workload until SIGTERM or the end of stdin, and writes all that they "
         + "do into a file.", footer = {"", "Example:",
             "  tidemark verify client --workload transactions --topics a,b --history h.jsonl --first-client 10000"})
-final class ClientCommand implements Callable<Integer> {
+final class ClientCommand extends ConsoleCommand {
     private static final Duration CHECK = Duration.ofSeconds(1);
     private static final int MAX_CLIENTS = 100;
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private ClientProcess.Options options;
@@ -69,14 +63,14 @@ final class ClientCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandException {
         if (clients < 1 || clients > MAX_CLIENTS || (rate != null && rate <= 0) || size < 1 || groups < 1)
-            throw new ParameterException(spec.commandLine(),
+            throw usageError(
                     "--clients must be 1 to " + MAX_CLIENTS + "; --rate, --size and --groups are above 0");
         if (topics.isEmpty() && workload != ClientWorkload.TOPICS)
-            throw new ParameterException(spec.commandLine(), "--topics is missing");
+            throw usageError("--topics is missing");
         WorkloadPlan plan = new WorkloadPlan(topics, prefix, name,
                 rate == null ? workload.defaultRate() : rate, size, acks, groups,
                 seed);
-        try (ClientProcess process = options.start(spec.commandLine().getErr());
+        try (ClientProcess process = options.start(err());
                 ClusterClient cluster = process.connect();
                 ClientThreads threads = new ClientThreads(clients, process.stop())) {
             ProcessContext context = process.context(cluster, plan);

@@ -1,6 +1,7 @@
 package io.tidemark.cli.verify;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.verify.workload.FinalReads;
@@ -8,23 +9,17 @@ import io.tidemark.cli.verify.workload.ProcessContext;
 import io.tidemark.cli.verify.workload.WorkloadPlan;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.IsolationLevel;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Reads all topics of a run after its faults have ended and its clients are gone. */
 @Command(name = "final-read", hidden = true, description = "Reads all topics of a run from their first record to the last one, and writes that into a "
         + "file. Exits with 0 if it has reached the end of each partition.", footer = {"", "Example:",
             "  tidemark verify final-read --topics a,b --history final.jsonl --first-client 900000"})
-final class FinalReadCommand implements Callable<Integer> {
+final class FinalReadCommand extends ConsoleCommand {
     private static final double RATE = 1_000_000;
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private ClientProcess.Options options;
@@ -44,7 +39,7 @@ final class FinalReadCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandException {
         WorkloadPlan plan = new WorkloadPlan(topics, prefix, "final", RATE, 1, -1, 1, 1);
-        try (ClientProcess process = options.start(spec.commandLine().getErr());
+        try (ClientProcess process = options.start(err());
                 ClusterClient cluster = process.connect()) {
             ProcessContext context = process.context(cluster, plan);
             for (IsolationLevel each : isolation)

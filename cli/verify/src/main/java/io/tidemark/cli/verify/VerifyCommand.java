@@ -1,6 +1,7 @@
 package io.tidemark.cli.verify;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.Synonym;
 import io.tidemark.cli.cluster.ClusterClient;
@@ -17,18 +18,13 @@ import io.tidemark.cli.verify.workload.WorkloadPlan;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Verifies that a cluster keeps its promises to clients, on topics of its own. */
 @Command(name = "verify", description = "Runs producers, consumers and transactions on temporary topics, and checks their "
@@ -36,7 +32,7 @@ import picocli.CommandLine.Spec;
             CheckHistoryCommand.class, ClientCommand.class, FinalReadCommand.class}, footer = {"",
                 "Examples:", "  tidemark verify",
                 "  tidemark verify --duration 10m --rate 1000 --history run-1"})
-public final class VerifyCommand implements Callable<Integer> {
+public final class VerifyCommand extends ConsoleCommand {
     private static final int MAX_RATE = 20_000;
 
     /** The most records that a run sends: what the checker can hold in memory. */
@@ -45,9 +41,6 @@ public final class VerifyCommand implements Callable<Integer> {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
     private static final int RECORD_BYTES = 100;
     private static final int GROUPS = 2;
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private ClusterOptions options;
@@ -80,14 +73,12 @@ public final class VerifyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandException {
         if (rate < 1 || rate > MAX_RATE || rate * duration.toSeconds() > MAX_RECORDS)
-            throw new ParameterException(spec.commandLine(),
-                    "--rate must be 1 to %,d, and at most %,d records are sent"
-                            .formatted(MAX_RATE, MAX_RECORDS));
-        PrintWriter err = spec.commandLine().getErr();
+            throw usageError("--rate must be 1 to %,d, and at most %,d records are sent"
+                    .formatted(MAX_RATE, MAX_RECORDS));
         StopSignal interrupted = new StopSignal();
         try (GracefulShutdown _ = new GracefulShutdown(interrupted::request, STOP_TIMEOUT);
                 ClusterClient cluster = options.connect();
-                HistoryDirectory directory = HistoryDirectory.open(history, err)) {
+                HistoryDirectory directory = HistoryDirectory.open(history, err())) {
             Tally tally = new Tally();
             run(cluster, directory, tally, interrupted);
             if (interrupted.isRequested())
@@ -104,18 +95,17 @@ public final class VerifyCommand implements Callable<Integer> {
 
     private void run(ClusterClient cluster, HistoryDirectory directory, Tally tally, StopSignal interrupted)
             throws CommandException {
-        PrintWriter err = spec.commandLine().getErr();
         String prefix = "tidemark-verify-" + Long.toHexString(SystemRandomness.INSTANCE.nextLong());
         WorkloadPlan plan = new WorkloadPlan(List.of(prefix + "-a", prefix + "-b"), prefix, "client", rate,
                 RECORD_BYTES, -1, GROUPS, SystemRandomness.INSTANCE.nextLong());
         try (HistoryWriter writer = directory.writer();
-                OwnTopics topics = new OwnTopics(cluster, tally, isKept, err);
-                Progress progress = new Progress(err, SystemClock.INSTANCE)) {
+                OwnTopics topics = new OwnTopics(cluster, tally, isKept, err());
+                Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
             VerifyRun run = new VerifyRun(cluster, writer, plan, tally, interrupted);
             run.requireCoordinators();
             for (String each : plan.topics())
                 topics.create(each, replicas);
-            err.println("Writing to the new topics '%s'%s".formatted(String.join("' and '", plan.topics()),
+            err().println("Writing to the new topics '%s'%s".formatted(String.join("' and '", plan.topics()),
                     isKept ? "" : ", which are deleted at the end"));
             run.load(duration, progress);
             if (!interrupted.isRequested())
@@ -126,22 +116,21 @@ public final class VerifyCommand implements Callable<Integer> {
     }
 
     private void print(Tally tally, Verdict verdict) {
-        PrintWriter out = spec.commandLine().getOut();
         if (json) {
             record Line(long clients, int groups, long committedTransactions, long abortedTransactions,
                     long unknown, @Inline Record verdict) {}
-            new JsonLines(out)
+            new JsonLines(out())
                     .write(new Line(tally.clients(), tally.groups().size(), tally.committedTransactions(),
                             tally.abortedTransactions(), tally.unknown(), verdict.json()));
             return;
         }
-        out.println("%s in %s for %d s: %s committed, %s aborted%s".formatted(
+        out().println("%s in %s for %d s: %s committed, %s aborted%s".formatted(
                 ConsoleText.count(tally.clients(), "client"),
                 ConsoleText.count(tally.groups().size(), "group"),
                 duration.toSeconds(), ConsoleText.count(tally.committedTransactions(), "transaction"),
                 ConsoleText.number(tally.abortedTransactions()), tally.unknown() == 0 ? ""
                         : ", " + ConsoleText.count(tally.unknown(), "operation")
                                 + " without a known result"));
-        verdict.print(out);
+        verdict.print(out());
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.deploy.log;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
@@ -16,22 +17,18 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Appends lines to a partition's log, to try the log engine without a cluster. */
 @Command(name = "append", description = "Appends the lines of stdin to a partition's log, one record each, to try the log "
         + "engine without a cluster. Takes the directory's lock, so it cannot run alongside a "
         + "node. Creates the directory and the partition if they are missing.", footer = {"",
             "Example:", "  tidemark log append data packages-0 < lines.txt"})
-final class AppendCommand implements Callable<Integer> {
+final class AppendCommand extends ConsoleCommand {
     /** A batch's codec. */
     enum Codec {
         NONE, GZIP, SNAPPY, LZ4, ZSTD
@@ -39,9 +36,6 @@ final class AppendCommand implements Callable<Integer> {
 
     /** The longest line that is accepted: it must fit into one batch. */
     private static final int MAX_LINE_BYTES = 1_000_000;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "DIR", description = "A log directory.")
     private Path directory;
@@ -68,9 +62,9 @@ final class AppendCommand implements Callable<Integer> {
     public Integer call() throws CommandException {
         TopicPartition parsed = PartitionDirectoryView.partitionOf(partition);
         if (parsed == null)
-            throw new ParameterException(spec.commandLine(), "'" + partition + "' is not TOPIC-PARTITION");
+            throw usageError("'" + partition + "' is not TOPIC-PARTITION");
         if (batchRecords < 1 || segmentBytes < 1)
-            throw new ParameterException(spec.commandLine(), "--batch and --segment-bytes are 1 or more");
+            throw usageError("--batch and --segment-bytes are 1 or more");
         LogConfig config = LogConfig.DEFAULT.with(rolling(segmentBytes))
                 .with(flush ? Flushing.ALWAYS : Flushing.NEVER);
         try (AppendSession session = AppendSession.open(directory.toAbsolutePath(), parsed, config,
@@ -89,7 +83,6 @@ final class AppendCommand implements Callable<Integer> {
     }
 
     private void append(AppendSession session, InputStream in) throws CommandException {
-        PrintWriter out = spec.commandLine().getOut();
         Clock clock = SystemClock.INSTANCE;
         long start = clock.monotonicNanos();
         long first = session.logEndOffset();
@@ -101,19 +94,19 @@ final class AppendCommand implements Callable<Integer> {
                     session.add(key == null ? null : key.of(line, lines.lineNumber()), line);
                 boolean isFull = session.waiting() >= batchRecords || session.isBatchFull();
                 if (isFull || !lines.isReady())
-                    appendBatch(session, out);
+                    appendBatch(session, out());
             }
         } catch (LineTooLong e) {
             throw new CommandException(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw new CommandException(IoReason.of(e), e);
         }
-        appendBatch(session, out);
-        out.println(String.format(Locale.ROOT, "appended %s to %s: its log ends at offset %d now, %.3f s",
+        appendBatch(session, out());
+        out().println(String.format(Locale.ROOT, "appended %s to %s: its log ends at offset %d now, %.3f s",
                 ConsoleText.count(session.logEndOffset() - first, "record"), partition,
                 session.logEndOffset(),
                 (clock.monotonicNanos() - start) / 1e9));
-        out.flush();
+        out().flush();
     }
 
     private void appendBatch(AppendSession session, PrintWriter out) throws CommandException {

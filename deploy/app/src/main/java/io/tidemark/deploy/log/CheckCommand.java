@@ -1,6 +1,7 @@
 package io.tidemark.deploy.log;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
@@ -10,26 +11,19 @@ import io.tidemark.replication.inspect.LogTree;
 import io.tidemark.replication.inspect.PartitionCheck;
 import io.tidemark.replication.inspect.PartitionFiles;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Reads all files of a log directory and reports damage. */
 @Command(name = "check", exitCodeOnExecutionException = CheckCommand.EXIT_COULD_NOT, description = "Reads every batch, index entry and side file, and reports damage. Read-only, and safe "
         + "while a node runs. Exit code: 0 no damage, 1 damage found, 2 failed to read.", footer = {"",
             "Example:", "  tidemark log check data"})
-final class CheckCommand implements Callable<Integer> {
+final class CheckCommand extends ConsoleCommand {
     static final int EXIT_DAMAGE = 1;
     static final int EXIT_COULD_NOT = 2;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "DIR", description = "A log directory, or the directory of one partition.")
     private Path directory;
@@ -43,13 +37,12 @@ final class CheckCommand implements Callable<Integer> {
     public Integer call() throws CommandException {
         long start = clock.monotonicNanos();
         LogTree tree = InspectedPath.of(directory).tree();
-        PrintWriter out = spec.commandLine().getOut();
-        CheckReport report = json ? new CheckReport.AsJson(tree, new JsonLines(out))
-                : new CheckReport.AsText(tree, out);
+        CheckReport report = json ? new CheckReport.AsJson(tree, new JsonLines(out()))
+                : new CheckReport.AsText(tree, out());
         ByteBuffer window = PartitionCheck.newWindow();
         for (PartitionFiles partition : tree.partitions()) check(partition, window, report);
         report.end(clock.monotonicNanos() - start);
-        out.flush();
+        out().flush();
         CheckReport.Totals totals = report.totals();
         return totals.damageCount() > 0 ? EXIT_DAMAGE : totals.unread() > 0 ? EXIT_COULD_NOT : 0;
     }

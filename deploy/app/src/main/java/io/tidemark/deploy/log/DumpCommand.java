@@ -1,6 +1,7 @@
 package io.tidemark.deploy.log;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.deploy.output.InspectedPath;
@@ -11,27 +12,19 @@ import io.tidemark.replication.inspect.LogFileKind;
 import io.tidemark.replication.inspect.LogTree;
 import io.tidemark.replication.inspect.PartitionFiles;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows the contents of a log's files. */
 @Command(name = "dump", description = "Shows the batches, leader epochs and producers of a log, the contents of a single "
         + "file, or the events of the metadata log (__cluster_metadata-0). Read-only, and safe "
         + "while a node runs. Exit code: 0 complete, 1 incomplete.", footer = {
             "", "Example:", "  tidemark log dump data/packages-0 --from 40 --count 2"})
-final class DumpCommand implements Callable<Integer> {
+final class DumpCommand extends ConsoleCommand {
     private static final int EXIT_NOT_ALL = 1;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "PATH", description = "A log directory, the directory of one partition, or one file: "
             + ".log, .index, .timeindex, .txnindex or .snapshot.")
@@ -56,15 +49,13 @@ final class DumpCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandException {
         if (from < 0 || count < 1)
-            throw new ParameterException(spec.commandLine(),
-                    "--from must be at least 0, and --count at least 1");
+            throw usageError("--from must be at least 0, and --count at least 1");
         InspectedPath inspectedPath = InspectedPath.of(path);
-        PrintWriter out = spec.commandLine().getOut();
-        DumpLimit limit = new DumpLimit(out, records, count);
+        DumpLimit limit = new DumpLimit(out(), records, count);
         if (json)
-            dump(inspectedPath, new JsonDump(new JsonLines(out), limit), limit);
+            dump(inspectedPath, new JsonDump(new JsonLines(out()), limit), limit);
         else
-            dump(inspectedPath, new TextDump(out, limit), limit);
+            dump(inspectedPath, new TextDump(out(), limit), limit);
         return limit.isDamaged() ? EXIT_NOT_ALL : 0;
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.deploy.log;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.common.id.OffsetAndEpoch;
@@ -18,23 +19,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows the offsets of the logs in a directory. */
 @Command(name = "offsets", description = "Shows the start and end offsets, recovery point, high watermark, size, timestamps and "
         + "leader epochs of each partition. Read-only, and safe while a node runs.", footer = {"",
             "Example:", "  tidemark log offsets data"})
-final class OffsetsCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class OffsetsCommand extends ConsoleCommand {
     @Parameters(paramLabel = "DIR", description = "A log directory, or the directory of one partition.")
     private Path directory;
 
@@ -50,11 +45,10 @@ final class OffsetsCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new CommandException(IoReason.of(e), e);
         }
-        PrintWriter out = spec.commandLine().getOut();
         if (json)
-            new JsonLines(out).write(json(tree, summaries));
+            new JsonLines(out()).write(json(tree, summaries));
         else
-            writeText(out, tree, summaries);
+            writeText(out(), tree, summaries);
         return 0;
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.deploy.metadata;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.common.metadata.tree.ImageTree;
 import io.tidemark.common.metadata.tree.TreeNode;
@@ -11,26 +12,18 @@ import io.tidemark.deploy.output.ConfigRedactor;
 import io.tidemark.deploy.output.InspectedPath;
 import io.tidemark.replication.inspect.IoReason;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows the cluster's metadata as a tree. */
 @Command(name = "metadata", description = "Shows the cluster's metadata (topics, brokers, configs ...) as a tree, from a "
         + "snapshot or from a controller's directory with its log. Read-only, and safe while a "
         + "node runs. Exit code: 0 complete, 1 incomplete.", footer = {"", "Example:",
             "  tidemark metadata data --path topics/orders"})
-public final class MetadataCommand implements Callable<Integer> {
+public final class MetadataCommand extends ConsoleCommand {
     private static final int EXIT_NOT_ALL = 1;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "FILE_OR_DIR", description = "A snapshot's file (image) or directory (snapshot_N), a "
             + "controller's directory (__cluster_metadata-0), or the log directory that it lies in.")
@@ -48,16 +41,15 @@ public final class MetadataCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandException {
         if (depth < 0)
-            throw new ParameterException(spec.commandLine(), "--depth must be at least 0");
+            throw usageError("--depth must be at least 0");
         InspectedPath inspectedPath = InspectedPath.of(path);
-        PrintWriter out = spec.commandLine().getOut();
         LoadedMetadata loadedMetadata = read(inspectedPath);
         TreeNode root = ImageTree.of(loadedMetadata.image(), ConfigRedactor::redact);
         TreeNode node = root.find(place).orElseThrow(
                 () -> new CommandException("There is nothing at '" + place + "' in " + inspectedPath.path()));
-        TreeReport report = json ? new TreeReport.AsJson(new JsonLines(out)) : new TreeReport.AsText(out);
+        TreeReport report = json ? new TreeReport.AsJson(new JsonLines(out())) : new TreeReport.AsText(out());
         report.source(inspectedPath.path(), loadedMetadata);
-        new TreeWalk(out, report, depth).show(place, node);
+        new TreeWalk(out(), report, depth).show(place, node);
         report.end(loadedMetadata);
         return loadedMetadata.problem().isPresent() ? EXIT_NOT_ALL : 0;
     }

@@ -1,10 +1,10 @@
 package io.tidemark.deploy.node;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -12,9 +12,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * The tool {@code kafka-server-stop.sh}. Unlike Kafka's it waits for the processes to end, so that the next command can
@@ -23,12 +21,9 @@ import picocli.CommandLine.Spec;
 @Command(name = "kafka-server-stop.sh", description = "Stops the nodes of this installation that the current user runs on this machine, with "
         + "SIGTERM, and waits until they exit.", footer = {"", "Example:",
             "  kafka-server-stop.sh --node-id 1"})
-public final class KafkaServerStop implements Callable<Integer> {
+public final class KafkaServerStop extends ConsoleCommand {
     /** A node that leads partitions hands them over first, which takes at most ten seconds. */
     private static final int PATIENCE_S = 30;
-
-    @Spec
-    private CommandSpec spec;
 
     @ArgGroup
     private @Nullable Selection selection;
@@ -62,7 +57,7 @@ public final class KafkaServerStop implements Callable<Integer> {
             throw new CommandException("No such node of " + home + " is running");
         nodes.forEach(node -> node.process().destroy());
         awaitEnd(nodes);
-        nodes.forEach(node -> spec.commandLine().getOut()
+        nodes.forEach(node -> out()
                 .println("Stopped the node of " + node.file() + " (process " + node.process().pid() + ")"));
         return 0;
     }
@@ -72,7 +67,7 @@ public final class KafkaServerStop implements Callable<Integer> {
         try {
             return wanted.matches(node);
         } catch (CommandException e) {
-            spec.commandLine().getErr().println(e.getMessage());
+            err().println(e.getMessage());
             return false;
         }
     }

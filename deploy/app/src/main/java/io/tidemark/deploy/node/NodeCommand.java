@@ -1,23 +1,18 @@
 package io.tidemark.deploy.node;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Runs one node until SIGTERM or SIGINT, or until a fatal error. */
 @Command(name = NodeCommand.NAME, description = "Runs one node in the foreground, from a server.properties in Kafka's format.", footer = {
     "", "Example:", "  tidemark node config/server.properties"})
-public final class NodeCommand implements Callable<Integer> {
+public final class NodeCommand extends ConsoleCommand {
     public static final String NAME = "node";
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "FILE", description = "The node's server.properties.")
     private Path file;
@@ -29,7 +24,7 @@ public final class NodeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandException, InterruptedException {
-        new NodeProcess(file, overrides, spec.commandLine().getOut()).run();
+        new NodeProcess(file, overrides, out()).run();
         return 0;
     }
 }

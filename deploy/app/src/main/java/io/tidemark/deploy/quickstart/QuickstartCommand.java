@@ -1,6 +1,7 @@
 package io.tidemark.deploy.quickstart;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
@@ -10,22 +11,16 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Demonstrates a cluster on this machine within half a minute, and cleans up. */
 @Command(name = "quickstart", description = "Starts three nodes on this machine, writes real records with Kafka's client, kills a leader "
         + "(kill -9) half way, reads everything and compares. Exits with 0 if all of it is there, in order.", footer = {
             "", "Example:", "  tidemark quickstart --keep"})
-public final class QuickstartCommand implements Callable<Integer> {
+public final class QuickstartCommand extends ConsoleCommand {
     private static final int NODES = 3;
     private static final Duration ALL_WITHIN = Duration.ofSeconds(105);
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--keep", description = "Leave the cluster running, and show how to use and stop it.")
     private boolean keep;
@@ -37,7 +32,6 @@ public final class QuickstartCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandException, IOException, InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
         Clock clock = SystemClock.INSTANCE;
         Path home = NodeProcess.installation().orElseThrow(() -> new CommandException(
                 "The quickstart needs the launcher of a distribution, bin/tidemark")).normalize();
@@ -49,13 +43,14 @@ public final class QuickstartCommand implements Callable<Integer> {
                 : LocalCluster.create(directory, launcher, NODES, SystemRandomness.INSTANCE);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> removeNow(cluster), "clean up"));
         try {
-            boolean holds = new QuickstartSteps(cluster, sample, clock, new TimeLimit(clock, ALL_WITHIN), out)
+            boolean holds = new QuickstartSteps(cluster, sample, clock, new TimeLimit(clock, ALL_WITHIN),
+                    out())
                     .run();
             return holds ? 0 : 1;
         } catch (CommandException e) {
             throw cluster.isOver() ? new CommandException("Interrupted before completion") : e;
         } finally {
-            end(cluster, out);
+            end(cluster, out());
         }
     }
 

@@ -1,22 +1,19 @@
 package io.tidemark.deploy.security;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Writes the files of a new cluster, or those of nodes that are added. */
 @Command(name = "init", description = "Writes what a cluster with TLS on all connections needs: a certificate authority, a "
@@ -25,10 +22,7 @@ import picocli.CommandLine.Spec;
         + "add them.", footer = {"", "Examples:",
             "  tidemark security init kafka-1 kafka-2 kafka-3 --install-dir /etc/tidemark",
             "  tidemark security init 127.0.0.1:9092 127.0.0.1:9192 127.0.0.1:9292"})
-final class InitSecurityCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class InitSecurityCommand extends ConsoleCommand {
     @Mixin
     private SecurityOptions options;
 
@@ -70,16 +64,15 @@ final class InitSecurityCommand implements Callable<Integer> {
     }
 
     private void print(List<ClusterFiles.Entry> entries) {
-        PrintWriter out = spec.commandLine().getOut();
         Table table = new Table("FILE", "", "CONTENT");
         entries.forEach(each -> table.row(options.directory.resolve(each.name()),
                 !each.isNew() ? "exists" : dryRun ? "missing" : "new", each.purpose()));
-        table.print(out, "");
+        table.print(out(), "");
         if (!dryRun && machineDirectory == null)
-            out.println("Next: run 'tidemark node " + options.directory.resolve("node-N/server.properties")
+            out().println("Next: run 'tidemark node " + options.directory.resolve("node-N/server.properties")
                     + "' for each node N");
         else if (!dryRun)
-            out.println("Next: copy the content of each node's directory to " + machineDirectory
+            out().println("Next: copy the content of each node's directory to " + machineDirectory
                     + " on its machine, and run 'tidemark node " + machineDirectory
                     + "/server.properties' there");
     }

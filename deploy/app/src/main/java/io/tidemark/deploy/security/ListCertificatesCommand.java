@@ -1,6 +1,7 @@
 package io.tidemark.deploy.security;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.SystemClock;
@@ -11,19 +12,13 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Lists the certificates with the days on which they end. */
 @Command(name = "list", aliases = "ls", description = "Lists the certificates of the nodes and the administrator, and when they expire.", footer = {
     "", "Example:", "  tidemark security list --json"})
-final class ListCertificatesCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class ListCertificatesCommand extends ConsoleCommand {
     @Option(names = "--dir", paramLabel = "DIR", defaultValue = "security", description = "The directory of the files (default: ${DEFAULT-VALUE}).")
     private Path directory;
 
@@ -49,12 +44,12 @@ final class ListCertificatesCommand implements Callable<Integer> {
         Table table = new Table("FILE", "HOSTS", "ENDS", "DAYS LEFT");
         files.forEach(each -> table.row(each.path(), String.join(",", each.hosts()), day(each.end()),
                 Duration.between(now, each.end()).toDays()));
-        table.print(spec.commandLine().getOut(), "");
+        table.print(out(), "");
     }
 
     private void printJson(List<CertificateFile> files) {
         record Line(Path file, String subject, Collection<String> hosts, String end) {}
-        JsonLines lines = new JsonLines(spec.commandLine().getOut());
+        JsonLines lines = new JsonLines(out());
         for (CertificateFile each : files)
             lines.write(
                     new Line(each.path(), each.identity().certificate().getSubjectX500Principal().getName(),

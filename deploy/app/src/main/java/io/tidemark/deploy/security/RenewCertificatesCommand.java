@@ -1,6 +1,7 @@
 package io.tidemark.deploy.security;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.SystemClock;
@@ -11,22 +12,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Replaces certificates before they end. */
 @Command(name = "renew", description = "Replaces the certificates that expire soon, with new keys from the same authority. A "
         + "running node reloads its files when they change, and keeps its connections.", footer = {"",
             "Example:",
             "  tidemark security renew --within 60d"})
-final class RenewCertificatesCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class RenewCertificatesCommand extends ConsoleCommand {
     @Mixin
     private SecurityOptions options;
 
@@ -64,8 +59,8 @@ final class RenewCertificatesCommand implements Callable<Integer> {
                     dryRun ? null
                             : ListCertificatesCommand.day(each.renew(authority, options.validity).end()));
         }
-        table.print(spec.commandLine().getOut(), "");
+        table.print(out(), "");
         if (ending.isEmpty())
-            spec.commandLine().getOut().println("No certificate expires within " + within.toDays() + " days");
+            out().println("No certificate expires within " + within.toDays() + " days");
     }
 }

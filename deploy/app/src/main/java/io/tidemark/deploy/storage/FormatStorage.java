@@ -1,6 +1,7 @@
 package io.tidemark.deploy.storage;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.OsDisk;
@@ -10,27 +11,20 @@ import io.tidemark.controller.identity.VoterFile;
 import io.tidemark.controller.storage.SegmentLogStorage;
 import io.tidemark.replication.directory.KafkaDirectories;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Writes the identity of a node into its empty log directories. */
 @Command(name = "format", description = "Writes the ids of the node and its cluster into the node's empty log directories. It changes no "
         + "directory that has them already.", footer = {"", "Example:",
             "  kafka-storage.sh format --standalone -t $(kafka-storage.sh random-uuid) -c config/server.properties"})
-final class FormatStorage implements Callable<Integer>, OptionHints {
-    @Spec
-    private CommandSpec spec;
-
+final class FormatStorage extends ConsoleCommand implements OptionHints {
     @Option(names = {"-t",
         "--cluster-id"}, paramLabel = "ID", required = true, description = "The cluster's id, the same for all of its nodes.")
     private String clusterId;
@@ -77,14 +71,13 @@ final class FormatStorage implements Callable<Integer>, OptionHints {
     @Override
     public Integer call() throws CommandException {
         NodeConfig config = KafkaStorage.config(file);
-        PrintWriter out = spec.commandLine().getOut();
         Optional<String> foreign = KafkaDirectories.refusal(OsDisk.INSTANCE,
                 KafkaStorage.directories(config));
         if (foreign.isPresent())
             throw new CommandException(foreign.get());
         if (quorum != null)
             QuorumCheck.check(config, quorum.standalone, quorum.initialControllers)
-                    .ifPresent(spec.commandLine().getErr()::println);
+                    .ifPresent(err()::println);
         try {
             InitialUsers initialUsers = InitialUsers.of(ScramArgument.credentials(users));
             DirectoryFormatter formatter = new DirectoryFormatter(OsDisk.INSTANCE, SystemRandomness.INSTANCE,
@@ -95,11 +88,11 @@ final class FormatStorage implements Callable<Integer>, OptionHints {
                 addUsers(config, initialUsers);
             for (Path directory : missing) {
                 formatter.format(directory);
-                out.println("Formatted " + directory + " for node " + config.nodeId() + " of cluster "
+                out().println("Formatted " + directory + " for node " + config.nodeId() + " of cluster "
                         + clusterId);
             }
             if (missing.isEmpty())
-                out.println("All of the log directories are already formatted.");
+                out().println("All of the log directories are already formatted.");
         } catch (IOException e) {
             throw new CommandException("Failed to format the log directories: " + e.getMessage(), e);
         }
@@ -111,12 +104,11 @@ final class FormatStorage implements Callable<Integer>, OptionHints {
      * controller that is in a cluster already keeps the cluster's users.
      */
     private void addUsers(NodeConfig config, InitialUsers initialUsers) throws IOException {
-        PrintWriter err = spec.commandLine().getErr();
         Path metadataLog = config.metadataLogDir().resolve(SegmentLogStorage.DIRECTORY_NAME);
         if (!config.roles().contains(NodeConfig.Role.CONTROLLER))
-            err.println("--add-scram has no effect on a node that is not a controller.");
+            err().println("--add-scram has no effect on a node that is not a controller.");
         else if (OsDisk.INSTANCE.exists(metadataLog) && VoterFile.hasLog(OsDisk.INSTANCE, metadataLog))
-            err.println(
+            err().println(
                     "--add-scram has no effect, since the node is in a cluster; 'tidemark users add' adds users"
                             + " to that.");
         else

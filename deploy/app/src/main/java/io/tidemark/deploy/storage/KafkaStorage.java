@@ -1,6 +1,7 @@
 package io.tidemark.deploy.storage;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
@@ -10,33 +11,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.Uuid;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The tool {@code kafka-storage.sh}. */
 @Command(name = "kafka-storage.sh", description = "Prepares a node's log directories before its first start, with the options of Kafka's tool. It is "
         + "needed only to choose the id of a new cluster, since a node prepares its directories itself.", subcommands = {
             FormatStorage.class, StorageInfo.class}, footer = {"", "Example:",
                 "  kafka-storage.sh format --standalone -t $(kafka-storage.sh random-uuid) -c config/server.properties"})
-public final class KafkaStorage implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    private KafkaStorage() {}
-
+public final class KafkaStorage extends ConsoleCommand {
     /** Called without a subcommand, which is an error. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "Specify a subcommand: random-uuid, format or info");
+        throw usageError("Specify a subcommand: random-uuid, format or info");
     }
+
+    private KafkaStorage() {}
 
     @Command(name = "random-uuid", description = "Prints a new id for a cluster.")
     int randomUuid() {
-        spec.commandLine().getOut().println(Uuid.randomUuid());
+        out().println(Uuid.randomUuid());
         return 0;
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.deploy.storage;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
@@ -10,21 +11,15 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Shows to which node and cluster the log directories belong, in the format of Kafka's tool. */
 @Command(name = "info", description = "Shows a node's log directories and to which cluster they belong. The exit code is 1 if one is not "
         + "formatted, or belongs to another node.", footer = {"", "Example:",
             "  kafka-storage.sh info -c config/server.properties"})
-final class StorageInfo implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class StorageInfo extends ConsoleCommand {
     @Option(names = {"-c",
         "--config"}, paramLabel = "FILE", required = true, description = "The node's server.properties.")
     private Path file;
@@ -44,13 +39,12 @@ final class StorageInfo implements Callable<Integer> {
             else if (identity != null)
                 compare(first, identity, problems);
         }
-        PrintWriter out = spec.commandLine().getOut();
-        printList(out, found.size() == 1 ? "Found log directory:" : "Found log directories:", found);
+        printList(out(), found.size() == 1 ? "Found log directory:" : "Found log directories:", found);
         if (first != null)
-            out.println("Found metadata: {cluster.id=" + first.clusterId() + ", directory.id="
+            out().println("Found metadata: {cluster.id=" + first.clusterId() + ", directory.id="
                     + first.directoryId()
                     + ", node.id=" + first.nodeId() + ", version=1}\n");
-        printList(out, problems.size() == 1 ? "Found problem:" : "Found problems:", problems);
+        printList(out(), problems.size() == 1 ? "Found problem:" : "Found problems:", problems);
         return problems.isEmpty() ? 0 : 1;
     }
 

@@ -82,7 +82,7 @@ final class RepairCommand extends StoreCommand {
         else
             for (TopicIdPartition each : chosen(cluster, stored))
                 rebuild(store, each);
-        print(spec.commandLine().getOut());
+        print(out());
     }
 
     private void initialize(Catalog catalog) throws IOException {

@@ -66,7 +66,7 @@ final class RestoreCommand extends StoreCommand {
             topics.forEach(each -> awaitLeaders(cluster, each.topic()));
             groups.removeIf(each -> !commit(cluster, each));
         }
-        new RestoreReport(topics, groups, dryRun).print(spec.commandLine().getOut(), json);
+        new RestoreReport(topics, groups, dryRun).print(out(), json);
     }
 
     private Set<CatalogTopic> chosen(StoredTopics stored) throws CommandException {

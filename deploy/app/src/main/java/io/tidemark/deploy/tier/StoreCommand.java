@@ -28,7 +28,7 @@ abstract class StoreCommand extends ConnectingCommand {
         } catch (IOException e) {
             throw new CommandException("Remote storage failed: " + StoreHealth.describe(e), e);
         } finally {
-            problems.forEach(each -> spec.commandLine().getErr().println(ConsoleText.sanitize(each)));
+            problems.forEach(each -> err().println(ConsoleText.sanitize(each)));
         }
         return problems.isEmpty() ? 0 : TierCommand.INCOMPLETE;
     }

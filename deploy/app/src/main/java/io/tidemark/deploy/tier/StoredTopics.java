@@ -65,18 +65,14 @@ final class StoredTopics {
     /** Returns whether the cluster has a topic. Fails if it does not say so, for example for lack of a right. */
     boolean isInCluster(Uuid topicId) throws CommandException {
         Boolean known = inCluster.get(topicId);
-        if (known != null)
-            return known;
-        try {
-            cluster.await(cluster.admin().describeTopics(TopicCollection.ofTopicIds(List.of(topicId)))
-                    .allTopicIds());
-            inCluster.put(topicId, true);
-        } catch (CommandException e) {
-            if (!(e.getCause() instanceof UnknownTopicIdException))
-                throw e;
-            inCluster.put(topicId, false);
+        if (known == null) {
+            known = cluster.awaitUnless(UnknownTopicIdException.class,
+                    cluster.admin().describeTopics(TopicCollection.ofTopicIds(List.of(topicId)))
+                            .allTopicIds())
+                    .isPresent();
+            inCluster.put(topicId, known);
         }
-        return isInCluster(topicId);
+        return known;
     }
 
     /** Returns the lease of the broker that has claimed a partition's folder. */

@@ -66,10 +66,9 @@ final class SweepCommand extends StoreCommand {
         print(orphans);
         nameRestorable(topics, criteria.abandoned());
         search.undescribed()
-                .forEach((id, folder) -> spec.commandLine().getErr()
-                        .println(ConsoleText.sanitize("Kept " + folder
-                                + ", which neither this cluster nor the catalog knows: --abandon " + id
-                                + " deletes it")));
+                .forEach((id, folder) -> err().println(ConsoleText.sanitize("Kept " + folder
+                        + ", which neither this cluster nor the catalog knows: --abandon " + id
+                        + " deletes it")));
         if (!dryRun && !isSure && !orphans.isEmpty())
             throw new CommandException("Nothing was deleted; add --yes to confirm");
     }
@@ -104,14 +103,13 @@ final class SweepCommand extends StoreCommand {
         for (CatalogTopic each : topics.all()) {
             if (!gone.contains(each.topicId()) && topics.userOf(each.id(), each.name()).isEmpty()
                     && !topics.isInCluster(each.topicId()))
-                spec.commandLine().getErr()
-                        .printf("Kept the topic '%s', which this cluster lacks: 'tidemark tier restore'"
-                                + " brings it back, and --abandon %s deletes it%n", each.name(), each.id());
+                err().printf("Kept the topic '%s', which this cluster lacks: 'tidemark tier restore'"
+                        + " brings it back, and --abandon %s deletes it%n", each.name(), each.id());
         }
     }
 
     private void print(List<Orphans> orphans) {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         if (json) {
             record Line(String object, long bytes, String reason, boolean dryRun) {}
             JsonLines lines = new JsonLines(out);

@@ -57,13 +57,12 @@ final class TierStatusCommand extends ConnectingCommand {
         }
         partitions.sort(Comparator.comparing((Led each) -> each.partition.getTopic())
                 .thenComparingInt(each -> each.partition.getPartition()));
-        PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            partitions.stream().map(TierStatusCommand::json).forEach(new JsonLines(out)::write);
+            partitions.stream().map(TierStatusCommand::json).forEach(new JsonLines(out())::write);
         } else {
-            print(out);
+            print(out());
         }
-        problems.forEach(each -> spec.commandLine().getErr().println(ConsoleText.sanitize(each)));
+        problems.forEach(each -> err().println(ConsoleText.sanitize(each)));
         return problems.isEmpty() ? 0 : TierCommand.INCOMPLETE;
     }
 

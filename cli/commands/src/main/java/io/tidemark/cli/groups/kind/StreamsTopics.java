@@ -13,18 +13,14 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
-import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.MemberAssignment;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.apache.kafka.clients.admin.StreamsGroupMemberAssignment.TaskIds;
 import org.apache.kafka.clients.admin.StreamsGroupMemberDescription;
 import org.apache.kafka.clients.admin.StreamsGroupSubtopologyDescription;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.GroupType;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,19 +44,10 @@ public record StreamsTopics(Map<String, Integer> partitions, Set<String> missing
             names.addAll(each.stateChangelogTopics().keySet());
         }
         Map<String, Integer> partitions = new TreeMap<>();
-        Set<String> missing = new TreeSet<>();
-        for (Map.Entry<String, KafkaFuture<TopicDescription>> each : clusterClient.admin()
-                .describeTopics(names, new DescribeTopicsOptions().timeoutMs(timeoutMs)).topicNameValues()
-                .entrySet()) {
-            try {
-                partitions.put(each.getKey(), clusterClient.await(each.getValue()).partitions().size());
-            } catch (CommandException e) {
-                if (!(e.getCause() instanceof UnknownTopicOrPartitionException))
-                    throw e;
-                missing.add(each.getKey());
-            }
-        }
-        return new StreamsTopics(partitions, missing);
+        clusterClient.existingTopics(names, timeoutMs)
+                .forEach((name, topic) -> partitions.put(name, topic.partitions().size()));
+        names.removeAll(partitions.keySet());
+        return new StreamsTopics(partitions, names);
     }
 
     /** The topics that exist and that Kafka Streams made for the group: those between subtopologies, and the changelogs. */

@@ -1,9 +1,11 @@
 package io.tidemark.cli.health.read;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.Pause;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.TopicPartitions;
+import io.tidemark.cli.groups.GroupOffsets;
 import io.tidemark.cli.groups.kind.KnownGroup;
 import io.tidemark.cli.groups.kind.KnownGroup.Consumers;
 import io.tidemark.cli.groups.kind.KnownGroup.Share;
@@ -17,18 +19,15 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a group whose members commit offsets, and watches for a while whether it makes progress. */
@@ -39,7 +38,6 @@ public final class GroupReader {
     private static final long WATCH_STREAMS_MS = 32_000;
 
     private static final long PAUSE_MS = 500;
-    private static final CountDownLatch NEVER = new CountDownLatch(1);
 
     private record Sample(ConsumerGroupDescription group, Map<TopicPartition, Long> committed) {
         boolean isRebalancing() {
@@ -103,7 +101,7 @@ public final class GroupReader {
                 && (isRebalancing || isWaiting(first, last, ends))) {
             progress.update("Watching whether group " + groupId + " makes progress, for up to "
                     + TimeUnit.MILLISECONDS.toSeconds(longestMs) + " s");
-            pause();
+            Pause.ofMillis(PAUSE_MS);
             last = sample(groupId);
             isRebalancing &= last.isRebalancing();
         }
@@ -131,16 +129,6 @@ public final class GroupReader {
         return member == null ? null : member.consumerId() + " at " + member.host().replaceFirst("^/", "");
     }
 
-    private static void pause() throws CommandException {
-        try {
-            if (NEVER.await(PAUSE_MS, TimeUnit.MILLISECONDS))
-                throw new IllegalStateException("the latch is never released");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandException("Interrupted before completion", e);
-        }
-    }
-
     private Sample sample(String groupId) throws CommandException {
         int timeoutMs = ClusterReader.RESPONSE_TIMEOUT_MS;
         KnownGroup known = KnownGroup.find(clusterClient, groupId, timeoutMs)
@@ -158,20 +146,9 @@ public final class GroupReader {
     static Map<TopicPartition, Long> committed(ClusterClient clusterClient, String groupId)
             throws CommandException {
         Map<TopicPartition, Long> committed = new HashMap<>();
-        try {
-            Map<TopicPartition, OffsetAndMetadata> offsets = clusterClient.await(clusterClient.admin()
-                    .listConsumerGroupOffsets(groupId,
-                            new ListConsumerGroupOffsetsOptions()
-                                    .timeoutMs(ClusterReader.RESPONSE_TIMEOUT_MS))
-                    .partitionsToOffsetAndMetadata());
-            offsets.forEach((partition, offset) -> {
-                if (offset != null)
-                    committed.put(partition, offset.offset());
-            });
-        } catch (CommandException e) {
-            if (!(e.getCause() instanceof GroupIdNotFoundException))
-                throw e;
-        }
+        GroupOffsets.await(clusterClient, clusterClient.admin().listConsumerGroupOffsets(groupId,
+                new ListConsumerGroupOffsetsOptions().timeoutMs(ClusterReader.RESPONSE_TIMEOUT_MS)))
+                .forEach((partition, offset) -> committed.put(partition, offset.offset()));
         return committed;
     }
 }

@@ -20,11 +20,11 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a share group. */
@@ -76,20 +76,13 @@ public final class ShareGroupReader {
     private @Nullable LetterTopic letters(String groupId, String topic) throws CommandException {
         if (topic.isEmpty())
             return null;
-        int partitions;
-        try {
-            partitions = Objects.requireNonNull(clusterClient
-                    .await(clusterClient.admin().describeTopics(List.of(topic)).allTopicNames()).get(topic))
-                    .partitions().size();
-        } catch (CommandException e) {
-            if (!(e.getCause() instanceof UnknownTopicOrPartitionException))
-                throw e;
+        TopicDescription described = clusterClient.existingTopics(List.of(topic), null).get(topic);
+        if (described == null)
             return new LetterTopic(topic, createsTopics() ? "" : "does not exist", 0);
-        }
         String takesLetters = settings(ConfigResource.Type.TOPIC, topic).get(TAKES_LETTERS);
         if (takesLetters != null && !Boolean.parseBoolean(takesLetters))
             return new LetterTopic(topic, "does not have " + TAKES_LETTERS + "=true", 0);
-        return new LetterTopic(topic, "", waiting(groupId, IntStream.range(0, partitions)
+        return new LetterTopic(topic, "", waiting(groupId, IntStream.range(0, described.partitions().size())
                 .mapToObj(each -> new TopicPartition(topic, each)).toList()));
     }
 

@@ -14,19 +14,14 @@ import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
-import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListPartitionReassignmentsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.PartitionReassignment;
-import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads partitions and {@code min.insync.replicas}. */
@@ -52,20 +47,9 @@ final class TopicReader {
                         .names());
         if (names.isEmpty())
             return List.of();
-        Map<String, KafkaFuture<TopicDescription>> futures = new TreeMap<>(clusterClient.admin()
-                .describeTopics(TopicCollection.ofTopicNames(names),
-                        new DescribeTopicsOptions().timeoutMs(ClusterReader.RESPONSE_TIMEOUT_MS))
-                .topicNameValues());
         List<ObservedPartition> partitions = new ArrayList<>();
-        for (KafkaFuture<TopicDescription> future : futures.values()) {
-            try {
-                TopicDescription topic = clusterClient.await(future);
-                topic.partitions().forEach(each -> partitions.add(partition(topic.name(), each)));
-            } catch (CommandException e) {
-                if (!(e.getCause() instanceof UnknownTopicOrPartitionException))
-                    throw e;
-            }
-        }
+        new TreeMap<>(clusterClient.existingTopics(names, ClusterReader.RESPONSE_TIMEOUT_MS)).forEach(
+                (name, topic) -> topic.partitions().forEach(each -> partitions.add(partition(name, each))));
         return partitions.stream().allMatch(ObservedPartition::isInSync) ? partitions
                 : withoutCopies(partitions);
     }

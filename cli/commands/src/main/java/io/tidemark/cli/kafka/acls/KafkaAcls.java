@@ -9,7 +9,6 @@ import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
 import io.tidemark.cli.show.ConsoleText;
 import java.io.Console;
-import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -136,7 +135,7 @@ public final class KafkaAcls extends ConnectingCommand implements OptionHints {
         if (principals.isEmpty())
             print("Current ACLs for resource `%s`:%n", found);
         for (String each : principals) {
-            spec.commandLine().getOut().println(ConsoleText.sanitize("ACLs for principal `" + each + "`"));
+            out().println(ConsoleText.sanitize("ACLs for principal `" + each + "`"));
             print("Current ACLs for resource `%s`:%n",
                     found.stream().filter(acl -> acl.entry().principal().equals(each)).toList());
         }
@@ -158,8 +157,7 @@ public final class KafkaAcls extends ConnectingCommand implements OptionHints {
             for (AccessControlEntry entry : entries.entries(each.getValue())) {
                 AclBinding acl = new AclBinding(pattern, entry);
                 if (existing.contains(acl))
-                    spec.commandLine().getOut()
-                            .println(ConsoleText.sanitize("Acl " + acl + " already exists."));
+                    out().println(ConsoleText.sanitize("Acl " + acl + " already exists."));
                 else
                     added.add(acl);
             }
@@ -199,11 +197,10 @@ public final class KafkaAcls extends ConnectingCommand implements OptionHints {
         for (AclBinding each : acls)
             byResource.computeIfAbsent(each.pattern(), _ -> new LinkedHashSet<>())
                     .add("\t" + ConsoleText.sanitize(each.entry().toString()) + System.lineSeparator());
-        PrintWriter out = spec.commandLine().getOut();
         byResource.forEach((resource, lines) -> {
-            out.printf(heading, ConsoleText.sanitize(resource.toString()));
-            lines.forEach(out::print);
-            out.println();
+            out().printf(heading, ConsoleText.sanitize(resource.toString()));
+            lines.forEach(out()::print);
+            out().println();
         });
     }
 }

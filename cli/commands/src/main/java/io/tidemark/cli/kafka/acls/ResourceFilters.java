@@ -38,10 +38,6 @@ final class ResourceFilters {
         return patternType;
     }
 
-    boolean isCluster() {
-        return isCluster;
-    }
-
     /** Returns a filter for each resource. */
     List<ResourcePatternFilter> filters() {
         List<ResourcePatternFilter> all = new ArrayList<>();

@@ -69,7 +69,7 @@ public final class KafkaConfigs extends ConnectingCommand implements OptionHints
         List<SelectedEntity> entities = entityOptions.selected(spec);
         if (action.equals(DESCRIBE)) {
             try (ClusterClient clusterClient = options.connect()) {
-                describe(clusterClient, entities, spec.commandLine().getOut());
+                describe(clusterClient, entities, out());
             }
             return 0;
         }
@@ -81,7 +81,7 @@ public final class KafkaConfigs extends ConnectingCommand implements OptionHints
         try (ClusterClient clusterClient = options.connect()) {
             alter(clusterClient, entities, changes);
         }
-        spec.commandLine().getOut().println(confirmation(entities.getFirst()));
+        out().println(confirmation(entities.getFirst()));
         return 0;
     }
 

@@ -50,18 +50,11 @@ record ScramCredentials(ClusterClient clusterClient) {
 
     private List<UserScramCredentialsDescription> descriptions(@Nullable String user)
             throws CommandException {
-        try {
-            return clusterClient
-                    .await(clusterClient.admin()
-                            .describeUserScramCredentials(user == null ? List.of() : List.of(user))
-                            .all())
-                    .values().stream().sorted(Comparator.comparing(UserScramCredentialsDescription::name))
-                    .toList();
-        } catch (CommandException e) {
-            if (e.getCause() instanceof ResourceNotFoundException)
-                return List.of();
-            throw e;
-        }
+        return clusterClient.awaitUnless(ResourceNotFoundException.class,
+                clusterClient.admin().describeUserScramCredentials(user == null ? List.of() : List.of(user))
+                        .all())
+                .orElse(Map.of()).values().stream()
+                .sorted(Comparator.comparing(UserScramCredentialsDescription::name)).toList();
     }
 
     /** Sets and deletes credentials of one user. */

@@ -38,7 +38,6 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** The tool {@code kafka-console-consumer.sh}. */
 @Command(name = "kafka-console-consumer.sh", description = "Prints new records of a topic, with the options and the output of Kafka's tool.", footer = {
@@ -149,7 +148,7 @@ public final class KafkaConsoleConsumer extends ConnectingCommand implements Opt
         } catch (KafkaException e) {
             throw clusterClient.failure(e);
         } finally {
-            spec.commandLine().getErr().println("Processed a total of " + loop.printed() + " messages");
+            err().println("Processed a total of " + loop.printed() + " messages");
         }
     }
 
@@ -166,10 +165,6 @@ public final class KafkaConsoleConsumer extends ConnectingCommand implements Opt
             throw usageError("--offset needs a --partition, and excludes --from-beginning");
     }
 
-    private ParameterException usageError(String sentence) {
-        return new ParameterException(spec.commandLine(), sentence);
-    }
-
     private RecordPrinter printer(PrintStream out) throws CommandException {
         Map<String, String> properties = new HashMap<>();
         if (keyDeserializer != null)
@@ -184,7 +179,7 @@ public final class KafkaConsoleConsumer extends ConnectingCommand implements Opt
             } catch (SerializationException e) {
                 if (!skipOnError)
                     throw e;
-                spec.commandLine().getErr().println(e.getMessage() + ", and is skipped");
+                err().println(e.getMessage() + ", and is skipped");
             }
         };
     }
@@ -200,7 +195,7 @@ public final class KafkaConsoleConsumer extends ConnectingCommand implements Opt
         } catch (CommandException e) {
             if (partition != null || !(e.getCause() instanceof UnknownTopicOrPartitionException))
                 throw e;
-            spec.commandLine().getErr().println("There is no topic '" + topic + "' yet; waiting for it");
+            err().println("There is no topic '" + topic + "' yet; waiting for it");
             return List.of();
         }
         if (partition == null)

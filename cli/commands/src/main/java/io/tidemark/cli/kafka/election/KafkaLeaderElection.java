@@ -2,7 +2,6 @@ package io.tidemark.cli.kafka.election;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.kafka.OptionRules;
@@ -60,10 +59,8 @@ public final class KafkaLeaderElection extends ConnectingCommand implements Opti
     public Integer call() throws CommandException {
         Set<TopicPartition> partitions = partitions();
         Map<TopicPartition, Optional<Throwable>> outcomes = new TreeMap<>(TopicPartitions.BY_NAME);
-        try (ClusterClient clusterClient = options.connect()) {
-            outcomes.putAll(
-                    clusterClient.await(clusterClient.admin().electLeaders(type, partitions).partitions()));
-        }
+        outcomes.putAll(options
+                .query(client -> client.await(client.admin().electLeaders(type, partitions).partitions())));
         print(outcomes);
         long failed = outcomes.values().stream().filter(KafkaLeaderElection::hasFailed).count();
         if (failed > 0)
@@ -85,12 +82,11 @@ public final class KafkaLeaderElection extends ConnectingCommand implements Opti
     }
 
     private void print(Map<TopicPartition, Optional<Throwable>> outcomes) {
-        PrintWriter out = spec.commandLine().getOut();
-        printList(out, "Successfully completed leader election (" + type + ") for partitions ",
+        printList(out(), "Successfully completed leader election (" + type + ") for partitions ",
                 partitions(outcomes, Optional::isEmpty));
-        printList(out, "Valid replica already elected for partitions ",
+        printList(out(), "Valid replica already elected for partitions ",
                 partitions(outcomes, KafkaLeaderElection::wasNotNeeded));
-        outcomes.forEach((each, outcome) -> outcome.filter(_ -> hasFailed(outcome)).ifPresent(error -> out
+        outcomes.forEach((each, outcome) -> outcome.filter(_ -> hasFailed(outcome)).ifPresent(error -> out()
                 .println(ConsoleText
                         .sanitize("Error completing leader election (" + type + ") for partition: " + each
                                 + ": " + error))));

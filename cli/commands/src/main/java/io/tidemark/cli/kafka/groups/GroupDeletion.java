@@ -2,6 +2,7 @@ package io.tidemark.cli.kafka.groups;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.groups.TopicSelection;
 import io.tidemark.cli.kafka.KafkaTable;
 import io.tidemark.cli.show.ConsoleText;
 import java.io.PrintWriter;

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** The tool {@code kafka-consumer-groups.sh}. */
 @Command(name = "kafka-consumer-groups.sh", description = "Lists, describes, resets and deletes consumer groups, with the options and the output of Kafka's tool.", footer = {
@@ -122,29 +121,24 @@ public final class KafkaConsumerGroups extends ConnectingCommand implements Opti
         return scenario != null && scenario.file() != null;
     }
 
-    private ParameterException usageError(String sentence) {
-        return new ParameterException(spec.commandLine(), sentence);
-    }
-
     /** Returns whether everything that was asked for is done. */
     private boolean run(ClusterClient clusterClient) throws CommandException {
-        PrintWriter out = spec.commandLine().getOut();
         GroupList list = new GroupList(clusterClient);
         if (action.list) {
-            list.print(out, state, type);
+            list.print(out(), state, type);
             return true;
         }
         List<String> names = allGroups ? list.names() : groups;
         if (action.delete)
-            return new GroupDeletion(clusterClient, out).deleteGroups(names);
+            return new GroupDeletion(clusterClient, out()).deleteGroups(names);
         if (action.deleteOffsets)
-            return new GroupDeletion(clusterClient, out).deleteOffsets(names.getFirst(), topics);
+            return new GroupDeletion(clusterClient, out()).deleteOffsets(names.getFirst(), topics);
         if (action.describe)
-            new GroupDescriber(clusterClient, out, spec.commandLine().getErr()).describe(names, view(),
+            new GroupDescriber(clusterClient, out(), err()).describe(names, view(),
                     verbose);
         else if (scenario != null)
             reset(new OffsetReset(clusterClient, scenario, allTopics ? List.of() : topics,
-                    spec.commandLine().getErr()), names, out);
+                    err()), names, out());
         return true;
     }
 
@@ -157,7 +151,7 @@ public final class KafkaConsumerGroups extends ConnectingCommand implements Opti
     private void reset(OffsetReset reset, List<String> names, PrintWriter out) throws CommandException {
         List<NewOffset> newOffsets = reset.reset(names, execute);
         if (!execute && !dryRun)
-            spec.commandLine().getErr().println("Nothing was changed; add --execute to apply");
+            err().println("Nothing was changed; add --execute to apply");
         if (export) {
             newOffsets.forEach(each -> out.println(each.csv(names.size() > 1)));
         } else {

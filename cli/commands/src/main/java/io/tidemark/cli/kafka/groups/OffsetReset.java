@@ -3,7 +3,9 @@ package io.tidemark.cli.kafka.groups;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.LogOffsets;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.groups.GroupOffsets;
+import io.tidemark.cli.groups.TopicSelection;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -14,8 +16,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
@@ -62,23 +62,17 @@ final class OffsetReset {
 
     /** Checks all groups before the first one changes. A group that does not exist yet is created by its offsets. */
     private void checkHasNoMembers(String group) throws CommandException {
-        try {
-            ConsumerGroupDescription description = Objects.requireNonNull(clusterClient
-                    .await(clusterClient.admin().describeConsumerGroups(List.of(group)).all()).get(group));
-            if (!description.members().isEmpty())
-                throw new CommandException("The group '" + group + "' has active members; stop them first");
-        } catch (CommandException e) {
-            if (!(e.getCause() instanceof GroupIdNotFoundException))
-                throw e;
-        }
+        if (clusterClient.awaitUnless(GroupIdNotFoundException.class,
+                clusterClient.admin().describeConsumerGroups(List.of(group)).all()).orElse(Map.of()).values()
+                .stream().anyMatch(each -> !each.members().isEmpty()))
+            throw new CommandException("The group '" + group + "' has active members; stop them first");
     }
 
     private List<NewOffset> plan(String group) throws CommandException {
         Path file = scenario.file();
         Map<TopicPartition, Long> offsets = file == null ? fromLog(group) : fromFile(group, file);
         return offsets.entrySet().stream().map(each -> new NewOffset(group, each.getKey(), each.getValue()))
-                .sorted(Comparator.comparing((NewOffset each) -> each.partition().topic())
-                        .thenComparingInt(each -> each.partition().partition()))
+                .sorted(Comparator.comparing(NewOffset::partition, TopicPartitions.BY_NAME))
                 .toList();
     }
 

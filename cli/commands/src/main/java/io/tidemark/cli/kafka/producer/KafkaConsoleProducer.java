@@ -14,7 +14,6 @@ import io.tidemark.cli.record.MalformedLine;
 import io.tidemark.cli.show.Terminal;
 import io.tidemark.common.text.LineReader;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -82,8 +81,7 @@ public final class KafkaConsoleProducer extends ConnectingCommand implements Opt
         } catch (CommandException e) {
             if (!(e.getCause() instanceof UnknownTopicOrPartitionException))
                 throw e;
-            spec.commandLine().getErr()
-                    .println("There is no topic '" + topic + "' yet; the first record may create it");
+            err().println("There is no topic '" + topic + "' yet; the first record may create it");
             return TopicLimits.UNKNOWN;
         }
     }
@@ -114,9 +112,8 @@ public final class KafkaConsoleProducer extends ConnectingCommand implements Opt
     private void prompt() {
         if (!Terminal.isIn() || !Terminal.isOut())
             return;
-        PrintWriter out = spec.commandLine().getOut();
-        out.print('>');
-        out.flush();
+        out().print('>');
+        out().flush();
     }
 
     private static void conclude(ClusterClient clusterClient, RecordSender.@Nullable Failure failure,

@@ -1,6 +1,7 @@
 package io.tidemark.cli.kafka.quorum;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.PropertiesFile;
 import io.tidemark.common.config.ConfigException;
@@ -12,26 +13,20 @@ import io.tidemark.common.port.OsDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.common.Uuid;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Gives a controller that follows the metadata log a vote. */
 @Command(name = "add-controller", description = "Adds a running controller to the voters. Run it on the controller's machine, in the "
         + "directory where the controller was started; --command-config names the controller's "
         + "server.properties.", footer = {"",
             "Example:", "  kafka-metadata-quorum.sh --command-config server.properties add-controller"})
-final class AddController implements Callable<Integer> {
+final class AddController extends ConsoleCommand {
     private static final String META_PROPERTIES = "meta.properties";
-
-    @Spec
-    private CommandSpec spec;
 
     @ParentCommand
     private KafkaMetadataQuorum tool;
@@ -52,11 +47,10 @@ final class AddController implements Callable<Integer> {
                         clusterClient.admin().addRaftVoter(config.nodeId(), directoryId, endpoints).all());
             }
         }
-        spec.commandLine().getOut()
-                .println("%s controller %d with directory id %s and endpoints: %s".formatted(
-                        dryRun ? "DRY RUN of adding" : "Added", config.nodeId(), directoryId,
-                        endpoints.stream().map(RaftVoterEndpoint::toString)
-                                .collect(Collectors.joining(", "))));
+        out().println("%s controller %d with directory id %s and endpoints: %s".formatted(
+                dryRun ? "DRY RUN of adding" : "Added", config.nodeId(), directoryId,
+                endpoints.stream().map(RaftVoterEndpoint::toString)
+                        .collect(Collectors.joining(", "))));
         return 0;
     }
 

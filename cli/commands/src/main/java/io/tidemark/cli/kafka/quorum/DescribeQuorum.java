@@ -1,26 +1,20 @@
 package io.tidemark.cli.kafka.quorum;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.common.port.SystemClock;
-import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Shows the state of the quorum. */
 @Command(name = "describe", description = "Shows the active controller, or the replication state of each controller and broker.", footer = {
     "", "Example:", "  kafka-metadata-quorum.sh describe --replication --human-readable"})
 @SuppressWarnings("UnusedVariable") // OptionRules reads options without a value by their names.
-final class DescribeQuorum implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class DescribeQuorum extends ConsoleCommand {
     @ParentCommand
     private KafkaMetadataQuorum tool;
 
@@ -40,16 +34,15 @@ final class DescribeQuorum implements Callable<Integer> {
         OptionRules rules = new OptionRules(spec);
         rules.one("--status", "--replication");
         rules.exclude("--status", "--human-readable");
-        PrintWriter out = spec.commandLine().getOut();
         try (ClusterClient clusterClient = tool.options().connect()) {
             QuorumInfo quorum = clusterClient
                     .await(clusterClient.admin().describeMetadataQuorum().quorumInfo());
             QuorumReport report = new QuorumReport(quorum, SystemClock.INSTANCE);
             if (replication)
-                report.printReplication(humanReadable, out);
+                report.printReplication(humanReadable, out());
             else
                 report.printStatus(clusterClient.await(clusterClient.admin().describeCluster().clusterId()),
-                        out);
+                        out());
         }
         return 0;
     }

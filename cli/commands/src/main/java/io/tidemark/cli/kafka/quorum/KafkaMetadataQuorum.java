@@ -6,7 +6,6 @@ import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.RemovedOptions;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ParameterException;
 
 /** The tool {@code kafka-metadata-quorum.sh}; its options stand before the subcommand. */
 @Command(name = "kafka-metadata-quorum.sh", description = "Shows the controllers' quorum and changes its voters, with the options and the output of Kafka's "
@@ -28,7 +27,6 @@ public final class KafkaMetadataQuorum extends ConnectingCommand implements Opti
     /** Called without a subcommand, which is an error. */
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(),
-                "Specify a subcommand: describe, add-controller or remove-controller");
+        throw usageError("Specify a subcommand: describe, add-controller or remove-controller");
     }
 }

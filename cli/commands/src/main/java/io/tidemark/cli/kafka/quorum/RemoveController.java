@@ -1,23 +1,18 @@
 package io.tidemark.cli.kafka.quorum;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.cluster.ClusterClient;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.Uuid;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Removes a voter. */
 @Command(name = "remove-controller", description = "Removes a controller from the voters; 'describe --replication' shows its directory id.", footer = {
     "", "Example:",
     "  kafka-metadata-quorum.sh remove-controller --controller-id 3 --controller-directory-id ID"})
-final class RemoveController implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class RemoveController extends ConsoleCommand {
     @ParentCommand
     private KafkaMetadataQuorum tool;
 
@@ -42,7 +37,7 @@ final class RemoveController implements Callable<Integer> {
                 clusterClient.await(clusterClient.admin().removeRaftVoter(controllerId, directory).all());
             }
         }
-        spec.commandLine().getOut().println("%s KRaft controller %d with directory id %s"
+        out().println("%s KRaft controller %d with directory id %s"
                 .formatted(dryRun ? "DRY RUN of removing" : "Removed", controllerId, directory));
         return 0;
     }

@@ -1,34 +1,30 @@
 package io.tidemark.cli.kafka.reassign;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectionOptions;
 import io.tidemark.cli.kafka.RemovedOptions;
 import io.tidemark.cli.layout.PlanFile;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The tool {@code kafka-reassign-partitions.sh}. */
 @Command(name = "kafka-reassign-partitions.sh", description = "Moves partitions between brokers, with the options, files and output of Kafka's tool.", footer = {
     "", "Examples:",
     "  kafka-reassign-partitions.sh --bootstrap-server 127.0.0.1:9092 --generate --topics-to-move-json-file topics.json --broker-list 1,2,3",
     "  kafka-reassign-partitions.sh --execute --reassignment-json-file plan.json --throttle 50000000"})
-public final class KafkaReassignPartitions implements Callable<Integer>, OptionHints {
+public final class KafkaReassignPartitions extends ConsoleCommand implements OptionHints {
     /** The options of which one says what to do. */
     private static final class Action {
         @Option(names = "--generate", description = "Propose new replicas for the topics of a file.")
@@ -46,9 +42,6 @@ public final class KafkaReassignPartitions implements Callable<Integer>, OptionH
         @Option(names = "--list", description = "List the reassignments in progress.")
         private boolean list;
     }
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private ConnectionOptions options;
@@ -92,9 +85,8 @@ public final class KafkaReassignPartitions implements Callable<Integer>, OptionH
 
     @Override
     public Integer call() throws CommandException {
-        PrintWriter out = spec.commandLine().getOut();
         try (ClusterClient clusterClient = options.connect()) {
-            ReassignmentActions actions = new ReassignmentActions(clusterClient, out);
+            ReassignmentActions actions = new ReassignmentActions(clusterClient, out());
             if (action.list)
                 actions.list();
             else if (action.generate)
@@ -119,13 +111,13 @@ public final class KafkaReassignPartitions implements Callable<Integer>, OptionH
 
     private Set<Integer> brokers() {
         if (brokers.isEmpty())
-            throw new ParameterException(spec.commandLine(), "--generate needs --broker-list");
+            throw usageError("--generate needs --broker-list");
         return brokers;
     }
 
     private Path required(@Nullable Path file, String option) {
         if (file == null)
-            throw new ParameterException(spec.commandLine(), option + " FILE is missing");
+            throw usageError(option + " FILE is missing");
         return file;
     }
 }

@@ -131,7 +131,7 @@ public final class KafkaTopics extends ConnectingCommand implements OptionHints 
         try (ClusterClient clusterClient = options.connect()) {
             switch (action) {
                 case CREATE -> create(clusterClient);
-                case LIST -> names(clusterClient).forEach(spec.commandLine().getOut()::println);
+                case LIST -> names(clusterClient).forEach(out()::println);
                 case DESCRIBE -> describe(clusterClient);
                 case ALTER -> addPartitions(clusterClient);
                 default ->
@@ -169,7 +169,7 @@ public final class KafkaTopics extends ConnectingCommand implements OptionHints 
                 return;
             throw e;
         }
-        spec.commandLine().getOut().println("Created topic " + name + ".");
+        out().println("Created topic " + name + ".");
     }
 
     private void addPartitions(ClusterClient clusterClient) throws CommandException {
@@ -195,7 +195,7 @@ public final class KafkaTopics extends ConnectingCommand implements OptionHints 
                 ? described(clusterClient, existing(clusterClient))
                 : withId(clusterClient, topicId);
         new TopicDescriber(clusterClient, filters, topicsWithOverrides).print(topics,
-                spec.commandLine().getOut());
+                out());
     }
 
     private Collection<TopicDescription> described(ClusterClient clusterClient, Collection<String> names)

@@ -1,4 +1,4 @@
-package io.tidemark.cli.kafka.groups;
+package io.tidemark.cli.groups;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
@@ -15,10 +15,10 @@ import org.apache.kafka.common.TopicPartitionInfo;
  *
  * @param partitions the numbers of the partitions; empty for all
  */
-record TopicSelection(String topic, List<Integer> partitions) {
+public record TopicSelection(String topic, List<Integer> partitions) {
     private static final Pattern FORM = Pattern.compile("([^:]+)(?::(\\d{1,9}(?:,\\d{1,9})*))?");
 
-    static TopicSelection parse(String text) throws CommandException {
+    public static TopicSelection parse(String text) throws CommandException {
         Matcher parts = FORM.matcher(text);
         if (!parts.matches())
             throw new CommandException(
@@ -29,7 +29,7 @@ record TopicSelection(String topic, List<Integer> partitions) {
     }
 
     /** Returns the selected partitions of the topics, which must exist. */
-    static Set<TopicPartition> partitions(ClusterClient clusterClient, List<String> topics)
+    public static Set<TopicPartition> partitions(ClusterClient clusterClient, List<String> topics)
             throws CommandException {
         Set<TopicPartition> partitions = new LinkedHashSet<>();
         for (String text : topics) {
@@ -44,5 +44,9 @@ record TopicSelection(String topic, List<Integer> partitions) {
             }
         }
         return partitions;
+    }
+
+    static boolean isValid(String text) {
+        return FORM.matcher(text).matches();
     }
 }

@@ -2,7 +2,10 @@ package io.tidemark.broker.coordinator;
 
 import com.google.protobuf.ByteString;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Readable;
@@ -98,16 +101,38 @@ public final class FieldReader {
 
     /** Reads tagged fields, and returns the number with tag 0; 0 if there is none. */
     public long taggedInt64() {
-        long value = 0;
+        return tagged(0, this::int64, 0L);
+    }
+
+    /** Reads tagged fields, and returns the value of the one with this tag; skips the others. */
+    public <T extends @Nullable Object> T tagged(int wanted, Supplier<T> field, T ifAbsent) {
+        T value = ifAbsent;
         for (int left = varint(); left > 0; left--) {
             int tag = varint();
             int size = varint();
-            if (tag == 0)
-                value = int64();
+            if (tag == wanted)
+                value = field.get();
             else
                 skip(size);
         }
         return value;
+    }
+
+    public <T> List<T> compactArray(Supplier<T> element) {
+        int count = compactCount();
+        List<T> elements = new ArrayList<>(count);
+        for (int i = 0; i < count; i++)
+            elements.add(element.get());
+        return elements;
+    }
+
+    /** Reads an array of structures, and skips the tagged fields after each. */
+    public <T> List<T> structures(Supplier<T> structure) {
+        return compactArray(() -> {
+            T read = structure.get();
+            skipTaggedFields();
+            return read;
+        });
     }
 
     public void skip(int size) {

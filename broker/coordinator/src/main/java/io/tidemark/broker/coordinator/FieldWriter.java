@@ -5,6 +5,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
@@ -109,5 +112,20 @@ public final class FieldWriter {
 
     public ByteBuffer written() {
         return bytes.nioBuffer();
+    }
+
+    /** Writes the number of elements plus one as a varint, then the elements. */
+    public <T> FieldWriter compactArray(Collection<T> elements, Consumer<T> element) {
+        varint(elements.size() + 1);
+        elements.forEach(element);
+        return this;
+    }
+
+    public FieldWriter compactStrings(List<String> values) {
+        return compactArray(values, this::compactString);
+    }
+
+    public FieldWriter compactInt32s(List<Integer> values) {
+        return compactArray(values, this::int32);
     }
 }

@@ -11,7 +11,6 @@ import io.tidemark.broker.group.consumer.ConsumerHeartbeat;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.metadata.image.KnownFeatures;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
@@ -54,8 +53,7 @@ public final class ConsumerGroupHeartbeatApi
             responder.respond(refusal(Errors.UNSUPPORTED_VERSION));
             return;
         }
-        GroupClient client = new GroupClient(Objects.requireNonNullElse(request.clientId(), ""),
-                request.connection().remoteAddress().toString(), request.version());
+        GroupClient client = GroupClient.of(request);
         // Evaluated for each topic, so that a heartbeat which waits for a search does not keep outdated ACLs.
         Predicate<String> isVisible = topic -> visibility.of(request).test(topic);
         groups.<ConsumerGroupHeartbeatResponseData>submit(request.body().groupId(),

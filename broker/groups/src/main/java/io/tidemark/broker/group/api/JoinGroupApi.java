@@ -7,7 +7,6 @@ import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.group.classic.GroupClient;
 import io.tidemark.broker.net.Responder;
-import java.util.Objects;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -36,8 +35,7 @@ public final class JoinGroupApi implements ApiHandler<JoinGroupRequestData, Join
 
     @Override
     public void handle(ApiRequest<JoinGroupRequestData> request, Responder<JoinGroupResponseData> responder) {
-        GroupClient client = new GroupClient(Objects.requireNonNullElse(request.clientId(), ""),
-                request.connection().remoteAddress().toString(), request.version());
+        GroupClient client = GroupClient.of(request);
         groups.submit(request.body().groupId(),
                 (machine, step, callback) -> machine.join(client, request.body(), callback, step),
                 error -> refusal(request.body(), error), responder::respond);

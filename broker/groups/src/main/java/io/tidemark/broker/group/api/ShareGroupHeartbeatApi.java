@@ -8,7 +8,6 @@ import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.group.classic.GroupClient;
 import io.tidemark.broker.group.share.ShareHeartbeat;
 import io.tidemark.broker.net.Responder;
-import java.util.Objects;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -37,8 +36,7 @@ final class ShareGroupHeartbeatApi
     @Override
     public void handle(ApiRequest<ShareGroupHeartbeatRequestData> request,
             Responder<ShareGroupHeartbeatResponseData> responder) {
-        GroupClient client = new GroupClient(Objects.requireNonNullElse(request.clientId(), ""),
-                request.connection().remoteAddress().toString(), request.version());
+        GroupClient client = GroupClient.of(request);
         groups.<ShareGroupHeartbeatResponseData>submit(request.body().groupId(),
                 (machine, step, callback) -> machine.shares()
                         .heartbeat(new ShareHeartbeat(client, request.body(), callback), step),

@@ -13,7 +13,6 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.TopicInfo;
@@ -68,8 +67,7 @@ public final class StreamsGroupHeartbeatApi
             responder.respond(StreamsHeartbeat.Result.refused(Errors.UNSUPPORTED_VERSION, null).response());
             return;
         }
-        GroupClient client = new GroupClient(Objects.requireNonNullElse(request.clientId(), ""),
-                request.connection().remoteAddress().toString(), request.version());
+        GroupClient client = GroupClient.of(request);
         groups.<StreamsHeartbeat.Result>submit(request.body().groupId(),
                 (machine, step, callback) -> machine.streams()
                         .heartbeat(new StreamsHeartbeat(client, request.body(), callback), step),

@@ -1,5 +1,8 @@
 package io.tidemark.broker.group.classic;
 
+import io.tidemark.broker.api.ApiRequest;
+import java.util.Objects;
+
 /**
  * The client that sent a JoinGroup, as operators see it.
  *
@@ -7,4 +10,9 @@ package io.tidemark.broker.group.classic;
  * @param host the address that it is connected from, such as {@code /10.0.0.7}
  * @param version of the JoinGroup request
  */
-public record GroupClient(String clientId, String host, short version) {}
+public record GroupClient(String clientId, String host, short version) {
+    public static GroupClient of(ApiRequest<?> request) {
+        return new GroupClient(Objects.requireNonNullElse(request.clientId(), ""),
+                request.connection().remoteAddress().toString(), request.version());
+    }
+}

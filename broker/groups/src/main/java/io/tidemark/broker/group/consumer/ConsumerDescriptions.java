@@ -16,12 +16,10 @@ import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Assignm
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.DescribedGroup;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Member;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.TopicPartitions;
-import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Handles ConsumerGroupDescribe, and lists consumer groups. */
 final class ConsumerDescriptions {
-    private static final String TYPE = "consumer";
     private static final byte CLASSIC_MEMBER = 0;
     private static final byte CONSUMER_MEMBER = 1;
 
@@ -71,22 +69,11 @@ final class ConsumerDescriptions {
     }
 
     /** The name that Kafka's tools show. */
-    private static String state(StoredConsumerGroup group) {
+    static String state(StoredConsumerGroup group) {
         if (group.members().isEmpty())
             return "Empty";
         if (group.epoch() > group.targetEpoch())
             return "Assigning";
         return Reconciliation.isComplete(group) ? "Stable" : "Reconciling";
-    }
-
-    List<ListedGroup> list(CoordinatorStep<GroupsState, GroupRecord> step) {
-        List<ListedGroup> listed = new ArrayList<>();
-        for (String groupId : step.committed().groupIds()) {
-            StoredConsumerGroup group = step.committed().consumerGroup(groupId);
-            if (group != null)
-                listed.add(new ListedGroup().setGroupId(groupId).setProtocolType(TYPE).setGroupType(TYPE)
-                        .setGroupState(state(group)));
-        }
-        return listed;
     }
 }

@@ -166,7 +166,8 @@ public final class ConsumerGroups implements GroupMembers {
     }
 
     public List<ListedGroup> list(CoordinatorStep<GroupsState, GroupRecord> step) {
-        return descriptions.list(step);
+        return step.committed().list(GroupKind.CONSUMER, GroupsState::consumerGroup,
+                ConsumerDescriptions::state);
     }
 
     /** Fails all pending requests. */

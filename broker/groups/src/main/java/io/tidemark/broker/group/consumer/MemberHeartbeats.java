@@ -66,7 +66,8 @@ final class MemberHeartbeats {
                 new MemberUpdate(memberId, sender.replaced(), after, found, owned), step);
         Objects.requireNonNull(sessions.group(groupId)).reports().confirm(memberId,
                 heartbeat.body().memberEpoch());
-        respond(change, heartbeat, response(groupId, memberId, assignment, heartbeat.isComplete()), step);
+        sessions.respond(change, heartbeat, response(groupId, memberId, assignment, heartbeat.isComplete()),
+                each -> each.assignment(memberId), step);
     }
 
     private SenderIdentity sender(String groupId, StoredConsumerGroup group, ConsumerHeartbeat heartbeat) {
@@ -106,19 +107,6 @@ final class MemberHeartbeats {
                 Objects.requireNonNullElse(body.subscribedTopicRegex(), known.expression()),
                 body.rebalanceTimeoutMs() == -1 ? known.rebalanceTimeoutMs() : body.rebalanceTimeoutMs(),
                 body.serverAssignor() == null ? known.assignor() : body.serverAssignor(), null);
-    }
-
-    /** Responds once everything that the response is based on is committed. */
-    private void respond(GroupChange change, ConsumerHeartbeat heartbeat,
-            ConsumerGroupHeartbeatResponseData response, CoordinatorStep<GroupsState, GroupRecord> step) {
-        if (!change.records().isEmpty()) {
-            sessions.append(change, step, heartbeat.respondingWith(response));
-            return;
-        }
-        String memberId = heartbeat.body().memberId();
-        StoredConsumerGroup committed = step.committed().consumerGroup(change.groupId());
-        heartbeat.respond(response, committed != null
-                && committed.assignment(memberId).equals(change.group().assignment(memberId)));
     }
 
     /** The response has the partitions until the member has said that it has them. */

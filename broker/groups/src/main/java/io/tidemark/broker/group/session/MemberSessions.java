@@ -2,6 +2,7 @@ package io.tidemark.broker.group.session;
 
 import io.tidemark.broker.coordinator.AppendCallback;
 import io.tidemark.broker.coordinator.CoordinatorStep;
+import io.tidemark.broker.group.member.MemberRequest;
 import io.tidemark.broker.group.session.MemberTimer.Revocation;
 import io.tidemark.broker.group.session.MemberTimer.Session;
 import io.tidemark.broker.group.state.GroupKind;
@@ -134,5 +135,22 @@ public abstract class MemberSessions<G> {
             return true;
         step.setTimer(timer, deadlineMs - step.nowMs());
         return false;
+    }
+
+    /**
+     * Responds to a heartbeat once its change is committed. Without a change, the response may only report what is
+     * committed already.
+     *
+     * @param assignment finds the member's assignment in its group
+     */
+    public final <T> void respond(PreparedChange<G, ?> change, MemberRequest<T> request, T response,
+            Function<G, ?> assignment, CoordinatorStep<GroupsState, GroupRecord> step) {
+        if (!change.records().isEmpty()) {
+            append(change, step, request.respondingWith(response));
+            return;
+        }
+        G committed = stored.apply(step.committed(), change.groupId());
+        request.respond(response,
+                committed != null && assignment.apply(committed).equals(assignment.apply(change.group())));
     }
 }

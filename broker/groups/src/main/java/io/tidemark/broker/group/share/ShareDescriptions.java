@@ -2,7 +2,6 @@ package io.tidemark.broker.group.share;
 
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.group.assignor.SimpleAssignor;
-import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.PartitionSet;
@@ -14,7 +13,6 @@ import io.tidemark.common.metadata.image.TopicImage;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData.Assignment;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData.DescribedGroup;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData.Member;
@@ -61,18 +59,7 @@ final class ShareDescriptions {
     }
 
     /** The name that Kafka's tools show. */
-    private static String state(StoredShareGroup group) {
+    static String state(StoredShareGroup group) {
         return group.members().isEmpty() ? "Empty" : "Stable";
-    }
-
-    List<ListedGroup> list(CoordinatorStep<GroupsState, GroupRecord> step) {
-        List<ListedGroup> listed = new ArrayList<>();
-        for (String groupId : step.committed().groupIds()) {
-            StoredShareGroup group = step.committed().shareGroup(groupId);
-            if (group != null)
-                listed.add(new ListedGroup().setGroupId(groupId).setProtocolType(GroupKind.SHARE.label())
-                        .setGroupType(GroupKind.SHARE.label()).setGroupState(state(group)));
-        }
-        return listed;
     }
 }

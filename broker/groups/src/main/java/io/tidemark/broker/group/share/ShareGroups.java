@@ -134,7 +134,7 @@ public final class ShareGroups {
     }
 
     public List<ListedGroup> list(CoordinatorStep<GroupsState, GroupRecord> step) {
-        return descriptions.list(step);
+        return step.committed().list(GroupKind.SHARE, GroupsState::shareGroup, ShareDescriptions::state);
     }
 
     /** Handles AlterShareGroupOffsets for a group without members, which need not exist. */

@@ -1,6 +1,5 @@
 package io.tidemark.broker.group.state;
 
-import com.google.protobuf.ByteString;
 import io.tidemark.broker.coordinator.FieldReader;
 import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.broker.group.state.ConsumerGroupRecord.AssignmentChanged;
@@ -12,7 +11,6 @@ import io.tidemark.broker.group.state.ConsumerGroupRecord.TargetChanged;
 import io.tidemark.broker.group.state.ConsumerGroupRecord.TargetCompleted;
 import io.tidemark.broker.group.state.ConsumerGroupRecord.TargetEpoch;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +72,7 @@ final class ConsumerGroupFormat {
                     value -> PartitionsFormat.write(fields, value).varint(0));
             case AssignmentChanged changed -> written(changed.value(), value -> write(fields, value));
             case ExpressionChanged changed -> written(changed.value(),
-                    value -> strings(fields, value.topics()).int64(value.version())
+                    value -> fields.compactStrings(value.topics()).int64(value.version())
                             .int64(value.timestampMs()).varint(0));
         };
         return isThere ? fields.written() : null;
@@ -86,16 +84,10 @@ final class ConsumerGroupFormat {
         return value != null;
     }
 
-    static FieldWriter strings(FieldWriter fields, List<String> all) {
-        fields.varint(all.size() + 1);
-        all.forEach(fields::compactString);
-        return fields;
-    }
-
     private static void write(FieldWriter fields, ConsumerMember member) {
         fields.nullableCompactString(member.instanceId()).nullableCompactString(member.rackId())
-                .compactString(member.clientId()).compactString(member.clientHost());
-        strings(fields, member.topics()).compactString(member.expression())
+                .compactString(member.clientId()).compactString(member.clientHost())
+                .compactStrings(member.topics()).compactString(member.expression())
                 .int32(member.rebalanceTimeoutMs()).nullableCompactString(member.assignor());
         ConsumerMember.Classic classic = member.classic();
         if (classic == null) {
@@ -135,17 +127,10 @@ final class ConsumerGroupFormat {
             case ASSIGNMENT -> new AssignmentChanged(key.string(), key.string(),
                     fields == null ? null : readAssignment(fields));
             case EXPRESSION -> new ExpressionChanged(key.string(), key.string(), fields == null ? null
-                    : new ResolvedExpression(readStrings(fields), fields.int64(), fields.int64()));
+                    : new ResolvedExpression(fields.compactArray(fields::compactString), fields.int64(),
+                            fields.int64()));
             default -> null;
         };
-    }
-
-    static List<String> readStrings(FieldReader fields) {
-        int count = fields.compactCount();
-        List<String> strings = new ArrayList<>(count);
-        for (int i = 0; i < count; i++)
-            strings.add(fields.compactString());
-        return strings;
     }
 
     private static ConsumerMember readMember(FieldReader fields) {
@@ -153,19 +138,12 @@ final class ConsumerGroupFormat {
         String rackId = fields.nullableCompactString();
         String clientId = fields.compactString();
         String clientHost = fields.compactString();
-        List<String> topics = readStrings(fields);
+        List<String> topics = fields.compactArray(fields::compactString);
         String expression = fields.nullableCompactString();
         int rebalanceTimeoutMs = fields.int32();
         String assignor = fields.nullableCompactString();
-        ConsumerMember.Classic classic = null;
-        for (int left = fields.varint(); left > 0; left--) {
-            int tag = fields.varint();
-            int size = fields.varint();
-            if (tag == 0)
-                classic = readClassic(fields);
-            else
-                fields.skip(size);
-        }
+        ConsumerMember.Classic classic = fields.<ConsumerMember.@Nullable Classic>tagged(0,
+                () -> readClassic(fields), null);
         return new ConsumerMember(instanceId, rackId, clientId, clientHost, topics,
                 expression == null ? "" : expression, rebalanceTimeoutMs, assignor, classic);
     }
@@ -174,14 +152,9 @@ final class ConsumerGroupFormat {
         if (fields.int8() != PRESENT)
             return null;
         int sessionTimeoutMs = fields.int32();
-        int count = fields.compactCount();
-        List<ConsumerMember.Protocol> protocols = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            String name = fields.compactString();
-            ByteString subscription = fields.compactByteString();
-            fields.skipTaggedFields();
-            protocols.add(new ConsumerMember.Protocol(name, subscription));
-        }
+        List<ConsumerMember.Protocol> protocols = fields
+                .structures(() -> new ConsumerMember.Protocol(fields.compactString(),
+                        fields.compactByteString()));
         fields.skipTaggedFields();
         return new ConsumerMember.Classic(sessionTimeoutMs, protocols);
     }

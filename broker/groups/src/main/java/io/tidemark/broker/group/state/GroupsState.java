@@ -1,11 +1,15 @@
 package io.tidemark.broker.group.state;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
@@ -174,5 +178,22 @@ public final class GroupsState {
 
     private GroupsState with(String groupId, GroupEntry after, PMap<Long, PSortedSet<OffsetKey>> nowWritten) {
         return new GroupsState(groupId.equals(latestId) ? groups : all(), groupId, after, nowWritten);
+    }
+
+    /**
+     * Lists the groups of one of the newer kinds.
+     *
+     * @param group finds a group of that kind by its id
+     */
+    public <G> List<ListedGroup> list(GroupKind kind, BiFunction<GroupsState, String, @Nullable G> group,
+            Function<G, String> state) {
+        List<ListedGroup> listed = new ArrayList<>();
+        for (String groupId : groupIds()) {
+            G found = group.apply(this, groupId);
+            if (found != null)
+                listed.add(new ListedGroup().setGroupId(groupId).setProtocolType(kind.label())
+                        .setGroupType(kind.label()).setGroupState(state.apply(found)));
+        }
+        return listed;
     }
 }

@@ -26,11 +26,6 @@ public record MemberTasks(int epoch, int previousEpoch, Phase phase, Tasks assig
         activeSince = Collections.unmodifiableSortedMap(new TreeMap<>(activeSince));
     }
 
-    /** Whether the member has a task in any role, or may still have it. */
-    public boolean holds(TaskId task) {
-        return assigned.roles().containsKey(task) || revoking.roles().containsKey(task);
-    }
-
     /** Whether the member processes a task, or may still do so. */
     public boolean isActive(TaskId task) {
         return assigned.has(task, TaskRole.ACTIVE) || revoking.has(task, TaskRole.ACTIVE);

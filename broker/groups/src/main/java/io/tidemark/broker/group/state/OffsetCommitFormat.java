@@ -67,21 +67,10 @@ final class OffsetCommitFormat {
         String metadata = version >= WITH_TAGGED_FIELDS ? fields.compactString() : fields.string();
         long committed = fields.int64();
         long expires = version == WITH_EXPIRE_TIMESTAMP ? fields.int64() : CommittedOffset.NO_TIMESTAMP;
-        Uuid topicId = version >= WITH_TAGGED_FIELDS ? topicId(fields) : Uuid.ZERO_UUID;
+        Uuid topicId = version >= WITH_TAGGED_FIELDS
+                ? fields.tagged(TOPIC_ID_TAG, fields::uuid, Uuid.ZERO_UUID)
+                : Uuid.ZERO_UUID;
         return new CommittedOffset(offset, leaderEpoch, recurring.intern(metadata), committed, expires,
                 recurring.intern(topicId));
-    }
-
-    private static Uuid topicId(FieldReader fields) {
-        Uuid topicId = Uuid.ZERO_UUID;
-        for (int left = fields.varint(); left > 0; left--) {
-            int tag = fields.varint();
-            int size = fields.varint();
-            if (tag == TOPIC_ID_TAG)
-                topicId = fields.uuid();
-            else
-                fields.skip(size);
-        }
-        return topicId;
     }
 }

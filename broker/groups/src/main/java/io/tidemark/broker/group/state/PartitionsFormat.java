@@ -15,29 +15,22 @@ final class PartitionsFormat {
     private PartitionsFormat() {}
 
     static FieldWriter write(FieldWriter fields, PartitionSet partitions) {
-        fields.varint(partitions.topicIds().size() + 1);
-        for (Uuid topicId : partitions.topicIds())
-            writeTopic(fields, topicId, partitions).varint(0);
-        return fields;
+        return fields.compactArray(partitions.topicIds(),
+                topicId -> fields.uuid(topicId).compactInt32s(partitions.numbers(topicId)).varint(0));
     }
 
     static FieldWriter write(FieldWriter fields, AssignedPartitions partitions) {
         PartitionSet all = partitions.all();
-        fields.varint(all.topicIds().size() + 1);
-        for (Uuid topicId : all.topicIds()) {
+        return fields.compactArray(all.topicIds(), topicId -> {
             List<Integer> numbers = all.numbers(topicId);
-            FieldWriter epochs = new FieldWriter().varint(numbers.size() + 1);
-            numbers.forEach(number -> epochs.int32(partitions.epoch(topicId, number)));
-            writeTopic(fields, topicId, all).varint(1).tagged(EPOCHS_TAG, epochs.written());
-        }
-        return fields;
+            writeEpochs(fields.uuid(topicId).compactInt32s(numbers),
+                    numbers.stream().map(number -> partitions.epoch(topicId, number)).toList());
+        });
     }
 
-    private static FieldWriter writeTopic(FieldWriter fields, Uuid topicId, PartitionSet partitions) {
-        List<Integer> numbers = partitions.numbers(topicId);
-        fields.uuid(topicId).varint(numbers.size() + 1);
-        numbers.forEach(fields::int32);
-        return fields;
+    /** Writes the tagged fields after the numbers of partitions or tasks: the epoch of each. */
+    static void writeEpochs(FieldWriter fields, List<Integer> epochs) {
+        fields.varint(1).tagged(EPOCHS_TAG, new FieldWriter().compactInt32s(epochs).written());
     }
 
     static PartitionSet read(FieldReader fields) {
@@ -67,23 +60,10 @@ final class PartitionsFormat {
     }
 
     static List<Integer> readNumbers(FieldReader fields) {
-        int count = fields.compactCount();
-        List<Integer> numbers = new ArrayList<>(count);
-        for (int i = 0; i < count; i++)
-            numbers.add(fields.int32());
-        return numbers;
+        return fields.compactArray(fields::int32);
     }
 
     static List<Integer> readEpochs(FieldReader fields) {
-        List<Integer> epochs = List.of();
-        for (int left = fields.varint(); left > 0; left--) {
-            int tag = fields.varint();
-            int size = fields.varint();
-            if (tag == EPOCHS_TAG)
-                epochs = readNumbers(fields);
-            else
-                fields.skip(size);
-        }
-        return epochs;
+        return fields.tagged(EPOCHS_TAG, () -> readNumbers(fields), List.of());
     }
 }

@@ -11,7 +11,6 @@ import io.tidemark.broker.group.state.ShareGroupRecord.StatesChanged;
 import io.tidemark.broker.group.state.ShareGroupRecord.TargetChanged;
 import io.tidemark.broker.group.state.ShareGroupRecord.TargetCompleted;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -83,10 +82,8 @@ final class ShareGroupFormat {
     }
 
     private static FieldWriter write(FieldWriter fields, ShareMember member) {
-        fields.nullableCompactString(member.rackId()).compactString(member.clientId())
-                .compactString(member.clientHost()).varint(member.topics().size() + 1);
-        member.topics().forEach(fields::compactString);
-        return fields.varint(0);
+        return fields.nullableCompactString(member.rackId()).compactString(member.clientId())
+                .compactString(member.clientHost()).compactStrings(member.topics()).varint(0);
     }
 
     private static FieldWriter write(FieldWriter fields, ShareMemberAssignment assignment) {
@@ -104,13 +101,9 @@ final class ShareGroupFormat {
     }
 
     private static void write(FieldWriter fields, PartitionSet partitions, Map<Uuid, String> names) {
-        fields.varint(partitions.topicIds().size() + 1);
-        for (Uuid topicId : partitions.topicIds()) {
-            List<Integer> numbers = partitions.numbers(topicId);
-            fields.uuid(topicId).compactString(names.getOrDefault(topicId, "")).varint(numbers.size() + 1);
-            numbers.forEach(fields::int32);
-            fields.varint(0);
-        }
+        fields.compactArray(partitions.topicIds(), topicId -> fields.uuid(topicId)
+                .compactString(names.getOrDefault(topicId, "")).compactInt32s(partitions.numbers(topicId))
+                .varint(0));
     }
 
     // ---- reading
@@ -137,14 +130,8 @@ final class ShareGroupFormat {
     }
 
     private static ShareMember readMember(FieldReader fields) {
-        String rackId = fields.nullableCompactString();
-        String clientId = fields.compactString();
-        String clientHost = fields.compactString();
-        int count = fields.compactCount();
-        List<String> topics = new ArrayList<>(count);
-        for (int i = 0; i < count; i++)
-            topics.add(fields.compactString());
-        return new ShareMember(rackId, clientId, clientHost, topics);
+        return new ShareMember(fields.nullableCompactString(), fields.compactString(), fields.compactString(),
+                fields.compactArray(fields::compactString));
     }
 
     private static ShareMemberAssignment readAssignment(FieldReader fields) {

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.SortedMap;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
@@ -26,8 +25,14 @@ import org.pcollections.TreePMap;
 /**
  * A consumer group (KIP-848) as its records describe it: the members, the partitions that each should have, and those
  * that it has. Immutable; a change copies only what it affects.
+ *
+ * @param expressions the regular expressions that members subscribe to, with the topics that match
+ * @param holders the member that holds each partition
  */
-public final class StoredConsumerGroup implements Roster {
+public record StoredConsumerGroup(GroupEpoch groupEpoch, TargetEpoch target,
+        PSortedMap<String, ConsumerMember> members, PMap<String, PartitionSet> targets,
+        PMap<String, MemberAssignment> assignments, PSortedMap<String, ResolvedExpression> expressions,
+        PMap<Partition, String> holders) implements Roster {
     /** A group without any record; it does not exist. */
     public static final StoredConsumerGroup NOTHING = new StoredConsumerGroup(new GroupEpoch(0, 0),
             new TargetEpoch(0, 0), TreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(),
@@ -35,36 +40,14 @@ public final class StoredConsumerGroup implements Roster {
 
     private record Partition(Uuid topicId, int number) {}
 
-    private final GroupEpoch epoch;
-    private final TargetEpoch target;
-    private final PSortedMap<String, ConsumerMember> members;
-    private final PMap<String, PartitionSet> targets;
-    private final PMap<String, MemberAssignment> assignments;
-    private final PSortedMap<String, ResolvedExpression> expressions;
-    /** The member that holds each partition. */
-    private final PMap<Partition, String> holders;
-
-    private StoredConsumerGroup(GroupEpoch epoch, TargetEpoch target,
-            PSortedMap<String, ConsumerMember> members, PMap<String, PartitionSet> targets,
-            PMap<String, MemberAssignment> assignments, PSortedMap<String, ResolvedExpression> expressions,
-            PMap<Partition, String> holders) {
-        this.epoch = epoch;
-        this.target = target;
-        this.members = members;
-        this.targets = targets;
-        this.assignments = assignments;
-        this.expressions = expressions;
-        this.holders = holders;
-    }
-
     /** The group's epoch; 0 if the group does not exist. */
     public int epoch() {
-        return epoch.epoch();
+        return groupEpoch.epoch();
     }
 
     /** The hash over the subscribed topics at that epoch. */
     public long topicsHash() {
-        return epoch.topicsHash();
+        return groupEpoch.topicsHash();
     }
 
     /** The group's epoch for which the partitions have been distributed. */
@@ -80,11 +63,6 @@ public final class StoredConsumerGroup implements Roster {
     /** The wall-clock time at which the last member left, which always completes a distribution; empty with members. */
     public OptionalLong emptySinceMs() {
         return members.isEmpty() ? target.timestamp() : OptionalLong.empty();
-    }
-
-    @Override
-    public SortedMap<String, ConsumerMember> members() {
-        return members;
     }
 
     @Override
@@ -120,11 +98,6 @@ public final class StoredConsumerGroup implements Roster {
         return assignments.getOrDefault(memberId, MemberAssignment.NONE);
     }
 
-    /** The regular expressions that members subscribe to, with the topics that match. */
-    public SortedMap<String, ResolvedExpression> expressions() {
-        return expressions;
-    }
-
     /** Returns those of these partitions that no other member holds. */
     public PartitionSet free(PartitionSet wanted, String memberId) {
         List<PartitionSet> held = new ArrayList<>();
@@ -152,18 +125,18 @@ public final class StoredConsumerGroup implements Roster {
     public StoredConsumerGroup with(ConsumerGroupRecord record) {
         return switch (record) {
             case EpochChanged changed -> new StoredConsumerGroup(
-                    Objects.requireNonNullElse(changed.value(), NOTHING.epoch), target, members, targets,
+                    Objects.requireNonNullElse(changed.value(), NOTHING.groupEpoch), target, members, targets,
                     assignments, expressions, holders);
-            case TargetCompleted completed -> new StoredConsumerGroup(epoch,
+            case TargetCompleted completed -> new StoredConsumerGroup(groupEpoch,
                     Objects.requireNonNullElse(completed.value(), NOTHING.target), members, targets,
                     assignments, expressions, holders);
-            case MemberChanged changed -> new StoredConsumerGroup(epoch, target,
+            case MemberChanged changed -> new StoredConsumerGroup(groupEpoch, target,
                     with(members, changed.memberId(), changed.value()), targets, assignments, expressions,
                     holders);
-            case TargetChanged changed -> new StoredConsumerGroup(epoch, target, members,
+            case TargetChanged changed -> new StoredConsumerGroup(groupEpoch, target, members,
                     with(targets, changed.memberId(), changed.value()), assignments, expressions, holders);
             case AssignmentChanged changed -> with(changed);
-            case ExpressionChanged changed -> new StoredConsumerGroup(epoch, target, members, targets,
+            case ExpressionChanged changed -> new StoredConsumerGroup(groupEpoch, target, members, targets,
                     assignments, with(expressions, changed.expression(), changed.value()), holders);
         };
     }
@@ -181,7 +154,7 @@ public final class StoredConsumerGroup implements Roster {
         Map<Partition, String> taken = new HashMap<>();
         after.minus(before)
                 .forEach((topicId, number) -> taken.put(new Partition(topicId, number), memberId));
-        return new StoredConsumerGroup(epoch, target, members, targets,
+        return new StoredConsumerGroup(groupEpoch, target, members, targets,
                 with(assignments, memberId, changed.value()), expressions,
                 holders.minusAll(released).plusAll(taken));
     }
@@ -197,7 +170,7 @@ public final class StoredConsumerGroup implements Roster {
 
     /** Whether no record is left of the group. */
     boolean isNothing() {
-        return epoch.equals(NOTHING.epoch) && target.equals(NOTHING.target) && members.isEmpty()
+        return groupEpoch.equals(NOTHING.groupEpoch) && target.equals(NOTHING.target) && members.isEmpty()
                 && targets.isEmpty() && assignments.isEmpty() && expressions.isEmpty();
     }
 }

@@ -11,7 +11,6 @@ import io.tidemark.broker.group.state.ShareGroupRecord.TargetCompleted;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
@@ -22,38 +21,22 @@ import org.pcollections.TreePMap;
  * A share group (KIP-932) as its records describe it: the members, the partitions that each should have and has, and
  * the partitions whose states are stored. Immutable; a change copies only what it affects.
  */
-public final class StoredShareGroup {
+public record StoredShareGroup(GroupEpoch groupEpoch, TargetEpoch target,
+        PSortedMap<String, ShareMember> members, PMap<String, PartitionSet> targets,
+        PMap<String, ShareMemberAssignment> assignments, StoredStates states) {
     /** A group without any record; it does not exist. */
     public static final StoredShareGroup NOTHING = new StoredShareGroup(new GroupEpoch(0, 0),
             new TargetEpoch(0, 0), TreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(),
             StoredStates.NONE);
 
-    private final GroupEpoch epoch;
-    private final TargetEpoch target;
-    private final PSortedMap<String, ShareMember> members;
-    private final PMap<String, PartitionSet> targets;
-    private final PMap<String, ShareMemberAssignment> assignments;
-    private final StoredStates states;
-
-    private StoredShareGroup(GroupEpoch epoch, TargetEpoch target, PSortedMap<String, ShareMember> members,
-            PMap<String, PartitionSet> targets, PMap<String, ShareMemberAssignment> assignments,
-            StoredStates states) {
-        this.epoch = epoch;
-        this.target = target;
-        this.members = members;
-        this.targets = targets;
-        this.assignments = assignments;
-        this.states = states;
-    }
-
     /** The group's epoch; 0 if it never had one. */
     public int epoch() {
-        return epoch.epoch();
+        return groupEpoch.epoch();
     }
 
     /** The hash over the partitions that members could have at that epoch. */
     public long topicsHash() {
-        return epoch.topicsHash();
+        return groupEpoch.topicsHash();
     }
 
     /** The group's epoch for which the partitions have been distributed. */
@@ -66,11 +49,6 @@ public final class StoredShareGroup {
         return target.timestampMs();
     }
 
-    /** The members by their ids. */
-    public SortedMap<String, ShareMember> members() {
-        return members;
-    }
-
     /** The partitions that a member should have. */
     public PartitionSet target(String memberId) {
         return targets.getOrDefault(memberId, PartitionSet.EMPTY);
@@ -79,11 +57,6 @@ public final class StoredShareGroup {
     /** The partitions that a member has. */
     public ShareMemberAssignment assignment(String memberId) {
         return assignments.getOrDefault(memberId, ShareMemberAssignment.NONE);
-    }
-
-    /** The partitions whose states are stored. */
-    public StoredStates states() {
-        return states;
     }
 
     /** Returns the records that delete the group, which must have no members. */
@@ -101,21 +74,23 @@ public final class StoredShareGroup {
     public StoredShareGroup with(ShareGroupRecord record) {
         return switch (record) {
             case EpochChanged changed ->
-                new StoredShareGroup(Objects.requireNonNullElse(changed.value(), NOTHING.epoch), target,
+                new StoredShareGroup(Objects.requireNonNullElse(changed.value(), NOTHING.groupEpoch), target,
                         members, targets, assignments, states);
             case TargetCompleted completed ->
-                new StoredShareGroup(epoch, Objects.requireNonNullElse(completed.value(), NOTHING.target),
+                new StoredShareGroup(groupEpoch,
+                        Objects.requireNonNullElse(completed.value(), NOTHING.target),
                         members, targets, assignments, states);
-            case MemberChanged changed -> new StoredShareGroup(epoch, target,
+            case MemberChanged changed -> new StoredShareGroup(groupEpoch, target,
                     changed.value() == null ? members.minus(changed.memberId())
                             : members.plus(changed.memberId(), changed.value()),
                     targets, assignments, states);
-            case TargetChanged changed -> new StoredShareGroup(epoch, target, members,
+            case TargetChanged changed -> new StoredShareGroup(groupEpoch, target, members,
                     with(targets, changed.memberId(), changed.value()), assignments, states);
-            case AssignmentChanged changed -> new StoredShareGroup(epoch, target, members, targets,
+            case AssignmentChanged changed -> new StoredShareGroup(groupEpoch, target, members, targets,
                     with(assignments, changed.memberId(), changed.value()), states);
-            case StatesChanged changed -> new StoredShareGroup(epoch, target, members, targets, assignments,
-                    Objects.requireNonNullElse(changed.value(), StoredStates.NONE));
+            case StatesChanged changed ->
+                new StoredShareGroup(groupEpoch, target, members, targets, assignments,
+                        Objects.requireNonNullElse(changed.value(), StoredStates.NONE));
         };
     }
 
@@ -125,7 +100,7 @@ public final class StoredShareGroup {
 
     /** Whether no record is left of the group. */
     boolean isNothing() {
-        return epoch.equals(NOTHING.epoch) && target.equals(NOTHING.target) && members.isEmpty()
+        return groupEpoch.equals(NOTHING.groupEpoch) && target.equals(NOTHING.target) && members.isEmpty()
                 && targets.isEmpty() && assignments.isEmpty() && states.equals(StoredStates.NONE);
     }
 }

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class TasksFormat {
-    private static final int EPOCHS_TAG = 0;
     /** The number of {@link Phase#STABLE}; the others follow. */
     private static final int FIRST_PHASE = 1;
 
@@ -48,15 +47,12 @@ final class TasksFormat {
         SortedMap<String, List<Integer>> partitions = tasks.bySubtopology(role);
         fields.varint(partitions.size() + 1);
         partitions.forEach((subtopologyId, numbers) -> {
-            fields.compactString(subtopologyId).varint(numbers.size() + 1);
-            numbers.forEach(fields::int32);
-            if (since == null) {
+            fields.compactString(subtopologyId).compactInt32s(numbers);
+            if (since == null)
                 fields.varint(0);
-                return;
-            }
-            FieldWriter epochs = new FieldWriter().varint(numbers.size() + 1);
-            numbers.forEach(each -> epochs.int32(since.getOrDefault(new TaskId(subtopologyId, each), 0)));
-            fields.varint(1).tagged(EPOCHS_TAG, epochs.written());
+            else
+                PartitionsFormat.writeEpochs(fields, numbers.stream()
+                        .map(each -> since.getOrDefault(new TaskId(subtopologyId, each), 0)).toList());
         });
     }
 

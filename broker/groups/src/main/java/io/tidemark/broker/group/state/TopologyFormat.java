@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.IntFunction;
 
 /**
  * Writes and reads the application in records of streams groups; see {@link StreamsGroupFormat}:
@@ -25,16 +24,16 @@ final class TopologyFormat {
     private TopologyFormat() {}
 
     static FieldWriter write(FieldWriter fields, StreamsTopology topology) {
-        fields.int32(topology.epoch()).varint(topology.subtopologies().size() + 1);
-        topology.subtopologies().forEach(each -> write(fields, each));
-        return fields.varint(0);
+        return fields.int32(topology.epoch())
+                .compactArray(topology.subtopologies(), each -> write(fields, each))
+                .varint(0);
     }
 
     private static void write(FieldWriter fields, Subtopology subtopology) {
-        ConsumerGroupFormat.strings(fields.compactString(subtopology.id()), subtopology.sourceTopics())
+        fields.compactString(subtopology.id()).compactStrings(subtopology.sourceTopics())
                 .varint(1);
         write(fields, subtopology.changelogs());
-        ConsumerGroupFormat.strings(fields, subtopology.repartitionSinks());
+        fields.compactStrings(subtopology.repartitionSinks());
         write(fields, subtopology.repartitionSources());
         List<String> repartitionSources = subtopology.repartitionSources().stream().map(InternalTopic::name)
                 .toList();
@@ -62,50 +61,35 @@ final class TopologyFormat {
             if (group.contains(topics.get(i)))
                 places.add(i);
         }
-        fields.varint(places.size() + 1);
-        places.forEach(fields::int16);
+        fields.compactArray(places, fields::int16);
     }
 
     // ---- reading
 
     static StreamsTopology read(FieldReader fields) {
-        int epoch = fields.int32();
-        List<Subtopology> subtopologies = readList(fields, _ -> readSubtopology(fields));
-        return new StreamsTopology(epoch, subtopologies);
-    }
-
-    private static <T> List<T> readList(FieldReader fields, IntFunction<T> element) {
-        int count = fields.compactCount();
-        List<T> list = new ArrayList<>(count);
-        for (int i = 0; i < count; i++)
-            list.add(element.apply(i));
-        return list;
+        return new StreamsTopology(fields.int32(), fields.structures(() -> readSubtopology(fields)));
     }
 
     private static Subtopology readSubtopology(FieldReader fields) {
         String id = fields.compactString();
-        List<String> sources = ConsumerGroupFormat.readStrings(fields);
-        ConsumerGroupFormat.readStrings(fields);
-        List<InternalTopic> changelogs = readList(fields, _ -> readTopic(fields));
-        List<String> sinks = ConsumerGroupFormat.readStrings(fields);
-        List<InternalTopic> repartitionSources = readList(fields, _ -> readTopic(fields));
-        List<Set<String>> groups = readList(fields, _ -> {
+        List<String> sources = fields.compactArray(fields::compactString);
+        fields.compactArray(fields::compactString);
+        List<InternalTopic> changelogs = fields.structures(() -> readTopic(fields));
+        List<String> sinks = fields.compactArray(fields::compactString);
+        List<InternalTopic> repartitionSources = fields.structures(() -> readTopic(fields));
+        List<Set<String>> groups = fields.structures(() -> {
             Set<String> group = new TreeSet<>();
-            readList(fields, _ -> fields.int16()).forEach(each -> group.add(sources.get(each)));
-            readList(fields, _ -> fields.int16());
-            readList(fields, _ -> fields.int16())
+            fields.compactArray(fields::int16).forEach(each -> group.add(sources.get(each)));
+            fields.compactArray(fields::int16);
+            fields.compactArray(fields::int16)
                     .forEach(each -> group.add(repartitionSources.get(each).name()));
-            fields.skipTaggedFields();
             return group;
         });
-        fields.skipTaggedFields();
         return new Subtopology(id, sources, repartitionSources, sinks, changelogs, groups);
     }
 
     private static InternalTopic readTopic(FieldReader fields) {
-        InternalTopic topic = new InternalTopic(fields.compactString(), fields.int32(), fields.int16(),
+        return new InternalTopic(fields.compactString(), fields.int32(), fields.int16(),
                 StreamsGroupFormat.readEntries(fields));
-        fields.skipTaggedFields();
-        return topic;
     }
 }

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.Assignment;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.DescribedGroup;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.Endpoint;
@@ -34,8 +33,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles StreamsGroupDescribe, and lists streams groups. */
 final class StreamsDescriptions {
-    private static final String TYPE = "streams";
-
     private final MetadataCache metadata;
     private final StreamsConfigs configs;
     private final StreamsSessions sessions;
@@ -128,7 +125,7 @@ final class StreamsDescriptions {
     }
 
     /** The name that Kafka's tools show. */
-    private static String state(StoredStreamsGroup group) {
+    static String state(StoredStreamsGroup group) {
         if (group.members().isEmpty())
             return "Empty";
         if (!group.isReady())
@@ -138,16 +135,5 @@ final class StreamsDescriptions {
         boolean isStable = group.members().keySet().stream().map(group::tasks).allMatch(
                 each -> each.phase() == Phase.STABLE && each.epoch() == group.targetEpoch());
         return isStable ? "Stable" : "Reconciling";
-    }
-
-    List<ListedGroup> list(CoordinatorStep<GroupsState, GroupRecord> step) {
-        List<ListedGroup> listed = new ArrayList<>();
-        for (String groupId : step.committed().groupIds()) {
-            StoredStreamsGroup group = step.committed().streamsGroup(groupId);
-            if (group != null)
-                listed.add(new ListedGroup().setGroupId(groupId).setProtocolType(TYPE).setGroupType(TYPE)
-                        .setGroupState(state(group)));
-        }
-        return listed;
     }
 }

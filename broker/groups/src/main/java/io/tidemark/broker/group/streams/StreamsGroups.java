@@ -4,6 +4,7 @@ import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.group.classic.ClassicGroups;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.member.SenderIdentity;
+import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupMembers;
 import io.tidemark.broker.group.state.GroupMembers.Committer;
 import io.tidemark.broker.group.state.GroupRecord;
@@ -83,7 +84,8 @@ public final class StreamsGroups implements GroupMembers {
     }
 
     public List<ListedGroup> list(CoordinatorStep<GroupsState, GroupRecord> step) {
-        return descriptions.list(step);
+        return step.committed().list(GroupKind.STREAMS, GroupsState::streamsGroup,
+                StreamsDescriptions::state);
     }
 
     // ---- what offsets need to know

@@ -84,7 +84,8 @@ final class StreamsMemberHeartbeats {
         StreamsChange change = StreamsChange.begin(groupId, group, step.newest());
         update(change, new Update(memberId, sender.replaced(), before, merged(before, heartbeat), topology,
                 owned), heartbeat, planned, step);
-        respond(change, heartbeat, responses.of(change.group(), heartbeat, planned, step.nowMs()), step);
+        sessions.respond(change, heartbeat, responses.of(change.group(), heartbeat, planned, step.nowMs()),
+                each -> each.tasks(memberId), step);
     }
 
     /**
@@ -218,18 +219,5 @@ final class StreamsMemberHeartbeats {
         if (after.phase() == Phase.REVOKING && before.phase() != Phase.REVOKING)
             sessions.awaitRevocation(change.groupId(), memberId,
                     new Revoking(after.epoch(), update.after().rebalanceTimeoutMs()), step);
-    }
-
-    /** Responds once everything that the response is based on is committed. */
-    private void respond(StreamsChange change, StreamsHeartbeat heartbeat, StreamsHeartbeat.Result result,
-            CoordinatorStep<GroupsState, GroupRecord> step) {
-        if (!change.records().isEmpty()) {
-            sessions.append(change, step, heartbeat.respondingWith(result));
-            return;
-        }
-        String memberId = heartbeat.body().memberId();
-        StoredStreamsGroup committed = step.committed().streamsGroup(change.groupId());
-        heartbeat.respond(result,
-                committed != null && committed.tasks(memberId).equals(change.group().tasks(memberId)));
     }
 }

@@ -8,7 +8,6 @@ import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -136,26 +135,12 @@ final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
     }
 
     private static List<StateBatch> batches(FieldReader fields) {
-        List<StateBatch> batches = new ArrayList<>();
-        for (int left = fields.compactCount(); left > 0; left--) {
-            batches.add(new StateBatch(fields.int64(), fields.int64(), DeliveryState.of(fields.int8()),
-                    fields.int16()));
-            fields.skipTaggedFields();
-        }
-        return batches;
+        return fields.structures(() -> new StateBatch(fields.int64(), fields.int64(),
+                DeliveryState.of(fields.int8()), fields.int16()));
     }
 
     /** Reads the tagged fields of a value. */
     private static int count(FieldReader fields) {
-        int count = ShareSnapshot.UNKNOWN_COUNT;
-        for (int left = fields.varint(); left > 0; left--) {
-            int tag = fields.varint();
-            int size = fields.varint();
-            if (tag == COUNT_TAG)
-                count = fields.int32();
-            else
-                fields.skip(size);
-        }
-        return count;
+        return fields.tagged(COUNT_TAG, fields::int32, ShareSnapshot.UNKNOWN_COUNT);
     }
 }

@@ -72,11 +72,8 @@ public final class TransactionLogFormat implements LogFormat<TransactionsState, 
         for (TopicPartition each : stored.partitions())
             byTopic.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(each.partition());
         fields.varint(byTopic.size() + 1);
-        byTopic.forEach((topic, partitions) -> {
-            fields.compactString(topic).varint(partitions.size() + 1);
-            partitions.forEach(fields::int32);
-            fields.varint(0);
-        });
+        byTopic.forEach(
+                (topic, partitions) -> fields.compactString(topic).compactInt32s(partitions).varint(0));
     }
 
     /** Omits fields that have their default values. */

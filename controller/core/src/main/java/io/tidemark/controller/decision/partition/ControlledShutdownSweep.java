@@ -7,7 +7,6 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.BrokerInControlledShutdown;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.decision.DecisionContext;
-import io.tidemark.controller.decision.Sweep;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,31 +16,25 @@ import org.jspecify.annotations.Nullable;
  * leading until it stops. The sweep may be repeated after other replicas have caught up. It ends early when the broker
  * is unregistered, fenced, or registered anew.
  */
-public final class ControlledShutdownSweep implements Sweep {
-    private final int brokerId;
-    private final long brokerEpoch;
-    private final PartitionWalk walk;
+public final class ControlledShutdownSweep extends BrokerSweep {
     private int stillLeading;
     private int couldBeTakenOver;
-    private boolean done;
 
     public ControlledShutdownSweep(int brokerId, long brokerEpoch) {
         this(brokerId, brokerEpoch, new PartitionWalk());
     }
 
     ControlledShutdownSweep(int brokerId, long brokerEpoch, PartitionWalk walk) {
-        this.walk = walk;
-        this.brokerId = brokerId;
-        this.brokerEpoch = brokerEpoch;
+        super(brokerId, brokerEpoch, walk);
     }
 
     @Override
-    public List<MetadataRecord> step(ClusterImage image, DecisionContext context) {
-        BrokerImage broker = image.brokers().broker(brokerId);
-        if (done || broker == null || broker.epoch() != brokerEpoch || broker.isFenced()) {
-            done = true;
-            return List.of();
-        }
+    protected boolean isNeeded(BrokerImage broker, DecisionContext context) {
+        return !broker.isFenced();
+    }
+
+    @Override
+    protected List<MetadataRecord> advance(ClusterImage image, BrokerImage broker, DecisionContext context) {
         PartitionDecisions partitions = new PartitionDecisions(image, context,
                 ReplicaEligibility.shuttingDown(image, context, brokerId));
         List<MetadataRecord> records = walk.step(image.topics(), context,
@@ -52,7 +45,6 @@ public final class ControlledShutdownSweep implements Sweep {
                             .setBrokerId(brokerId)
                             .setBrokerEpoch(brokerEpoch))
                     .build());
-        done = walk.isAtEnd();
         return records;
     }
 
@@ -78,11 +70,6 @@ public final class ControlledShutdownSweep implements Sweep {
     /** Returns how many of those another live replica could lead once it has caught up. */
     public int couldBeTakenOver() {
         return couldBeTakenOver;
-    }
-
-    @Override
-    public boolean isDone() {
-        return done;
     }
 
     @Override

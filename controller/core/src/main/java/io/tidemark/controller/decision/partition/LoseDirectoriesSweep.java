@@ -7,7 +7,6 @@ import io.tidemark.common.metadata.record.BrokerLogDirectoriesChanged;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.decision.DecisionContext;
-import io.tidemark.controller.decision.Sweep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,31 +18,20 @@ import org.apache.kafka.common.Uuid;
  * sweep visits all partitions and changes those whose replica is known to be there ({@link AssignReplicasToDirs}).
  * Repeating it changes nothing more. It ends early when the broker is unregistered or registered anew.
  */
-public final class LoseDirectoriesSweep implements Sweep {
-    private final int brokerId;
-    private final long brokerEpoch;
+public final class LoseDirectoriesSweep extends BrokerSweep {
     private final Set<Uuid> offline;
-    private final PartitionWalk walk;
-    private boolean done;
 
     public LoseDirectoriesSweep(int brokerId, long brokerEpoch, Set<Uuid> offline) {
         this(brokerId, brokerEpoch, offline, new PartitionWalk());
     }
 
     LoseDirectoriesSweep(int brokerId, long brokerEpoch, Set<Uuid> offline, PartitionWalk walk) {
-        this.brokerId = brokerId;
-        this.brokerEpoch = brokerEpoch;
+        super(brokerId, brokerEpoch, walk);
         this.offline = Set.copyOf(offline);
-        this.walk = walk;
     }
 
     @Override
-    public List<MetadataRecord> step(ClusterImage image, DecisionContext context) {
-        BrokerImage broker = image.brokers().broker(brokerId);
-        if (done || broker == null || broker.epoch() != brokerEpoch) {
-            done = true;
-            return List.of();
-        }
+    protected List<MetadataRecord> advance(ClusterImage image, BrokerImage broker, DecisionContext context) {
         List<MetadataRecord> records = new ArrayList<>();
         ClusterImage after = image;
         if (broker.logDirectories().stream().anyMatch(offline::contains)) {
@@ -54,7 +42,6 @@ public final class LoseDirectoriesSweep implements Sweep {
         records.addAll(walk.step(after.topics(), context, (topic, partition, was) -> isAffected(was)
                 ? partitions.record(topic, partition, was, RequestedChange.none(was))
                 : null));
-        done = walk.isAtEnd();
         return records;
     }
 
@@ -70,11 +57,6 @@ public final class LoseDirectoriesSweep implements Sweep {
     private boolean isAffected(PartitionImage was) {
         return !was.directories().isUnknown() && offline.contains(was.directory(brokerId))
                 && (was.isr().contains(brokerId) || was.leader() == brokerId);
-    }
-
-    @Override
-    public boolean isDone() {
-        return done;
     }
 
     @Override

@@ -31,10 +31,6 @@ final class PartitionDecisions {
         return eligibility;
     }
 
-    TopicReplicationConfig config(TopicImage topic) {
-        return configs.of(topic);
-    }
-
     /**
      * The change of one partition.
      *

@@ -69,11 +69,6 @@ final class ReplicaEligibility {
         return broker.mayLead() && isOnline(partition, id, broker.image());
     }
 
-    /** Returns whether the broker can stay in an ISR; one that is shutting down can, where no other may lead. */
-    boolean mayBeInSync(int id) {
-        return known(id).mayBeInSync();
-    }
-
     /** Returns whether the broker can stay in that partition's ISR. */
     boolean mayBeInSync(PartitionImage partition, int id) {
         Known broker = known(id);

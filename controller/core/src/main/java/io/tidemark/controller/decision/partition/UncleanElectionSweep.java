@@ -16,7 +16,6 @@ import org.apache.kafka.common.Uuid;
 public final class UncleanElectionSweep implements Sweep {
     private final Optional<Uuid> onlyTopic;
     private final PartitionWalk walk;
-    private boolean done;
 
     UncleanElectionSweep(Optional<Uuid> onlyTopic, PartitionWalk walk) {
         this.onlyTopic = onlyTopic;
@@ -36,16 +35,14 @@ public final class UncleanElectionSweep implements Sweep {
     @Override
     public List<MetadataRecord> step(ClusterImage image, DecisionContext context) {
         PartitionDecisions partitions = new PartitionDecisions(image, context);
-        List<MetadataRecord> records = walk.step(image.topics(), context,
+        return walk.step(image.topics(), context,
                 (topic, partition, was) -> was.hasLeader() ? null
                         : partitions.record(topic, partition, was, RequestedChange.none(was)));
-        done = walk.isAtEnd();
-        return records;
     }
 
     @Override
     public boolean isDone() {
-        return done;
+        return walk.isAtEnd();
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.BrokerUnfenced;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.decision.DecisionContext;
-import io.tidemark.controller.decision.Sweep;
 import java.util.List;
 
 /**
@@ -13,30 +12,19 @@ import java.util.List;
  * member of the ISR, as an eligible leader replica, as the last known leader, or uncleanly where that is allowed. It
  * ends early when the broker is unregistered, leaving, fenced again, or registered anew.
  */
-public final class UnfenceSweep implements Sweep {
-    private final int brokerId;
-    private final long brokerEpoch;
-    private final PartitionWalk walk;
+public final class UnfenceSweep extends BrokerSweep {
     private boolean started;
-    private boolean done;
 
     public UnfenceSweep(int brokerId, long brokerEpoch) {
         this(brokerId, brokerEpoch, new PartitionWalk());
     }
 
     UnfenceSweep(int brokerId, long brokerEpoch, PartitionWalk walk) {
-        this.walk = walk;
-        this.brokerId = brokerId;
-        this.brokerEpoch = brokerEpoch;
+        super(brokerId, brokerEpoch, walk);
     }
 
     @Override
-    public List<MetadataRecord> step(ClusterImage image, DecisionContext context) {
-        BrokerImage broker = image.brokers().broker(brokerId);
-        if (done || broker == null || !mayGoOn(broker, context)) {
-            done = true;
-            return List.of();
-        }
+    protected List<MetadataRecord> advance(ClusterImage image, BrokerImage broker, DecisionContext context) {
         started = true;
         ReplicaEligibility eligibility = broker.isFenced()
                 ? ReplicaEligibility.unfencing(image, context, brokerId)
@@ -51,19 +39,13 @@ public final class UnfenceSweep implements Sweep {
                     .setBrokerUnfenced(
                             BrokerUnfenced.newBuilder().setBrokerId(brokerId).setBrokerEpoch(brokerEpoch))
                     .build());
-        done = walk.isAtEnd();
         return records;
     }
 
     /** The broker is fenced before the first step, and must not be before a later one. */
-    private boolean mayGoOn(BrokerImage broker, DecisionContext context) {
-        return broker.epoch() == brokerEpoch && !context.leaving().contains(brokerId)
-                && !(started && broker.isFenced());
-    }
-
     @Override
-    public boolean isDone() {
-        return done;
+    protected boolean isNeeded(BrokerImage broker, DecisionContext context) {
+        return !context.leaving().contains(brokerId) && !(started && broker.isFenced());
     }
 
     @Override

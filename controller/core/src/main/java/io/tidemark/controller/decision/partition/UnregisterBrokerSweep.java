@@ -6,7 +6,6 @@ import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.BrokerUnregistered;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.decision.DecisionContext;
-import io.tidemark.controller.decision.Sweep;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
@@ -20,20 +19,13 @@ import org.apache.kafka.common.protocol.Errors;
  * ends early, without a record, when the broker is unregistered or registered anew. An unfenced broker is refused
  * ({@link #refusal}), whereas Kafka unregisters it and leaves a process that serves no requests.
  */
-public final class UnregisterBrokerSweep implements Sweep {
-    private final int brokerId;
-    private final long brokerEpoch;
-    private final PartitionWalk walk;
-    private boolean done;
-
+public final class UnregisterBrokerSweep extends BrokerSweep {
     public UnregisterBrokerSweep(int brokerId, long brokerEpoch) {
         this(brokerId, brokerEpoch, new PartitionWalk());
     }
 
     UnregisterBrokerSweep(int brokerId, long brokerEpoch, PartitionWalk walk) {
-        this.walk = walk;
-        this.brokerId = brokerId;
-        this.brokerEpoch = brokerEpoch;
+        super(brokerId, brokerEpoch, walk);
     }
 
     /**
@@ -59,12 +51,7 @@ public final class UnregisterBrokerSweep implements Sweep {
     }
 
     @Override
-    public List<MetadataRecord> step(ClusterImage image, DecisionContext context) {
-        BrokerImage broker = image.brokers().broker(brokerId);
-        if (done || broker == null || broker.epoch() != brokerEpoch) {
-            done = true;
-            return List.of();
-        }
+    protected List<MetadataRecord> advance(ClusterImage image, BrokerImage broker, DecisionContext context) {
         PartitionDecisions partitions = new PartitionDecisions(image, context,
                 ReplicaEligibility.departing(image, context, brokerId));
         List<MetadataRecord> records = walk.step(image.topics(), context,
@@ -72,24 +59,17 @@ public final class UnregisterBrokerSweep implements Sweep {
                         ? partitions.record(topic, partition, was,
                                 RequestedChange.none(was).withUncleanReplica(brokerId, false))
                         : null);
-        if (walk.isAtEnd()) {
-            done = true;
+        if (walk.isAtEnd())
             records.add(MetadataRecord.newBuilder()
                     .setBrokerUnregistered(BrokerUnregistered.newBuilder()
                             .setBrokerId(brokerId)
                             .setBrokerEpoch(brokerEpoch))
                     .build());
-        }
         return records;
     }
 
     private boolean isAffected(PartitionImage was) {
         return was.isr().contains(brokerId) || was.eligibleLeaderReplicas().contains(brokerId);
-    }
-
-    @Override
-    public boolean isDone() {
-        return done;
     }
 
     @Override

@@ -15,7 +15,6 @@ import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.partition.UncleanElectionSweep;
 import io.tidemark.controller.decision.partition.UnregisterBrokerSweep;
 import io.tidemark.controller.lifecycle.BrokerSweeps.Kind;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +32,6 @@ import org.apache.kafka.common.message.UnregisterBrokerResponseData;
  */
 public final class BrokerLifecycle implements ControllerActivationListener {
     private final Shard shard;
-    private final Clock clock;
     private final QuorumController controller;
     private final BrokerHeartbeatTracker tracker;
     private final BrokerSweeps sweeps;
@@ -54,7 +52,6 @@ public final class BrokerLifecycle implements ControllerActivationListener {
     public BrokerLifecycle(Shard shard, Clock clock, NodeConfig config, QuorumController controller,
             PortProbe port, FormerController former) {
         this.shard = shard;
-        this.clock = clock;
         this.controller = controller;
         tracker = new BrokerHeartbeatTracker(
                 TimeUnit.MILLISECONDS.toNanos(config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS)),
@@ -150,13 +147,5 @@ public final class BrokerLifecycle implements ControllerActivationListener {
         shard.requireOwner(this);
         registrations.onClosed(connection);
         tracker.onDisconnect(connection).forEach(fencing::onDisconnect);
-    }
-
-    /** Returns the brokers that have a session, on the active controller; an empty list on others. */
-    public List<BrokerContact> contacts() {
-        shard.requireOwner(this);
-        long now = clock.monotonicNanos();
-        return tracker.all().stream().map(each -> new BrokerContact(each.brokerId(), each.brokerEpoch(),
-                each.metadataOffset(), TimeUnit.NANOSECONDS.toMillis(now - each.contactNanos()))).toList();
     }
 }

@@ -315,11 +315,6 @@ public final class ControllerNode implements AutoCloseable {
         return raft.hasLeader();
     }
 
-    /** Counts the connections that the port has closed. */
-    public RpcCounters counters() {
-        return counters;
-    }
-
     private io.tidemark.controller.call.ActiveController whoIsActive() {
         QuorumController.Leader leader = active.leader();
         return io.tidemark.controller.call.ActiveController.newBuilder()

@@ -1,10 +1,8 @@
 package io.tidemark.controller.service;
 
 import io.tidemark.controller.decision.Decision;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Set;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
@@ -59,11 +57,6 @@ public final class CommandRegistry {
     private static void requireType(ApiKeys key, Class<?> request) {
         if (!request.isInstance(key.messageType.newRequest()))
             throw new IllegalArgumentException("a request of " + key + " is no " + request.getSimpleName());
-    }
-
-    /** The API keys of all registered requests. */
-    public Set<ApiKeys> keys() {
-        return Collections.unmodifiableSet(handlers.keySet());
     }
 
     @Nullable

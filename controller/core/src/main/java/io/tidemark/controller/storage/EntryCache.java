@@ -97,8 +97,4 @@ final class EntryCache {
         firstRecent = next;
         nextRecent = next;
     }
-
-    int recentBytes() {
-        return recentBytes;
-    }
 }

@@ -43,22 +43,6 @@ final class ChangedKeys {
         after.keySet().stream().filter(key -> !before.containsKey(key)).forEach(changed::add);
     }
 
-    ChangedKeys and(ChangedKeys later) {
-        ChangedKeys both = new ChangedKeys();
-        for (ChangedKeys each : new ChangedKeys[] {this, later}) {
-            both.brokers.addAll(each.brokers);
-            both.configs.addAll(each.configs);
-            both.quotas.addAll(each.quotas);
-            both.scram.addAll(each.scram);
-            both.acls.addAll(each.acls);
-            both.tokens.addAll(each.tokens);
-            both.features.addAll(each.features);
-            both.producerIds |= each.producerIds;
-            both.quorum |= each.quorum;
-        }
-        return both;
-    }
-
     boolean isEmpty() {
         return brokers.isEmpty() && configs.isEmpty() && quotas.isEmpty() && scram.isEmpty() && acls.isEmpty()
                 && tokens.isEmpty() && features.isEmpty() && !producerIds && !quorum;

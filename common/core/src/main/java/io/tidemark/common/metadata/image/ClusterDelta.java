@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The difference between two images of a cluster: the keys of what changed; the values are in the two images. May
@@ -43,21 +42,6 @@ public final class ClusterDelta {
         return new ClusterDelta(before, after, topics, ChangedKeys.between(before, after));
     }
 
-    /** Combines this delta with the one that follows it. */
-    @SuppressWarnings("ReferenceEquality")
-    public ClusterDelta then(ClusterDelta later) {
-        if (later.before != after)
-            throw new IllegalArgumentException("a delta from %d does not follow one to %d"
-                    .formatted(later.before.endOffset(), after.endOffset()));
-        Map<Uuid, TopicDelta> both = new HashMap<>(topics);
-        later.topics.forEach((id, delta) -> both.compute(id, (_, first) -> combined(first, delta)));
-        return new ClusterDelta(before, later.after, both, changed.and(later.changed));
-    }
-
-    private static @Nullable TopicDelta combined(@Nullable TopicDelta first, TopicDelta second) {
-        return first == null ? second : first.then(second);
-    }
-
     public ClusterImage before() {
         return before;
     }
@@ -91,11 +75,6 @@ public final class ClusterDelta {
     /** The ids of access rules that were added or removed. */
     public Set<Uuid> acls() {
         return Collections.unmodifiableSet(changed.acls);
-    }
-
-    /** The ids of delegation tokens that were created, renewed or removed. */
-    public Set<String> delegationTokens() {
-        return Collections.unmodifiableSet(changed.tokens);
     }
 
     /** The names of the features whose level changed. */

@@ -30,16 +30,6 @@ public final class TopicDelta {
         return new TopicDelta(before, after, changed);
     }
 
-    /** Combines this delta with the next one; null if the topic was created and deleted. */
-    @Nullable
-    TopicDelta then(TopicDelta later) {
-        if (before == null && later.after == null)
-            return null;
-        BitSet both = (BitSet) changed.clone();
-        both.or(later.changed);
-        return new TopicDelta(before, later.after, both);
-    }
-
     public Uuid id() {
         return present().id();
     }

@@ -65,7 +65,6 @@ class RandomHistoriesTest {
         ClusterDelta two = one.after().replay(records.subList(second, records.size()), records.size());
         requireComplete(one);
         requireComplete(two);
-        requireComplete(one.then(two));
     }
 
     private static void requireComplete(ClusterDelta delta) {

@@ -18,14 +18,8 @@ import org.slf4j.LoggerFactory;
  * Starts elections after a change of {@code unclean.leader.election.enable}: partitions without a leader may now get
  * one. Confined to the controller's shard.
  */
-public final class UncleanElectionTrigger {
+public record UncleanElectionTrigger(QuorumController controller) {
     private static final Logger LOG = LoggerFactory.getLogger(UncleanElectionTrigger.class);
-
-    private final QuorumController controller;
-
-    public UncleanElectionTrigger(QuorumController controller) {
-        this.controller = controller;
-    }
 
     /** Called for each change of the committed image. */
     void onCommitted(ClusterDelta delta) {

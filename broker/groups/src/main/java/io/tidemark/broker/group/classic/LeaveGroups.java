@@ -13,16 +13,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Handles LeaveGroup, and members whose session has expired. */
-final class LeaveGroups {
+record LeaveGroups(PendingMembers pending, Rebalances rebalances) {
     private static final short FIRST_WITH_SEVERAL_MEMBERS = 3;
-
-    private final PendingMembers pending;
-    private final Rebalances rebalances;
-
-    LeaveGroups(PendingMembers pending, Rebalances rebalances) {
-        this.pending = pending;
-        this.rebalances = rebalances;
-    }
 
     LeaveGroupResponseData leave(@Nullable ClassicGroup group, LeaveGroupRequestData request, short version,
             CoordinatorStep<GroupsState, GroupRecord> step) {

@@ -17,13 +17,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Handles SyncGroup: the leader sends the assignments, and each member gets its own. */
-final class SyncGroups {
-    private final Rebalances rebalances;
-
-    SyncGroups(Rebalances rebalances) {
-        this.rebalances = rebalances;
-    }
-
+record SyncGroups(Rebalances rebalances) {
     void sync(@Nullable ClassicGroup group, SyncGroupRequestData request,
             Consumer<SyncGroupResponseData> reply, CoordinatorStep<GroupsState, GroupRecord> step) {
         Errors error = check(group, request);

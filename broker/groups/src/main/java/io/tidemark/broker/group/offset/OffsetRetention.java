@@ -26,16 +26,10 @@ import org.apache.kafka.common.TopicPartition;
  *
  * <p>Old clients could set the expiration with the commit.
  */
-final class OffsetRetention implements RecordExpiry.Selection<GroupsState, GroupRecord> {
+record OffsetRetention(long retentionMs, GroupMembers members)
+        implements
+            RecordExpiry.Selection<GroupsState, GroupRecord> {
     private static final long NEVER_HAD_MEMBERS = Long.MIN_VALUE;
-
-    private final long retentionMs;
-    private final GroupMembers members;
-
-    OffsetRetention(long retentionMs, GroupMembers members) {
-        this.retentionMs = retentionMs;
-        this.members = members;
-    }
 
     @Override
     public NavigableSet<String> keys(GroupsState state) {

@@ -20,13 +20,7 @@ import org.apache.kafka.common.message.ShareGroupDescribeResponseData.TopicParti
 import org.apache.kafka.common.protocol.Errors;
 
 /** Handles ShareGroupDescribe, and lists share groups. */
-final class ShareDescriptions {
-    private final MetadataCache metadata;
-
-    ShareDescriptions(MetadataCache metadata) {
-        this.metadata = metadata;
-    }
-
+record ShareDescriptions(MetadataCache metadata) {
     DescribedGroup describe(String groupId, CoordinatorStep<GroupsState, GroupRecord> step) {
         DescribedGroup described = new DescribedGroup().setGroupId(groupId);
         StoredShareGroup group = step.committed().shareGroup(groupId);

@@ -25,7 +25,8 @@ import org.apache.kafka.common.protocol.Errors;
  * Changes what a share group without members has read: sets its offsets, deletes them, or deletes the group with all
  * that is stored for it.
  */
-final class ShareOffsets {
+record ShareOffsets(ShareMemberSessions sessions, ShareRebalance rebalance, PartitionStates states,
+        StateJobs jobs) {
     /**
      * The result of a change.
      *
@@ -36,19 +37,6 @@ final class ShareOffsets {
         static Result refused(Errors error) {
             return new Result(error, Map.of());
         }
-    }
-
-    private final ShareMemberSessions sessions;
-    private final ShareRebalance rebalance;
-    private final PartitionStates states;
-    private final StateJobs jobs;
-
-    ShareOffsets(ShareMemberSessions sessions, ShareRebalance rebalance, PartitionStates states,
-            StateJobs jobs) {
-        this.sessions = sessions;
-        this.rebalance = rebalance;
-        this.states = states;
-        this.jobs = jobs;
     }
 
     /** Returns why the offsets of a group cannot be changed now; NONE if they can. */

@@ -15,13 +15,7 @@ import java.util.TreeMap;
 import org.apache.kafka.common.TopicIdPartition;
 
 /** Describes what share groups have in flight on the node. Safe on any thread. */
-final class ShareGroupStatuses {
-    private final SharePartitions partitions;
-
-    ShareGroupStatuses(SharePartitions partitions) {
-        this.partitions = partitions;
-    }
-
+record ShareGroupStatuses(SharePartitions partitions) {
     /**
      * Adds the requested groups to a response.
      *

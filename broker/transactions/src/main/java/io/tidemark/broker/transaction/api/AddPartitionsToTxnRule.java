@@ -25,17 +25,11 @@ import org.apache.kafka.common.resource.ResourceType;
  * AddPartitionsToTxn: producers (before version 4) need Write on the transactional id and on the topics, and may not
  * add internal topics; if one partition is refused, none is added. Brokers need ClusterAction.
  */
-final class AddPartitionsToTxnRule
+record AddPartitionsToTxnRule(TopicNames names)
         implements
             AccessRule<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> {
     /** The first version that brokers send, and clients do not (KIP-890). */
     static final short FIRST_OF_BROKERS = 4;
-
-    private final TopicNames names;
-
-    AddPartitionsToTxnRule(TopicNames names) {
-        this.names = names;
-    }
 
     @Override
     public AccessDecision<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> admit(

@@ -27,15 +27,9 @@ import org.jspecify.annotations.Nullable;
  * ListTransactions (key 66), versions 0 to 2: the transactions that this broker coordinates. A pattern must match the
  * whole transactional id.
  */
-public final class ListTransactionsApi
+public record ListTransactionsApi(TransactionCoordinators transactions)
         implements
             ApiHandler<ListTransactionsRequestData, ListTransactionsResponseData> {
-    private final TransactionCoordinators transactions;
-
-    public ListTransactionsApi(TransactionCoordinators transactions) {
-        this.transactions = transactions;
-    }
-
     @Override
     public ApiKeys key() {
         return ApiKeys.LIST_TRANSACTIONS;

@@ -19,13 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Handles EndTxn requests. From transaction version 2 on (KIP-890) each end gives the producer the next epoch, so that
  * a repeated request is not mistaken for the end of the next transaction.
  */
-final class EndTxnRequests {
-    private final TransactionCompletion completion;
-
-    EndTxnRequests(TransactionCompletion completion) {
-        this.completion = completion;
-    }
-
+record EndTxnRequests(TransactionCompletion completion) {
     /**
      * Commits or aborts a transaction.
      *

@@ -24,16 +24,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the oldest open transaction of partitions. What does not respond is left out. */
-final class TransactionReader {
+record TransactionReader(Admin admin, Clock clock) {
     static final int TIMEOUT_MS = 5_000;
-
-    private final Admin admin;
-    private final Clock clock;
-
-    TransactionReader(Admin admin, Clock clock) {
-        this.admin = admin;
-        this.clock = clock;
-    }
 
     Map<TopicPartition, OpenTransaction> read(Collection<TopicPartition> partitions) {
         Map<TopicPartition, ProducerState> oldest = new HashMap<>();

@@ -12,20 +12,10 @@ import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.common.GroupState;
 
 /** Describes groups, each with a table of its own. */
-final class GroupDescriber {
+record GroupDescriber(ClusterClient clusterClient, PrintWriter out, PrintWriter err) {
     /** What a table shows. */
     enum View {
         OFFSETS, MEMBERS, STATE
-    }
-
-    private final ClusterClient clusterClient;
-    private final PrintWriter out;
-    private final PrintWriter err;
-
-    GroupDescriber(ClusterClient clusterClient, PrintWriter out, PrintWriter err) {
-        this.clusterClient = clusterClient;
-        this.out = out;
-        this.err = err;
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.tidemark.cli.balance;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.Pause;
+import io.tidemark.cli.PollingPause;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.layout.BrokerStorage;
 import io.tidemark.cli.layout.ObservedLayout;
@@ -33,7 +33,7 @@ record LoadSample(Map<Integer, BrokerStorage> storage, Map<TopicPartition, Long>
         long started = clock.monotonicNanos();
         while (clock.monotonicNanos() - started < DURATION_NANOS) {
             probe.measure(partitions).ifPresent(latencies::add);
-            Pause.ofMillis(PAUSE_MS);
+            PollingPause.ofMillis(PAUSE_MS);
         }
         Map<Integer, BrokerStorage> storage = BrokerStorage.read(client, observed.storage().keySet());
         long nanos = clock.monotonicNanos() - started;

@@ -6,6 +6,7 @@ import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.groups.TimeLag.NextRecord;
+import io.tidemark.cli.groups.kind.GroupOffsets;
 import io.tidemark.cli.groups.kind.KnownGroup;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines.Inline;

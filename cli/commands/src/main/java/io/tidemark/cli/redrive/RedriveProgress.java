@@ -2,7 +2,7 @@ package io.tidemark.cli.redrive;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.groups.GroupOffsets;
+import io.tidemark.cli.groups.kind.GroupOffsets;
 import io.tidemark.cli.groups.kind.ShareGroupOffsets;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.tidemark.cli.health.read;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.Pause;
+import io.tidemark.cli.PollingPause;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.TopicPartitions;
-import io.tidemark.cli.groups.GroupOffsets;
+import io.tidemark.cli.groups.kind.GroupOffsets;
 import io.tidemark.cli.groups.kind.KnownGroup;
 import io.tidemark.cli.groups.kind.KnownGroup.Consumers;
 import io.tidemark.cli.groups.kind.KnownGroup.Share;
@@ -93,7 +93,7 @@ public record GroupReader(ClusterClient clusterClient, Clock clock) {
                 && (isRebalancing || isWaiting(first, last, ends))) {
             progress.update("Watching whether group " + groupId + " makes progress, for up to "
                     + TimeUnit.MILLISECONDS.toSeconds(longestMs) + " s");
-            Pause.ofMillis(PAUSE_MS);
+            PollingPause.ofMillis(PAUSE_MS);
             last = sample(groupId);
             isRebalancing &= last.isRebalancing();
         }

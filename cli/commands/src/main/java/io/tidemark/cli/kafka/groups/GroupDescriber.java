@@ -3,7 +3,7 @@ package io.tidemark.cli.kafka.groups;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.groups.DescribedGroup;
-import io.tidemark.cli.groups.GroupOffsets;
+import io.tidemark.cli.groups.kind.GroupOffsets;
 import io.tidemark.cli.show.ConsoleText;
 import java.io.PrintWriter;
 import java.util.List;

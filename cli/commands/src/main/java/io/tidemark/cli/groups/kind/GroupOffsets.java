@@ -1,4 +1,4 @@
-package io.tidemark.cli.groups;
+package io.tidemark.cli.groups.kind;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;

@@ -3,8 +3,8 @@ package io.tidemark.cli;
 import java.util.concurrent.TimeUnit;
 
 /** Makes a command wait, such as between two polls of the cluster. */
-public final class Pause {
-    private Pause() {}
+public final class PollingPause {
+    private PollingPause() {}
 
     public static void ofMillis(long millis) throws CommandException {
         try {

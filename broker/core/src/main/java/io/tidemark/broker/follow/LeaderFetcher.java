@@ -254,11 +254,11 @@ final class LeaderFetcher {
             Followed each = followed.get(key);
             if (each == null)
                 continue;
-            FetchPosition next = each.partition.nextFetch();
+            FetchPosition next = each.partition.fetching().nextFetch();
             if (next != null && next.leader() == leader && context.isInSync(each.partition) != isForInSync) {
                 changed.add(each);
             } else if (next != null && next.leader() == leader) {
-                long heldBackMs = each.partition.throttledMs();
+                long heldBackMs = each.partition.fetching().throttledMs();
                 if (heldBackMs > 0)
                     suspend(each, heldBackMs);
                 else
@@ -338,10 +338,10 @@ final class LeaderFetcher {
             return;
         LeaderResponse leaderResponse = answer(data);
         lastBytes += leaderResponse.records().remaining();
-        boolean goOn = entry.partition.fetched(position, leaderResponse);
+        boolean goOn = entry.partition.fetching().fetched(position, leaderResponse);
         boolean isStuck = goOn
                 && (leaderResponse.records().hasRemaining() || leaderResponse.diverging() != null)
-                && position.equals(entry.partition.nextFetch());
+                && position.equals(entry.partition.fetching().nextFetch());
         if (leaderResponse.error() != Errors.NONE || isStuck) {
             failed(entry, leaderResponse.error());
             return;

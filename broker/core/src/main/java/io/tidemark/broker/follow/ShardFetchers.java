@@ -73,7 +73,7 @@ public final class ShardFetchers implements FetchSchedule {
 
     @Override
     public void readyToFetch(Partition partition) {
-        FetchPosition next = partition.nextFetch();
+        FetchPosition next = partition.fetching().nextFetch();
         if (next == null)
             return;
         PartitionKey key = PartitionKey.of(partition.id());

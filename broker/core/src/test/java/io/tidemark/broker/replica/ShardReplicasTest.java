@@ -12,7 +12,7 @@ import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.ReplicaContext;
-import io.tidemark.replication.partition.ReplicationLimits;
+import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.replication.shard.ShardPartitions;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import io.tidemark.replication.throttle.Throttled;

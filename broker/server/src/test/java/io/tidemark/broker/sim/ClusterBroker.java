@@ -334,7 +334,7 @@ final class ClusterBroker {
             SimulatedShard shard = (SimulatedShard) on.shard();
             return shard.call(
                     () -> on.find(partition) instanceof ShardReplicas.PartitionLookup.Hosted(Partition here)
-                            && (here.isLeader() || here.nextFetch() != null) ? here : null);
+                            && (here.isLeader() || here.fetching().nextFetch() != null) ? here : null);
         }
 
         /** Runs a test's code on the shard that owns a partition. */

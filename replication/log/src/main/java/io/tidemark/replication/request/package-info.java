@@ -6,7 +6,7 @@
  *   {@link io.tidemark.replication.request.ProduceRequest}  -> Partition.append        -> {@link io.tidemark.replication.request.ProduceListener}
  *   {@link io.tidemark.replication.request.PartitionFetch}  -> Partition.fetch         -> {@link io.tidemark.replication.request.FetchedPartition}
  *   {@link io.tidemark.replication.request.OffsetQuery}     -> Partition.findOffset    -> {@link io.tidemark.replication.request.FoundOffset}
- *   Partition.nextFetch -> {@link io.tidemark.replication.request.FetchPosition} -> the leader's response -> Partition.fetched
+ *   ReplicaFetching.nextFetch -> {@link io.tidemark.replication.request.FetchPosition} -> the leader's response -> ReplicaFetching.fetched
  * </pre>
  *
  * <p><b>Buffers.</b> A partition owns the buffer of a produce request until it reports that it no longer uses it. The

@@ -4,8 +4,12 @@ import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.PartitionRole.Offline;
 import io.tidemark.replication.partition.PartitionRole.Settling;
+import io.tidemark.replication.replica.LocalReplica;
+import io.tidemark.replication.replica.LogJobs;
+import io.tidemark.replication.replica.LogTrimming;
+import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
-import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
@@ -14,44 +18,48 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The role that a replica has now, and the transitions between roles that registrations and failures of the disk
- * cause. The package documentation draws them. Owned by the shard.
+ * The role that a replica has now. It makes the transitions that registrations and failures of the disk cause, which
+ * the package documentation draws, and passes the events of the log to the role. Owned by the shard.
  */
-final class CurrentRole {
+final class CurrentRole implements LogJobs.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(CurrentRole.class);
 
+    private final ReplicaContext context;
     private final LocalReplica local;
+    private final ReplicaTraffic traffic;
+    private final PendingRequests pending;
     private final LogTrimming trimming;
-    private final PendingFetches pendingFetches;
-    private final Consumer<Follower> onFollowing;
-    private final Runnable retention;
+    private final BooleanSupplier isLogHeld;
     private final Predicate<PartitionRegistration> mayLead;
-    private final PendingProduces produces = new PendingProduces();
-    private final PendingDeletes deletes = new PendingDeletes();
+    private final Runnable onReadyToFetch;
     private PartitionRole role = Settling.INSTANCE;
     private @Nullable PartitionRegistration newest;
     private Runnable listener = () -> {};
+    private boolean inTurn;
 
     /**
-     * @param onFollowing called after a registration has been applied to a follower, which may be ready to fetch
-     * @param retention applies the retention of the log, unless that is in use by a job
+     * @param isLogHeld whether a job truncates or replaces the log now
      * @param mayLead whether the log is ready for a leader; if not, {@link #applyNewest} is called when it may be
+     * @param onReadyToFetch runs when the replica follows and may fetch
      */
-    CurrentRole(LocalReplica local, LogTrimming trimming, PendingFetches pendingFetches,
-            Consumer<Follower> onFollowing, Runnable retention, Predicate<PartitionRegistration> mayLead) {
-        this.retention = retention;
-        this.mayLead = mayLead;
+    CurrentRole(ReplicaContext context, LocalReplica local, ReplicaTraffic traffic, PendingFetches fetches,
+            BooleanSupplier isLogHeld, Predicate<PartitionRegistration> mayLead, Runnable onReadyToFetch) {
+        this.context = context;
         this.local = local;
-        this.trimming = trimming;
-        this.pendingFetches = pendingFetches;
-        this.onFollowing = onFollowing;
+        this.traffic = traffic;
+        this.pending = new PendingRequests(fetches, new PendingProduces(), new PendingDeletes());
+        this.trimming = new LogTrimming(context.jobs(), local, fetches::wake, this::goOffline, this::flushed);
+        this.isLogHeld = isLogHeld;
+        this.mayLead = mayLead;
+        this.onReadyToFetch = onReadyToFetch;
     }
 
     PartitionRole get() {
         return role;
     }
 
-    boolean isOffline() {
+    @Override
+    public boolean isOffline() {
         return role instanceof Offline;
     }
 
@@ -68,16 +76,12 @@ final class CurrentRole {
 
     // ---- registrations
 
-    /**
-     * Records a registration, unless it is older than the known one.
-     *
-     * @param isDeferred whether to apply it only at the next call of {@link #applyNewest}
-     */
-    void assign(PartitionRegistration next, boolean isDeferred) {
+    /** Records a registration, unless it is older than the known one, and applies it unless the log is held. */
+    void assign(PartitionRegistration next) {
         if (isOffline() || !next.isLaterThan(registration()))
             return;
         newest = next;
-        if (!isDeferred)
+        if (!isLogHeld.getAsBoolean())
             guarded(() -> apply(next));
     }
 
@@ -95,37 +99,36 @@ final class CurrentRole {
     }
 
     private void apply(PartitionRegistration next) {
-        boolean leads = next.isLedBy(local.context.brokerId());
+        boolean leads = next.isLedBy(context.brokerId());
         if (role instanceof Leader leader && leads && leader.leaderEpoch() == next.leaderEpoch()) {
             leader.update(next);
         } else if (role instanceof Follower follower && !leads
                 && follower.leaderEpoch() == next.leaderEpoch()) {
             follower.update(next);
-            onFollowing.accept(follower);
+            notifyIfReady(follower);
         } else {
             if (leads)
                 lead(next);
             else
                 follow(next);
-            pendingFetches.wake();
+            pending.fetches().wake();
         }
     }
 
     private void lead(PartitionRegistration next) {
         leave();
-        if (local.log.latestEpoch() > next.leaderEpoch()) {
-            LOG.error("{} has records of epoch {}, and cannot become leader in epoch {}", local.partition,
-                    local.log.latestEpoch(), next.leaderEpoch());
+        if (local.log().latestEpoch() > next.leaderEpoch()) {
+            LOG.error("{} has records of epoch {}, and cannot become leader in epoch {}", local.id(),
+                    local.log().latestEpoch(), next.leaderEpoch());
             end(Errors.KAFKA_STORAGE_ERROR);
             return;
         }
         if (!mayLead.test(next)) {
-            fail(Errors.NOT_LEADER_OR_FOLLOWER);
+            pending.failWrites(Errors.NOT_LEADER_OR_FOLLOWER);
             listener.run();
             return;
         }
-        Leader leader = new Leader(local, pendingFetches, produces, deletes, next,
-                new LeaderTiering(local, pendingFetches, next.leaderEpoch(), retention));
+        Leader leader = new Leader(context, local, traffic, trimming, pending, next, this::applyRetention);
         role = leader;
         leader.begin();
         listener.run();
@@ -133,25 +136,121 @@ final class CurrentRole {
 
     private void follow(PartitionRegistration next) {
         leave();
-        fail(Errors.NOT_LEADER_OR_FOLLOWER);
-        Follower follower = new Follower(local, pendingFetches, trimming, next);
+        pending.failWrites(Errors.NOT_LEADER_OR_FOLLOWER);
+        Follower follower = new Follower(local, pending.fetches(), trimming, next);
         role = follower;
         listener.run();
-        onFollowing.accept(follower);
+        notifyIfReady(follower);
     }
 
     /** Writes staged batches and leaves the role. Pending requests are kept. */
     private void leave() {
         if (role instanceof Leader leader)
             leader.end();
-        if (role instanceof Follower follower && !local.log.isOffline())
+        if (role instanceof Follower follower && !local.log().isOffline())
             follower.endTurn();
         role = Settling.INSTANCE;
     }
 
-    /** Leaves the role of a follower whose log is about to be truncated, until {@link #applyNewest}. */
+    /** Leaves the role, because the log is about to be truncated, until {@link #applyNewest}. */
     void settle() {
         role = Settling.INSTANCE;
+    }
+
+    /** Applies the changes that were deferred while a move completed, or the remote storage was asked. */
+    @Override
+    public void resume() {
+        if (isOffline())
+            return;
+        applyNewest();
+        flushed();
+        pending.fetches().wake();
+    }
+
+    // ---- writing
+
+    @Override
+    public void append(ProduceRequest request) {
+        Errors refused = serve(now -> {
+            if (!(now instanceof Leader leader))
+                return Errors.NOT_LEADER_OR_FOLLOWER;
+            leader.append(request);
+            joinTurn();
+            return Errors.NONE;
+        }, error -> error);
+        if (refused != Errors.NONE)
+            request.refuse(ProduceResult.failed(refused));
+    }
+
+    /** Has {@link #endTurn} called at the end of this turn, because batches are staged. */
+    void joinTurn() {
+        if (inTurn)
+            return;
+        inTurn = true;
+        context.turnWrites().add(this);
+    }
+
+    @Override
+    public void endTurn() {
+        inTurn = false;
+        guarded(() -> {
+            if (role instanceof Leader leader)
+                leader.endTurn();
+            if (role instanceof Follower follower) {
+                follower.endTurn();
+                notifyIfReady(follower);
+            }
+        });
+    }
+
+    // ---- other events
+
+    /** Called when more of the log or a later log start offset has become durable, or the attempt has failed. */
+    void flushed() {
+        if (trimming.awaitsFlush())
+            applyRetention();
+        if (local.log().isOffline())
+            guarded(local.log()::write);
+        else if (role instanceof Leader leader)
+            leader.flushed();
+        else if (role instanceof Follower follower)
+            notifyIfReady(follower);
+    }
+
+    @Override
+    public void repaired() {
+        pending.fetches().wake();
+    }
+
+    /** Called when the replica's throttle has changed. */
+    void throttleChanged() {
+        pending.fetches().wake();
+        if (role instanceof Follower follower)
+            notifyIfReady(follower);
+    }
+
+    private void notifyIfReady(Follower follower) {
+        if (follower.isReady())
+            onReadyToFetch.run();
+    }
+
+    /** Removes expired segments and producers, unless the replica has no role or the log is held. */
+    void applyRetention() {
+        if ((role instanceof Leader || role instanceof Follower) && !isLogHeld.getAsBoolean())
+            guarded(() -> trimming.applyRetention(role instanceof Leader));
+    }
+
+    /** Ends the replica if its directory has failed. A leader checks its followers; returns whether one is behind. */
+    boolean checkLag(boolean wasStalled) {
+        guarded(() -> {
+            if (isOffline() || isLogHeld.getAsBoolean())
+                return;
+            if (local.log().isOffline())
+                local.log().write();
+            if (role instanceof Leader leader)
+                leader.checkLag(wasStalled);
+        });
+        return role instanceof Leader leader && leader.isAnyBehind();
     }
 
     // ---- the end
@@ -164,22 +263,17 @@ final class CurrentRole {
             leave();
         }
         role = new Offline(error);
-        local.setBacklog(0);
-        fail(error);
+        local.releaseBacklog();
+        pending.failWrites(error);
         listener.run();
-        pendingFetches.wake();
+        pending.fetches().wake();
     }
 
-    private void fail(Errors error) {
-        produces.failAll(ProduceResult.failed(error));
-        deletes.failAll(error);
-    }
-
-    /** Ends the replica because its disk has failed. */
-    void goOffline(LogOfflineException cause) {
+    @Override
+    public void goOffline(LogOfflineException cause) {
         if (isOffline())
             return;
-        LOG.error("{} is offline: {}", local.partition, cause.getMessage());
+        LOG.error("{} is offline: {}", local.id(), cause.getMessage());
         end(Errors.KAFKA_STORAGE_ERROR);
     }
 

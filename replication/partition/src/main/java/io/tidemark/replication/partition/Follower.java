@@ -5,6 +5,8 @@ import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.record.AppendOutcome.Refused;
 import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.replica.LocalReplica;
+import io.tidemark.replication.replica.LogTrimming;
 import io.tidemark.replication.request.FetchPosition;
 import io.tidemark.replication.request.LeaderResponse;
 import java.nio.ByteBuffer;
@@ -40,7 +42,6 @@ final class Follower implements PartitionRole {
     /** The response whose batches are staged, until the end of the turn. */
     private @Nullable LeaderResponse staged;
 
-    /** Whether it does not fetch, because the remote storage is being asked where its log begins. */
     private boolean isWaitingForStore;
 
     Follower(LocalReplica local, PendingFetches pendingFetches, LogTrimming trimming,
@@ -49,8 +50,8 @@ final class Follower implements PartitionRole {
         this.pendingFetches = pendingFetches;
         this.trimming = trimming;
         this.registration = registration;
-        local.log.removeEmptyEpochs();
-        local.commits.flushIfDue();
+        local.log().removeEmptyEpochs();
+        local.flushIfDue();
     }
 
     int leaderEpoch() {
@@ -65,13 +66,19 @@ final class Follower implements PartitionRole {
         registration = later;
     }
 
-    void setWaitingForStore(boolean isWaiting) {
-        isWaitingForStore = isWaiting;
+    /** Suspends its fetches while the remote storage is asked where its log begins. */
+    void awaitStore() {
+        isWaitingForStore = true;
+    }
+
+    /** Lets it fetch again, because the remote storage gave no usable answer. */
+    void stopAwaitingStore() {
+        isWaitingForStore = false;
     }
 
     /** Returns whether it lacks records that are known to be committed. */
     boolean isBehind() {
-        return local.log.logEndOffset() < leaderHighWatermark;
+        return local.log().logEndOffset() < leaderHighWatermark;
     }
 
     /**
@@ -81,7 +88,7 @@ final class Follower implements PartitionRole {
     boolean hasRoom() {
         return switch (local.room()) {
             case FOR_ALL, FOR_ACCEPTED -> true;
-            case FOR_COORDINATORS -> Topic.isInternal(local.partition.topic());
+            case FOR_COORDINATORS -> Topic.isInternal(local.id().topic());
             case FOR_METADATA -> false;
         };
     }
@@ -90,15 +97,15 @@ final class Follower implements PartitionRole {
     boolean isReady() {
         if (!registration.hasLeader() || staged != null || isWaitingForStore)
             return false;
-        if (local.replicatedOffset() == local.log.logEndOffset())
+        if (local.replicatedOffset() == local.log().logEndOffset())
             return true;
-        local.commits.flushIfDue();
+        local.flushIfDue();
         return false;
     }
 
     @Nullable
     FetchPosition nextFetch() {
-        PartitionLog log = local.log;
+        PartitionLog log = local.log();
         return !isReady() ? null
                 : new FetchPosition(registration.leader(), registration.leaderEpoch(), log.logEndOffset(),
                         log.epochOfLastRecord(), log.durableLogStartOffset());
@@ -107,7 +114,7 @@ final class Follower implements PartitionRole {
     FollowerStep fetched(FetchPosition sent, LeaderResponse response) {
         boolean fits = staged == null && !isWaitingForStore
                 && sent.leaderEpoch() == registration.leaderEpoch()
-                && sent.fetchOffset() == local.log.logEndOffset();
+                && sent.fetchOffset() == local.log().logEndOffset();
         if (!fits)
             return FollowerStep.Continue.INSTANCE;
         if (response.error() == Errors.OFFSET_OUT_OF_RANGE)
@@ -128,10 +135,10 @@ final class Follower implements PartitionRole {
     FollowerStep append(LeaderResponse response) {
         long base = baseOffsetAcrossStart(response.records());
         if (base >= 0)
-            return new FollowerStep.RestartAt(base, response.copy(), null);
-        if (local.log
+            return new FollowerStep.RestartAt(base, response.copy());
+        if (local.log()
                 .appendAsFollower(response.records()) instanceof Refused(Errors error, String sentence)) {
-            LOG.error("{} rejected the records from leader {} of epoch {} ({}): {}", local.partition,
+            LOG.error("{} rejected the records from leader {} of epoch {} ({}): {}", local.id(),
                     registration.leader(), registration.leaderEpoch(), error, sentence);
             return FollowerStep.Continue.INSTANCE;
         }
@@ -145,20 +152,20 @@ final class Follower implements PartitionRole {
      * leader's log start offset cannot append that batch.
      */
     private long baseOffsetAcrossStart(ByteBuffer records) {
-        long end = local.log.logEndOffset();
-        if (local.log.logStartOffset() < end || records.remaining() < RecordBatch.HEADER_BYTES)
+        long end = local.log().logEndOffset();
+        if (local.log().logStartOffset() < end || records.remaining() < RecordBatch.HEADER_BYTES)
             return -1;
         RecordBatch first = new RecordBatch().wrap(records, records.position());
         return first.baseOffset() < end && first.nextOffset() > end ? first.baseOffset() : -1;
     }
 
     private FollowerStep diverged(EpochEndOffset leader) {
-        long cut = EpochTruncation.truncationOffset(local.log, leader);
-        if (cut < local.log.highWatermark()) {
+        long cut = EpochTruncation.truncationOffset(local.log(), leader);
+        if (cut < local.log().highWatermark()) {
             LOG.warn(
                     "Truncating {} to offset {}, below its high watermark {}: leader {} of epoch {} reports"
                             + " that its epoch {} ends at {}",
-                    local.partition, cut, local.log.highWatermark(), registration.leader(),
+                    local.id(), cut, local.log().highWatermark(), registration.leader(),
                     registration.leaderEpoch(), leader.leaderEpoch(), leader.endOffset());
         }
         return new FollowerStep.TruncateTo(cut);
@@ -166,13 +173,13 @@ final class Follower implements PartitionRole {
 
     /** Restarts the log only if it ends before the leader's log starts: only then do the two have nothing in common. */
     private FollowerStep outOfRange(LeaderResponse response) {
-        if (response.logStartOffset() > local.log.logEndOffset())
-            return local.log.config().tiering().isOn()
+        if (response.logStartOffset() > local.log().logEndOffset())
+            return local.log().config().tiering().isOn()
                     ? new FollowerStep.RestartFromStore(response.logStartOffset())
-                    : new FollowerStep.RestartAt(response.logStartOffset(), null, null);
+                    : new FollowerStep.RestartAt(response.logStartOffset(), null);
         LOG.error("{} ends at offset {} of epoch {}, which leader {} of epoch {} does not know",
-                local.partition,
-                local.log.logEndOffset(), local.log.epochOfLastRecord(), registration.leader(),
+                local.id(),
+                local.log().logEndOffset(), local.log().epochOfLastRecord(), registration.leader(),
                 registration.leaderEpoch());
         return FollowerStep.Continue.INSTANCE;
     }
@@ -182,20 +189,20 @@ final class Follower implements PartitionRole {
         LeaderResponse response = staged;
         if (response == null)
             return;
-        local.log.write();
+        local.log().write();
         staged = null;
-        local.commits.flushIfDue();
+        local.flushIfDue();
         applyLeaderOffsets(response);
     }
 
     /** Applies the leader's high watermark and log start offset, as far as they lie within this log. */
     private void applyLeaderOffsets(LeaderResponse response) {
-        long before = local.log.highWatermark();
-        local.log.advanceHighWatermark(response.highWatermark());
-        if (local.log.highWatermark() > before)
+        long before = local.log().highWatermark();
+        local.log().advanceHighWatermark(response.highWatermark());
+        if (local.log().highWatermark() > before)
             pendingFetches.wake();
-        long start = Math.min(response.logStartOffset(), local.log.highWatermark());
-        if (start > local.log.logStartOffset())
+        long start = Math.min(response.logStartOffset(), local.log().highWatermark());
+        if (start > local.log().logStartOffset())
             trimming.deleteBelow(start);
     }
 }

@@ -1,7 +1,6 @@
 package io.tidemark.replication.partition;
 
 import io.tidemark.replication.request.LeaderResponse;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** What a follower does next after a fetch response of its leader. */
@@ -25,11 +24,8 @@ sealed interface FollowerStep {
      *
      * @param response the response to append afterwards, with its own copy of the records; null if the records must be
      *     fetched again
-     * @param producers the snapshot of the producers' states at the offset; null if there are none
      */
-    record RestartAt(long offset, @Nullable LeaderResponse response, @Nullable ByteBuffer producers)
-            implements
-                FollowerStep {}
+    record RestartAt(long offset, @Nullable LeaderResponse response) implements FollowerStep {}
 
     /** As {@link RestartAt}, but the records before the leader's log are in remote storage, which tells the offset. */
     record RestartFromStore(long leaderStartOffset) implements FollowerStep {}

@@ -3,7 +3,9 @@ package io.tidemark.replication.partition;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.log.LogConfig.Tiering;
 import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.record.Damage;
+import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.FetchedPartition.Rest;
 import io.tidemark.replication.request.FoundOffset;
@@ -36,8 +38,10 @@ public final class LeaderTiering {
     static final String NO_STORE = "the topic has remote.storage.enable, but this broker has no remote storage:"
             + " set remote.log.storage.system.enable and remote.log.storage.url, and restart it";
 
+    private final @Nullable ShardTier shared;
     private final LocalReplica local;
     private final Runnable retention;
+    private final int brokerId;
     private final int leaderEpoch;
 
     /** One object, so that it waits once for a download that many readers need. */
@@ -46,12 +50,18 @@ public final class LeaderTiering {
     private @Nullable DamagedSegments damage;
     private boolean lacksStore;
 
-    /** @param retention applies the retention of the replica's log */
-    LeaderTiering(LocalReplica local, PendingFetches pendingFetches, int leaderEpoch, Runnable retention) {
+    /**
+     * @param shared the remote storage; null if the node has none
+     * @param retention applies the retention of the replica's log
+     */
+    LeaderTiering(@Nullable ShardTier shared, LocalReplica local, PartitionRegistration registration,
+            Runnable wakeReaders, Runnable retention) {
+        this.shared = shared;
         this.local = local;
-        this.leaderEpoch = leaderEpoch;
+        this.brokerId = registration.leader();
+        this.leaderEpoch = registration.leaderEpoch();
+        this.wakeReaders = wakeReaders;
         this.retention = retention;
-        this.wakeReaders = pendingFetches::wake;
     }
 
     /**
@@ -60,17 +70,15 @@ public final class LeaderTiering {
      * @param epochStartOffset the first offset of this leader epoch
      */
     void configured(long epochStartOffset) {
-        ShardTier shared = local.context.tier();
-        Tiering config = local.log.config().tiering();
+        Tiering config = local.log().config().tiering();
         if (shared == null && config.isOn() && !lacksStore)
             LOG.error("{}: consumers of old records wait, and all segments stay on the disks: {}",
-                    local.partition,
-                    NO_STORE);
+                    local.id(), NO_STORE);
         lacksStore = shared == null && config.isOn();
         if (tier == null && shared != null && (config.isOn() || config.isDeletedWhenOff()))
-            tier = new LeaderTier(shared, local.partition, leaderEpoch, epochStartOffset, new Callbacks());
+            tier = new LeaderTier(shared, local.id(), leaderEpoch, epochStartOffset, new Callbacks());
         if (damage == null && shared != null && isOn())
-            damage = new DamagedSegments(shared, local.partition, leaderEpoch, this::remote,
+            damage = new DamagedSegments(shared, local.id(), leaderEpoch, this::remote,
                     this::damageChanged);
         if (tier != null)
             tier.step();
@@ -100,24 +108,24 @@ public final class LeaderTiering {
     }
 
     private boolean isOn() {
-        return lacksStore || (tier != null && local.log.config().tiering().isOn());
+        return lacksStore || (tier != null && local.log().config().tiering().isOn());
     }
 
     /** Returns what is in the remote storage; null if that is not known yet, or the topic does not use it. */
     private @Nullable RemoteLog remote() {
         if (lacksStore)
-            return local.log.logStartOffset() == 0 ? RemoteLog.EMPTY : null;
+            return local.log().logStartOffset() == 0 ? RemoteLog.EMPTY : null;
         return tier != null && isOn() ? tier.remote() : null;
     }
 
     private RemoteReads reads() {
-        return Objects.requireNonNull(local.context.tier()).reads();
+        return Objects.requireNonNull(shared).reads();
     }
 
     /** Returns the state of the remote part; null if the topic has none. */
     public @Nullable TierStatus status() {
         if (lacksStore)
-            return new TierStatus(null, local.log.closedSizeFrom(0), NO_STORE);
+            return new TierStatus(null, local.log().closedSizeFrom(0), NO_STORE);
         return tier != null && isOn() ? tier.status() : null;
     }
 
@@ -132,20 +140,19 @@ public final class LeaderTiering {
     public long logStartOffset() {
         RemoteLog remote = remote();
         if (remote == null)
-            return isOn() ? -1 : local.log.logStartOffset();
+            return isOn() ? -1 : local.log().logStartOffset();
         // A predecessor may have deleted more records than this replica had heard of.
-        return remote.isEmpty() ? Math.max(remote.startOffset(), local.log.logStartOffset())
+        return remote.isEmpty() ? Math.max(remote.startOffset(), local.log().logStartOffset())
                 : remote.startOffset();
     }
 
     /** Returns whether records of clients are refused, because too many segments wait for the remote storage. */
     public boolean isRefusing() {
-        return local.isBacklogExcessive() && !local.log.config().tiering().backlog().deletes();
+        return local.isBacklogExcessive() && !local.log().config().tiering().backlog().deletes();
     }
 
     /** Returns the result for a batch that the disk has no room for. */
     ProduceResult withoutRoom() {
-        int brokerId = local.context.brokerId();
         return isRefusing() ? ProduceResult.backlogFull(brokerId) : ProduceResult.diskFull(brokerId);
     }
 
@@ -157,7 +164,7 @@ public final class LeaderTiering {
 
     /** Returns whether a consumer asks for records that are not in the leader's own log any more. */
     boolean isRemote(PartitionFetch fetch) {
-        return isOn() && fetch.fetchOffset() < local.log.logStartOffset();
+        return isOn() && fetch.fetchOffset() < local.log().logStartOffset();
     }
 
     /** Reads for a consumer from the remote storage. Without a result there it is woken once there is one. */
@@ -167,23 +174,24 @@ public final class LeaderTiering {
             return nothing(Rest.NONE);
         if (fetch.fetchOffset() < logStartOffset())
             return FetchedPartition.failed(Errors.OFFSET_OUT_OF_RANGE, logStartOffset());
-        RemoteReads.Found found = reads().read(folder(), remote, local.log.logStartOffset(), fetch,
+        RemoteReads.Found found = reads().read(folder(), remote, local.log().logStartOffset(), fetch,
                 atLeastOneBatch, wakeReaders);
         if (found == null)
             return nothing(Rest.NONE);
         if (found.isDamaged())
             return FetchedPartition.failed(Errors.CORRUPT_MESSAGE);
         if (found.isAtEnd())
-            return PartitionReads.read(local, new PartitionFetch(fetch.reader(), local.log.logStartOffset(),
+            return PartitionReads.read(local, new PartitionFetch(fetch.reader(), local.log().logStartOffset(),
                     fetch.leaderEpoch(), PartitionFetch.NO_EPOCH, fetch.maxBytes()), atLeastOneBatch);
         return found.region() == null ? nothing(Rest.BATCH_TOO_LARGE)
-                : new FetchedPartition(Errors.NONE, local.log.highWatermark(), local.log.lastStableOffset(),
+                : new FetchedPartition(Errors.NONE, local.log().highWatermark(),
+                        local.log().lastStableOffset(),
                         logStartOffset(), null, readCommitted ? found.aborted() : List.of(), found.region(),
                         Rest.IN_NEWER_SEGMENT);
     }
 
     private FetchedPartition nothing(Rest rest) {
-        return new FetchedPartition(Errors.NONE, local.log.highWatermark(), local.log.lastStableOffset(),
+        return new FetchedPartition(Errors.NONE, local.log().highWatermark(), local.log().lastStableOffset(),
                 Math.max(0, logStartOffset()), null, List.of(), null, rest);
     }
 
@@ -209,38 +217,38 @@ public final class LeaderTiering {
         if (timestampMs == OffsetQuery.LATEST_TIERED)
             return remote.isEmpty() ? FoundOffset.of(-1, -1, -1) : found(remote, remote.endOffset() - 1);
         if (timestampMs == OffsetQuery.EARLIEST_PENDING_UPLOAD)
-            return found(remote, Math.max(remote.endOffset(), local.log.logStartOffset()));
+            return found(remote, Math.max(remote.endOffset(), local.log().logStartOffset()));
         return timestampMs == OffsetQuery.EARLIEST ? found(remote, logStartOffset()) : inOwnLog.get();
     }
 
     private FoundOffset findNewest(RemoteLog remote, FoundOffset own) {
-        long newestMs = remote.maxTimestampMs(local.log.logStartOffset());
+        long newestMs = remote.maxTimestampMs(local.log().logStartOffset());
         boolean isOwn = own.error() != Errors.NONE || own.isSearchUnfinished() || newestMs < 0
                 || own.timestampMs() > newestMs;
         return isOwn ? own : find(remote, newestMs, () -> own);
     }
 
     private FoundOffset found(RemoteLog remote, long offset) {
-        int epoch = remote.contains(offset) ? remote.epochAt(offset) : local.log.epochAt(offset);
+        int epoch = remote.contains(offset) ? remote.epochAt(offset) : local.log().epochAt(offset);
         return FoundOffset.of(-1, offset, epoch);
     }
 
     private FoundOffset find(RemoteLog remote, long timestampMs, Supplier<FoundOffset> inOwnLog) {
-        FoundOffset found = reads().find(folder(), remote, local.log.logStartOffset(), timestampMs,
+        FoundOffset found = reads().find(folder(), remote, local.log().logStartOffset(), timestampMs,
                 wakeReaders);
         return found == null ? inOwnLog.get() : found;
     }
 
     private String folder() {
-        return ObjectNames.folderOf(local.partition);
+        return ObjectNames.folderOf(local.id());
     }
 
     /** Returns the end offset of the greatest leader epoch that is not above {@code leaderEpoch} (KIP-279). */
     EpochEndOffset endOffsetForEpoch(int leaderEpoch) {
         RemoteLog remote = remote();
-        long start = local.log.logStartOffset();
-        if (remote == null || remote.isEmpty() || leaderEpoch >= local.log.epochAt(start))
-            return local.log.endOffsetForEpoch(leaderEpoch);
+        long start = local.log().logStartOffset();
+        if (remote == null || remote.isEmpty() || leaderEpoch >= local.log().epochAt(start))
+            return local.log().endOffsetForEpoch(leaderEpoch);
         return remote.endOffsetForEpoch(leaderEpoch, start);
     }
 
@@ -255,7 +263,7 @@ public final class LeaderTiering {
     private final class Callbacks implements LeaderTier.Replica {
         @Override
         public PartitionLog log() {
-            return local.log;
+            return local.log();
         }
 
         @Override
@@ -272,7 +280,7 @@ public final class LeaderTiering {
 
         @Override
         public void damaged(Damage found) {
-            local.repair.isAwaited(found);
+            local.awaitRepair(found);
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.tidemark.replication.partition.PartitionRole.Offline;
 import io.tidemark.replication.partition.PartitionRole.Settling;
 import io.tidemark.replication.record.DamagedLogException;
 import io.tidemark.replication.record.TimestampedOffset;
+import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.request.FoundEpochEnd;
 import io.tidemark.replication.request.FoundOffset;
 import io.tidemark.replication.request.OffsetQuery;
@@ -46,15 +47,14 @@ final class OffsetQueries {
     }
 
     private static FoundOffset find(LocalReplica local, Leader leader, OffsetQuery query) {
-        boolean isHighWatermarkBehind = !query.byReplica()
-                && local.log.highWatermark() < leader.epochStartOffset();
+        boolean isHighWatermarkBehind = !query.byReplica() && !leader.isHighWatermarkKnown();
         return leader.tiering().find(query,
                 () -> find(local, leader.leaderEpoch(), isHighWatermarkBehind, query));
     }
 
     private static FoundOffset find(LocalReplica local, int leaderEpoch, boolean isHighWatermarkBehind,
             OffsetQuery query) {
-        PartitionLog log = local.log;
+        PartitionLog log = local.log();
         long timestampMs = query.timestampMs();
         if (timestampMs == OffsetQuery.EARLIEST || timestampMs == OffsetQuery.EARLIEST_LOCAL)
             return FoundOffset.of(-1, log.logStartOffset(), log.epochAt(log.logStartOffset()));
@@ -77,7 +77,7 @@ final class OffsetQueries {
 
     private static FoundOffset byTimestamp(LocalReplica local, OffsetQuery query,
             boolean isHighWatermarkBehind) {
-        PartitionLog log = local.log;
+        PartitionLog log = local.log();
         try {
             TimestampLookup lookup = new TimestampLookup(log);
             if (!lookup.readTimestamps())
@@ -90,7 +90,7 @@ final class OffsetQueries {
             return isHighWatermarkBehind ? FoundOffset.failed(Errors.OFFSET_NOT_AVAILABLE)
                     : FoundOffset.of(-1, -1, -1);
         } catch (DamagedLogException e) {
-            if (local.repair.isAwaited(e.damage()))
+            if (local.awaitRepair(e.damage()))
                 return FoundOffset.PENDING;
             LOG.error("Failed to look up a timestamp in {}: {}", log.directory(), e.getMessage());
             return FoundOffset.failed(Errors.CORRUPT_MESSAGE);

@@ -3,26 +3,27 @@ package io.tidemark.replication.partition;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
-import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.repair.RepairOutcome;
+import io.tidemark.replication.replica.LocalReplica;
+import io.tidemark.replication.replica.LogJobs;
+import io.tidemark.replication.replica.ReplicaCleaning;
+import io.tidemark.replication.replica.ReplicaScrubbing;
 import io.tidemark.replication.request.DeleteListener;
-import io.tidemark.replication.request.FetchPosition;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.FollowerView;
 import io.tidemark.replication.request.FoundEpochEnd;
 import io.tidemark.replication.request.FoundOffset;
-import io.tidemark.replication.request.LeaderResponse;
 import io.tidemark.replication.request.MoveProgress;
 import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.PendingFetch;
 import io.tidemark.replication.request.ProduceRequest;
-import io.tidemark.replication.request.ProduceResult;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
+import io.tidemark.replication.throttle.ReplicaThrottle;
 import io.tidemark.replication.throttle.Throttled;
 import io.tidemark.replication.traffic.TopicTraffic;
 import java.nio.ByteBuffer;
@@ -42,12 +43,12 @@ import org.jspecify.annotations.Nullable;
 public final class Partition {
     private final ReplicaContext context;
     private final LocalReplica local;
+    private final ReplicaTraffic traffic;
     private final PendingFetches pendingFetches;
-    private final LogTrimming trimming;
     private final CurrentRole role;
     private final LogJobs jobs;
     private final TieredRestart tieredRestart;
-    private boolean inTurn;
+    private final ReplicaFetching fetching;
 
     /**
      * Creates a replica without a role; it gets one by {@link #assign}.
@@ -58,26 +59,35 @@ public final class Partition {
     public Partition(ReplicaContext context, TopicIdPartition partition, PartitionLog log,
             LogDirectory directory, int minInsyncReplicas) {
         this.context = context;
-        this.local = new LocalReplica(context, partition, log, directory, minInsyncReplicas, this::flushed);
+        this.local = new LocalReplica(context.jobs(), context.repairs(), partition, log, directory,
+                minInsyncReplicas, this::flushed);
+        this.traffic = new ReplicaTraffic(context.traffic().of(partition),
+                new ReplicaThrottle(context.throttles(), partition));
         this.pendingFetches = new PendingFetches(context.limits().maxWaitingFetches());
-        this.trimming = new LogTrimming(local, pendingFetches, this::goOffline, this::flushed);
-        this.role = new CurrentRole(local, trimming, pendingFetches, this::notifyIfReady,
-                this::applyRetention, this::mayLead);
-        this.jobs = new LogJobs(local, role::isOffline,
-                new MoveCallbacks(this::endTurn, this::append, this::resume, this::goOffline),
-                pendingFetches::wake);
-        this.tieredRestart = new TieredRestart(local, role, jobs::isLogHeld, this::truncate, this::resume);
+        this.role = new CurrentRole(context, local, traffic, pendingFetches, this::isLogHeld, this::mayLead,
+                () -> context.fetches().readyToFetch(this));
+        this.jobs = new LogJobs(context.jobs(), local, role);
+        this.tieredRestart = new TieredRestart(context, local, role, jobs);
+        this.fetching = new ReplicaFetching(context.shard(), local, traffic, role, jobs, tieredRestart);
+    }
+
+    private void flushed() {
+        role.flushed();
+    }
+
+    private boolean mayLead(PartitionRegistration next) {
+        return tieredRestart.mayLead(next);
     }
 
     // ---- state
 
     public TopicIdPartition id() {
-        return local.partition;
+        return local.id();
     }
 
     /** Its log. Other threads than the shard may read only its offsets. */
     public PartitionLog log() {
-        return local.log;
+        return local.log();
     }
 
     /** The newest registration from the controllers, or null before the first. */
@@ -92,7 +102,7 @@ public final class Partition {
 
     /** The counts of its topic on this shard. */
     public TopicTraffic traffic() {
-        return local.traffic;
+        return traffic.topic();
     }
 
     /** Returns {@code min.insync.replicas}, but at most the number of replicas; 0 before the first registration. */
@@ -118,12 +128,8 @@ public final class Partition {
 
     /** Returns whether clients may be told the high watermark ({@link OffsetQueries}). */
     public boolean isHighWatermarkKnown() {
-        return switch (role.get()) {
-            case Leader leader -> local.log.highWatermark() >= leader.epochStartOffset();
-            case Follower _ -> true;
-            case PartitionRole.Settling _ -> false;
-            case PartitionRole.Offline _ -> false;
-        };
+        return role.get() instanceof Leader leader ? leader.isHighWatermarkKnown()
+                : role.get() instanceof Follower;
     }
 
     PartitionRole role() {
@@ -137,7 +143,7 @@ public final class Partition {
 
     /** Returns whether a move to another log directory is about to complete. Appends are parked until it has. */
     public boolean isMoveCompleting() {
-        return jobs.moving.isHolding();
+        return jobs.isMoveCompleting();
     }
 
     /** Applies a change of the topic's configuration. */
@@ -152,16 +158,14 @@ public final class Partition {
     /** Sets whether its replication is throttled (KIP-73). */
     public void throttle(Throttled throttled) {
         context.shard().requireOwner(this);
-        local.throttle.set(throttled);
-        pendingFetches.wake();
-        if (role.get() instanceof Follower follower)
-            notifyIfReady(follower);
+        traffic.throttle().set(throttled);
+        role.throttleChanged();
     }
 
     /** Returns how many bytes were appended while this replica led, since the last call. */
     public long takeAppendedBytes() {
         context.shard().requireOwner(this);
-        return local.takeAppendedBytes();
+        return traffic.takeAppendedBytes();
     }
 
     // ---- metadata
@@ -173,7 +177,7 @@ public final class Partition {
      */
     public void assign(PartitionRegistration next) {
         context.shard().requireOwner(this);
-        role.assign(next, jobs.isLogHeld());
+        role.assign(next);
         tieredRestart.assigned(next);
     }
 
@@ -184,7 +188,7 @@ public final class Partition {
      */
     public void remove(Runnable whenReleased) {
         end(Errors.UNKNOWN_TOPIC_OR_PARTITION, true, () -> {
-            local.log.retire();
+            local.log().retire();
             whenReleased.run();
         });
     }
@@ -204,30 +208,15 @@ public final class Partition {
         jobs.stop(isRemoved, whenReleased);
     }
 
-    private boolean mayLead(PartitionRegistration next) {
-        return tieredRestart.mayLead(next);
-    }
-
-    private void goOffline(LogOfflineException cause) {
-        role.goOffline(cause);
-    }
-
-    // ---- producing
+    // ---- writing
 
     /** Appends a batch together with the others of this turn, or refuses it. */
     public void append(ProduceRequest request) {
         context.shard().requireOwner(this);
-        if (jobs.moving.park(request))
-            return;
-        Errors refused = role.serve(now -> {
-            if (!(now instanceof Leader leader))
-                return Errors.NOT_LEADER_OR_FOLLOWER;
-            leader.append(request);
-            joinTurn();
-            return Errors.NONE;
-        }, error -> error);
-        if (refused != Errors.NONE)
-            request.refuse(ProduceResult.failed(refused));
+        if (jobs.isMoveCompleting())
+            jobs.park(request);
+        else
+            role.append(request);
     }
 
     /** Records a client's batch that was refused before it reached the partition and that will be retried. */
@@ -236,103 +225,9 @@ public final class Partition {
             leader.recordRefused(records);
     }
 
-    private void joinTurn() {
-        if (inTurn)
-            return;
-        inTurn = true;
-        context.turnWrites().add(this);
-    }
-
-    /** Writes the batches that were appended in this turn; called by {@link TurnWrites}. */
-    void endTurn() {
-        inTurn = false;
-        role.guarded(() -> {
-            if (role.get() instanceof Leader leader)
-                leader.endTurn();
-            if (role.get() instanceof Follower follower) {
-                follower.endTurn();
-                notifyIfReady(follower);
-            }
-        });
-    }
-
-    /** Called when more of the log or a later log start offset has become durable. */
-    private void flushed() {
-        if (trimming.awaitsFlush())
-            applyRetention();
-        if (local.log.isOffline())
-            role.guarded(local.log::write);
-        else if (role.get() instanceof Leader leader)
-            leader.flushed();
-        else if (role.get() instanceof Follower follower)
-            notifyIfReady(follower);
-    }
-
-    // ---- following
-
-    /** Returns the next position to fetch, or null until {@link FetchSchedule#readyToFetch} is called. */
-    public @Nullable FetchPosition nextFetch() {
-        context.shard().requireOwner(this);
-        return role.get() instanceof Follower follower && !local.log.isOffline() && !jobs.isLogHeld()
-                ? follower.nextFetch()
-                : null;
-    }
-
-    /** Returns for how many milliseconds a full disk or the throttle suspends its fetches, or 0. */
-    public long throttledMs() {
-        if (!(role.get() instanceof Follower follower))
-            return 0;
-        if (!follower.hasRoom())
-            return Follower.ROOM_CHECK_MS;
-        return follower.isBehind() ? local.throttle.fetchDelayMs() : 0;
-    }
-
-    /**
-     * Handles a fetch response of the leader. One that does not match the replica's current position is ignored.
-     *
-     * @return whether the fetcher may fetch again at once. Otherwise {@link FetchSchedule#readyToFetch} is called
-     *     later, or, after an error, the fetcher retries after a backoff
-     */
-    public boolean fetched(FetchPosition position, LeaderResponse leaderResponse) {
-        context.shard().requireOwner(this);
-        int bytes = leaderResponse.records().remaining();
-        local.throttle.received(bytes);
-        local.traffic.receivedFromLeader(bytes);
-        return role.serve(now -> now instanceof Follower follower && !jobs.isLogHeld()
-                && step(follower, follower.fetched(position, leaderResponse)),
-                _ -> false);
-    }
-
-    private boolean step(Follower follower, FollowerStep step) {
-        switch (step) {
-            case FollowerStep.Continue _ -> {
-                return follower.isReady();
-            }
-            case FollowerStep.Write _ -> joinTurn();
-            case FollowerStep.TruncateTo _ -> truncate(step);
-            case FollowerStep.RestartAt _ -> truncate(step);
-            case FollowerStep.RestartFromStore(long leaderStart) ->
-                tieredRestart.follow(follower, leaderStart);
-        }
-        return false;
-    }
-
-    private void truncate(FollowerStep step) {
-        int leaderEpoch = role.get() instanceof Follower follower ? follower.leaderEpoch() : -1;
-        LeaderResponse appendThen = step instanceof FollowerStep.RestartAt restart ? restart.response()
-                : null;
-        role.settle();
-        jobs.truncate(step, () -> role.guarded(() -> {
-            role.applyNewest();
-            if (appendThen != null && role.get() instanceof Follower next
-                    && next.leaderEpoch() == leaderEpoch)
-                step(next, next.append(appendThen));
-        }));
-    }
-
-    private void notifyIfReady(Follower follower) {
-        if (follower.isReady())
-            context.fetches().readyToFetch(this);
+    /** The side of this replica that its fetcher uses while it follows. */
+    public ReplicaFetching fetching() {
+        return fetching;
     }
 
     // ---- reading
@@ -343,7 +238,7 @@ public final class Partition {
         FetchedPartition fetched = role.serve(
                 now -> PartitionReads.serve(local, now, fetch, atLeastOneBatch, true),
                 FetchedPartition::failed);
-        local.traffic.fetched(fetched.error());
+        traffic.topic().fetched(fetched.error());
         return fetched;
     }
 
@@ -361,21 +256,12 @@ public final class Partition {
      */
     public void repair(Damage damage, Consumer<RepairOutcome> listener) {
         context.shard().requireOwner(this);
-        local.repair.repair(damage, listener);
+        jobs.repair(damage, listener);
     }
 
     /** Called when records that a fetch found are sent, to account for them. */
     public void sent(FetchReader reader, int bytes) {
-        switch (reader) {
-            case FetchReader.Consumer _ -> local.traffic.sentToConsumer(bytes);
-            case FetchReader.Follower _ -> {
-                local.throttle.sent(bytes);
-                local.traffic.sentToFollower(bytes);
-            }
-            case FetchReader.Repair _ -> {
-                // Repairs are rare, and neither consumers nor replication.
-            }
-        }
+        traffic.sent(reader, bytes);
     }
 
     /**
@@ -388,7 +274,6 @@ public final class Partition {
         return pendingFetches.add(pendingFetch);
     }
 
-    /** Removes a pending fetch. */
     public void removePendingFetch(PendingFetch pendingFetch) {
         pendingFetches.remove(pendingFetch);
     }
@@ -403,7 +288,8 @@ public final class Partition {
     /** Returns the end offset of a leader epoch in this log (OffsetForLeaderEpoch). */
     public FoundEpochEnd findEpochEnd(int currentLeaderEpoch, int leaderEpoch) {
         context.shard().requireOwner(this);
-        return role.serve(now -> OffsetQueries.findEpochEnd(local.log, now, currentLeaderEpoch, leaderEpoch),
+        return role.serve(
+                now -> OffsetQueries.findEpochEnd(local.log(), now, currentLeaderEpoch, leaderEpoch),
                 FoundEpochEnd::failed);
     }
 
@@ -413,7 +299,7 @@ public final class Partition {
     public void deleteRecords(long offset, int timeoutMs, DeleteListener listener) {
         context.shard().requireOwner(this);
         Errors refused = role.serve(now -> now instanceof Leader leader && !jobs.isLogHeld()
-                ? leader.delete(offset, timeoutMs, listener, trimming)
+                ? leader.delete(offset, timeoutMs, listener)
                 : Errors.NOT_LEADER_OR_FOLLOWER, error -> error);
         if (refused != Errors.NONE)
             listener.answered(refused, -1);
@@ -422,9 +308,7 @@ public final class Partition {
     /** Removes expired segments and producers as configured; called periodically. */
     public void applyRetention() {
         context.shard().requireOwner(this);
-        boolean hasLog = role.get() instanceof Leader || role.get() instanceof Follower;
-        if (hasLog && !jobs.isLogHeld())
-            role.guarded(() -> trimming.applyRetention(isLeader()));
+        role.applyRetention();
     }
 
     /** The part of its log that is in remote storage; null unless it leads. */
@@ -433,40 +317,29 @@ public final class Partition {
         return role.get() instanceof Leader leader ? leader.tiering() : null;
     }
 
+    // ---- background work
+
     /** The compaction of its log. */
     public ReplicaCleaning cleaning() {
-        return jobs.cleaning;
+        return jobs.cleaning();
     }
 
     /** The scrub of its log. */
     public ReplicaScrubbing scrubbing() {
-        return jobs.scrubbing;
+        return jobs.scrubbing();
     }
-
-    // ---- moving to another log directory
 
     /** Starts a move to another log directory; if it is the current one, a running move is cancelled. */
     public void moveTo(LogStore store, BackgroundCopyThrottle backgroundCopyThrottle, LogDirectory target) {
         context.shard().requireOwner(this);
-        jobs.move(store, backgroundCopyThrottle, target);
+        jobs.moveTo(store, backgroundCopyThrottle, target);
     }
 
     /** The progress of its move, or null if it does not move. */
     public @Nullable MoveProgress move() {
         context.shard().requireOwner(this);
-        return jobs.moving.moveProgress();
+        return jobs.moveProgress();
     }
-
-    /** Applies the changes that were deferred while a move completed, or the remote storage was asked. */
-    private void resume() {
-        if (role.isOffline())
-            return;
-        role.applyNewest();
-        flushed();
-        pendingFetches.wake();
-    }
-
-    // ---- periodic checks
 
     /**
      * Checks for followers that lag and must leave the ISR, and for a failure of the log's directory.
@@ -476,15 +349,7 @@ public final class Partition {
      */
     public boolean checkLag(boolean wasStalled) {
         context.shard().requireOwner(this);
-        role.guarded(() -> {
-            if (role.isOffline() || jobs.isLogHeld())
-                return;
-            if (local.log.isOffline())
-                local.log.write();
-            if (role.get() instanceof Leader leader)
-                leader.checkLag(wasStalled);
-        });
-        return role.get() instanceof Leader leader && leader.isAnyBehind();
+        return role.checkLag(wasStalled);
     }
 
     @Override

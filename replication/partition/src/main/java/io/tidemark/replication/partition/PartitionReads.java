@@ -11,6 +11,7 @@ import io.tidemark.replication.record.LogRead.Nothing;
 import io.tidemark.replication.record.LogRead.OutOfRange;
 import io.tidemark.replication.record.LogRead.Records;
 import io.tidemark.replication.record.LogRegion;
+import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.FetchedPartition.Rest;
@@ -47,7 +48,7 @@ final class PartitionReads {
 
     /** Reads for a reader whose leader epoch has been checked. */
     static FetchedPartition read(LocalReplica local, PartitionFetch fetch, boolean atLeastOneBatch) {
-        PartitionLog log = local.log;
+        PartitionLog log = local.log();
         FetchedPartition divergence = checkLastFetched(log, fetch);
         if (divergence != null)
             return divergence;
@@ -62,21 +63,21 @@ final class PartitionReads {
     private static FetchedPartition readAll(LocalReplica local, PartitionFetch fetch, long end,
             boolean atLeastOneBatch) {
         return answer(local, fetch, end,
-                local.log.read(fetch.fetchOffset(), end, fetch.maxBytes(), atLeastOneBatch));
+                local.log().read(fetch.fetchOffset(), end, fetch.maxBytes(), atLeastOneBatch));
     }
 
     private static FetchedPartition readRecords(LocalReplica local, PartitionFetch fetch, long end,
             boolean atLeastOneBatch) {
-        Damage missing = isReadCommitted(fetch) && fetch.fetchOffset() >= local.log.logStartOffset()
-                ? new LogRestoration(local.log).missingAbortMarkers(fetch.fetchOffset()) : null;
+        Damage missing = isReadCommitted(fetch) && fetch.fetchOffset() >= local.log().logStartOffset()
+                ? new LogRestoration(local.log()).missingAbortMarkers(fetch.fetchOffset()) : null;
         if (missing != null)
             return damaged(local, fetch, missing);
         return answer(local, fetch, end,
-                local.log.readRecords(fetch.fetchOffset(), end, fetch.maxBytes(), atLeastOneBatch));
+                local.log().readRecords(fetch.fetchOffset(), end, fetch.maxBytes(), atLeastOneBatch));
     }
 
     private static FetchedPartition answer(LocalReplica local, PartitionFetch fetch, long end, LogRead read) {
-        PartitionLog log = local.log;
+        PartitionLog log = local.log();
         return switch (read) {
             case Records(LogRegion region) -> answer(log, null, aborted(log, fetch, region), region,
                     region.endOffset() < end ? Rest.IN_NEWER_SEGMENT : Rest.NONE);
@@ -101,8 +102,8 @@ final class PartitionReads {
      * its own log gets the error at once, since it has others to ask, and this one may wait for it.
      */
     private static FetchedPartition damaged(LocalReplica local, PartitionFetch fetch, Damage damage) {
-        PartitionLog log = local.log;
-        if (local.repair.isAwaited(damage) && !(fetch.reader() instanceof FetchReader.Repair))
+        PartitionLog log = local.log();
+        if (local.awaitRepair(damage) && !(fetch.reader() instanceof FetchReader.Repair))
             return answer(log, null, List.of(), null, Rest.NONE);
         LOG.error("{} is damaged and cannot be served from offset {}: {}", log.directory(),
                 fetch.fetchOffset(),

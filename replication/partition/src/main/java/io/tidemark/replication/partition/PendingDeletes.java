@@ -1,5 +1,6 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.replication.request.DeleteListener;
 import java.util.ArrayList;
 import java.util.List;

@@ -29,8 +29,4 @@ final class PendingFetches {
     void wake() {
         for (int i = 0; i < waiting.size(); i++) waiting.get(i).wake();
     }
-
-    int size() {
-        return waiting.size();
-    }
 }

@@ -3,23 +3,19 @@ package io.tidemark.replication.partition;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
 
-/** A produce request whose batch is in the log, or will be at the end of the turn, and that is not answered yet. */
-final class PendingProduce {
-    final ProduceRequest request;
-    final ProduceResult success;
-
+/**
+ * A produce request whose batch is in the log, or will be at the end of the turn, and that is not answered yet.
+ *
+ * @param sinceMs when it started to wait
+ */
+record PendingProduce(ProduceRequest request, ProduceResult success, long sinceMs) {
     /** The offset that the high watermark must reach. */
-    final long requiredOffset;
+    long requiredOffset() {
+        return success.lastOffset() + 1;
+    }
 
-    final long sinceMs;
-    final long deadlineMs;
-
-    PendingProduce(ProduceRequest request, ProduceResult success, long nowMs) {
-        this.request = request;
-        this.success = success;
-        this.requiredOffset = success.lastOffset() + 1;
-        this.sinceMs = nowMs;
-        this.deadlineMs = nowMs + Math.max(0, request.timeoutMs());
+    long deadlineMs() {
+        return sinceMs + Math.max(0, request.timeoutMs());
     }
 
     void succeed() {

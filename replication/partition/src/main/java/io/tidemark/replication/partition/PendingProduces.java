@@ -1,5 +1,6 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.replication.request.ProduceResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ final class PendingProduces {
     }
 
     void add(PendingProduce produce) {
-        if (!appended.isEmpty() && produce.requiredOffset < appended.getLast().requiredOffset)
+        if (!appended.isEmpty() && produce.requiredOffset() < appended.getLast().requiredOffset())
             repeated.add(produce);
         else
             appended.addLast(produce);
@@ -36,14 +37,14 @@ final class PendingProduces {
     /** Completes the requests whose records are below the high watermark. */
     void complete(long highWatermark) {
         for (PendingProduce next = appended.peekFirst(); next != null
-                && next.requiredOffset <= highWatermark; next = appended.peekFirst()) {
+                && next.requiredOffset() <= highWatermark; next = appended.peekFirst()) {
             appended.removeFirst();
             next.succeed();
         }
         if (repeated.isEmpty())
             return;
         List<PendingProduce> done = new ArrayList<>();
-        repeated.removeIf(each -> each.requiredOffset <= highWatermark && done.add(each));
+        repeated.removeIf(each -> each.requiredOffset() <= highWatermark && done.add(each));
         done.forEach(PendingProduce::succeed);
     }
 
@@ -68,7 +69,7 @@ final class PendingProduces {
     private static void collectLate(Iterator<PendingProduce> waiting, long nowMs, List<PendingProduce> late) {
         while (waiting.hasNext()) {
             PendingProduce next = waiting.next();
-            if (next.deadlineMs > nowMs)
+            if (next.deadlineMs() > nowMs)
                 continue;
             waiting.remove();
             late.add(next);
@@ -78,8 +79,8 @@ final class PendingProduces {
     /** Returns the earliest deadline, or {@link #NEVER} if there are no requests. */
     long earliestDeadlineMs() {
         long earliest = NEVER;
-        for (PendingProduce each : appended) earliest = Math.min(earliest, each.deadlineMs);
-        for (PendingProduce each : repeated) earliest = Math.min(earliest, each.deadlineMs);
+        for (PendingProduce each : appended) earliest = Math.min(earliest, each.deadlineMs());
+        for (PendingProduce each : repeated) earliest = Math.min(earliest, each.deadlineMs());
         return earliest;
     }
 
@@ -88,11 +89,11 @@ final class PendingProduces {
      * none.
      */
     long oldestSinceMs() {
-        return appended.isEmpty() ? NEVER : appended.getFirst().sinceMs;
+        return appended.isEmpty() ? NEVER : appended.getFirst().sinceMs();
     }
 
     /** Returns the offset that this request waits for. */
     long oldestRequiredOffset() {
-        return appended.isEmpty() ? 0 : appended.getFirst().requiredOffset;
+        return appended.isEmpty() ? 0 : appended.getFirst().requiredOffset();
     }
 }

@@ -4,11 +4,12 @@ import io.tidemark.common.port.Backoff;
 import io.tidemark.replication.checkpoint.EmptyLogMarker;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.objectstore.Transfers;
+import io.tidemark.replication.replica.LocalReplica;
+import io.tidemark.replication.replica.LogJobs;
 import io.tidemark.replication.tier.RestartPoint;
 import io.tidemark.replication.tier.ShardTier;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,11 +30,10 @@ final class TieredRestart {
     /** How long a leader that needs no answer of the store waits for one. */
     private static final int PATIENCE_MS = 2_000;
 
+    private final ReplicaContext context;
     private final LocalReplica local;
     private final CurrentRole role;
-    private final BooleanSupplier isLogHeld;
-    private final Consumer<FollowerStep> truncate;
-    private final Runnable proceed;
+    private final LogJobs jobs;
     private @Nullable Backoff backoff;
 
     /** The leader epoch for which the store is being asked, and the one for which it has nothing. */
@@ -47,42 +47,34 @@ final class TieredRestart {
     private int marked = Integer.MIN_VALUE;
     private boolean isMarking;
 
-    /**
-     * @param isLogHeld whether a job replaces or truncates the log now
-     * @param truncate empties the log, and then applies the newest registration
-     * @param proceed continues with the log as it is: applies the newest registration, and fetches if it follows
-     */
-    TieredRestart(LocalReplica local, CurrentRole role, BooleanSupplier isLogHeld,
-            Consumer<FollowerStep> truncate,
-            Runnable proceed) {
+    TieredRestart(ReplicaContext context, LocalReplica local, CurrentRole role, LogJobs jobs) {
+        this.context = context;
         this.local = local;
         this.role = role;
-        this.isLogHeld = isLogHeld;
-        this.truncate = truncate;
-        this.proceed = proceed;
+        this.jobs = jobs;
     }
 
     // ---- a follower
 
     /** Suspends a follower's fetches until its log begins where the store tells; after a failure it fetches again. */
     void follow(Follower follower, long leaderStartOffset) {
-        ShardTier tier = local.context.tier();
+        ShardTier tier = context.tier();
         if (tier == null) {
-            LOG.error("{} cannot catch up: {}", local.partition, LeaderTiering.NO_STORE);
-            follower.setWaitingForStore(true);
+            LOG.error("{} cannot catch up: {}", local.id(), LeaderTiering.NO_STORE);
+            follower.awaitStore();
             return;
         }
         int leaderEpoch = follower.leaderEpoch();
         Runnable fetchAgain = () -> later(tier, () -> {
-            follower.setWaitingForStore(false);
-            if (follower.equals(role.get()) && !isLogHeld.getAsBoolean())
-                proceed.run();
+            follower.stopAwaitingStore();
+            if (follower.equals(role.get()) && !jobs.isLogHeld())
+                role.resume();
         });
-        follower.setWaitingForStore(true);
+        follower.awaitStore();
         tier.transfers().run(
-                () -> RestartPoint.ofFollower(tier.store(), local.partition, leaderEpoch, leaderStartOffset),
+                () -> RestartPoint.ofFollower(tier.store(), local.id(), leaderEpoch, leaderStartOffset),
                 found -> {
-                    if (found.isPresent() && follower.equals(role.get()) && !isLogHeld.getAsBoolean())
+                    if (found.isPresent() && follower.equals(role.get()) && !jobs.isLogHeld())
                         restart(found.get());
                     else
                         fetchAgain.run();
@@ -103,9 +95,9 @@ final class TieredRestart {
         if (askedEpoch != leaderEpoch) {
             askedEpoch = leaderEpoch;
             EmptyLogMarker marker = marker();
-            local.context.onIo(() -> {
+            context.onIo(() -> {
                 OptionalInt ledEpoch = marker.read();
-                local.context.shard().execute(() -> examine(next,
+                context.shard().execute(() -> examine(next,
                         ledEpoch.isPresent() && hasMissedNothing(ledEpoch.getAsInt(), next)));
             });
         }
@@ -113,7 +105,7 @@ final class TieredRestart {
     }
 
     private void examine(PartitionRegistration next, boolean isKnownEmpty) {
-        ShardTier tier = local.context.tier();
+        ShardTier tier = context.tier();
         int leaderEpoch = next.leaderEpoch();
         if (askedEpoch != leaderEpoch || role.isOffline())
             return;
@@ -124,7 +116,7 @@ final class TieredRestart {
         else if (isKnownEmpty)
             leadEmpty(leaderEpoch);
         else
-            LOG.error("{} has no local records, and cannot become leader: {}", local.partition,
+            LOG.error("{} has no local records, and cannot become leader: {}", local.id(),
                     LeaderTiering.NO_STORE);
     }
 
@@ -140,7 +132,7 @@ final class TieredRestart {
                 leadEmpty(leaderEpoch);
         };
         tier.shard().schedule(PATIENCE_MS, () -> decide.accept(false));
-        tier.transfers().run(() -> RestartPoint.hasRecords(tier.store(), local.partition), decide,
+        tier.transfers().run(() -> RestartPoint.hasRecords(tier.store(), local.id()), decide,
                 _ -> decide.accept(false));
     }
 
@@ -149,9 +141,9 @@ final class TieredRestart {
             if (askedEpoch == leaderEpoch)
                 askedEpoch = -1;
             if (isWaitingToLead(leaderEpoch))
-                proceed.run();
+                role.resume();
         });
-        tier.transfers().run(() -> RestartPoint.ofLeader(tier, local.partition, leaderEpoch),
+        tier.transfers().run(() -> RestartPoint.ofLeader(tier, local.id(), leaderEpoch),
                 found -> {
                     if (isWaitingToLead(leaderEpoch))
                         lead(leaderEpoch, found);
@@ -162,14 +154,14 @@ final class TieredRestart {
 
     private boolean isWaitingToLead(int leaderEpoch) {
         PartitionRegistration newest = role.registration();
-        return role.get() instanceof PartitionRole.Settling && !isLogHeld.getAsBoolean() && newest != null
+        return role.get() instanceof PartitionRole.Settling && !jobs.isLogHeld() && newest != null
                 && newest.leaderEpoch() == leaderEpoch;
     }
 
     private void lead(int leaderEpoch, RestartPoint found) {
         if (found.offset() > 0) {
             LOG.info("{} has no local records; continuing after those in remote storage, at offset {}",
-                    local.partition, found.offset());
+                    local.id(), found.offset());
             restart(found);
         } else {
             leadEmpty(leaderEpoch);
@@ -179,25 +171,25 @@ final class TieredRestart {
     private void leadEmpty(int leaderEpoch) {
         emptyEpoch = leaderEpoch;
         if (isWaitingToLead(leaderEpoch))
-            proceed.run();
+            role.resume();
     }
 
     // ---- evidence that the partition is empty
 
     /** Takes note of a registration that was just assigned. */
     void assigned(PartitionRegistration next) {
-        int self = local.context.brokerId();
+        int self = context.brokerId();
         if (!isEmptyAndTiered() || next.isLedBy(self))
             return;
         if (next.isr().contains(self)
-                || local.context.cluster().isEligibleIn(local.partition, next.partitionEpoch(), self))
+                || context.cluster().isEligibleIn(local.id(), next.partitionEpoch(), self))
             completeIn = next.partitionEpoch();
         if (next.hasLeader() && next.isr().contains(self))
             mark(EmptyLogMarker.FOLLOWER);
     }
 
     private boolean isEmptyAndTiered() {
-        return local.log.config().tiering().isOn() && local.log.logEndOffset() == 0;
+        return local.log().config().tiering().isOn() && local.log().logEndOffset() == 0;
     }
 
     /**
@@ -211,8 +203,7 @@ final class TieredRestart {
     }
 
     private EmptyLogMarker marker() {
-        return new EmptyLogMarker(local.log.owner().disk(), local.log.directory(),
-                local.partition.topicId());
+        return new EmptyLogMarker(local.log().owner().disk(), local.log().directory(), local.id().topicId());
     }
 
     private void mark(int ledEpoch) {
@@ -226,7 +217,7 @@ final class TieredRestart {
     private void writeMarker(int ledEpoch) {
         EmptyLogMarker marker = marker();
         isMarking = true;
-        local.context.onIo(() -> marker.write(ledEpoch), _ -> {
+        context.jobs().onIo(() -> marker.write(ledEpoch), _ -> {
             isMarking = false;
             if (marked != ledEpoch)
                 writeMarker(marked);
@@ -237,7 +228,8 @@ final class TieredRestart {
 
     private void restart(RestartPoint point) {
         backoff = null;
-        truncate.accept(new FollowerStep.RestartAt(point.offset(), null, point.producers()));
+        role.settle();
+        jobs.restartAt(point.offset(), point.producers(), role::applyNewest);
     }
 
     private void later(ShardTier tier, Runnable task) {

@@ -14,22 +14,22 @@ import java.util.List;
  */
 final class TurnWrites {
     private final Shard shard;
-    private List<Partition> written = new ArrayList<>();
-    private List<Partition> spare = new ArrayList<>();
+    private List<CurrentRole> written = new ArrayList<>();
+    private List<CurrentRole> spare = new ArrayList<>();
 
     TurnWrites(Shard shard) {
         this.shard = shard;
     }
 
-    /** Schedules a call of {@link Partition#endTurn}. A partition calls this once per turn. */
-    void add(Partition partition) {
+    /** Schedules a call of {@link CurrentRole#endTurn}. A partition calls this once per turn. */
+    void add(CurrentRole role) {
         if (written.isEmpty())
             shard.execute(this::end);
-        written.add(partition);
+        written.add(role);
     }
 
     private void end() {
-        List<Partition> ending = written;
+        List<CurrentRole> ending = written;
         written = spare;
         for (int i = 0; i < ending.size(); i++) ending.get(i).endTurn();
         ending.clear();

@@ -15,16 +15,13 @@
  * </pre>
  *
  * <p><b>Structure.</b> A {@link io.tidemark.replication.partition.Partition} is the replica and the entry point of
- * this package. Its {@code CurrentRole} is {@code Leader}, {@code Follower}, {@code Settling} or {@code Offline}. A
- * leader consists of the {@code ReplicaProgress} of each follower, {@code IsrPolicy} (which replicas belong into the
- * ISR), {@code IsrNegotiation} (proposals to the controllers, and the maximal ISR), {@code HighWatermark},
- * {@code PendingProduces} and {@code PendingDeletes} (requests that wait for replication), and {@code LeaderTiering}
- * (the part of the log in remote storage); the leaders of a shard share {@code SilentBrokers}. A follower uses {@code EpochTruncation} (the offset to truncate to) and
- * {@code FollowerTruncation} (truncation without blocking the shard).
+ * this package. Its {@code CurrentRole} is {@code Leader}, {@code Follower}, {@code Settling} or {@code Offline}; the
+ * {@code PendingRequests} outlast the roles. A leader takes batches through {@code LeaderAppends}, and reaches the part
+ * of the log in remote storage through {@code LeaderTiering}. A follower turns each response of its leader into a
+ * {@code FollowerStep}, which {@code ReplicaFetching} carries out.
  *
- * <p>{@code LogJobs} owns the jobs that use the log in the background, and decides which may run at the same time:
- * truncation, {@code ReplicaCleaning} (compaction), {@code ReplicaMoving} (the move to another log directory), {@code
- * ReplicaScrubbing}, which finds damage, and {@link io.tidemark.replication.repair.ReplicaRepair}, which repairs it.
+ * <p>Two packages lie below this one: {@code replication.isr} has a leader's ISR and high watermark, and builds on
+ * {@code replication.replica}, which has the log and the background work on it.
  *
  * <p><b>Threads.</b> A partition and all its parts are owned by one shard and called only on it. Work that may block
  * runs on the I/O threads of the {@link io.tidemark.replication.partition.ReplicaContext} and returns its result as a

@@ -143,9 +143,11 @@ class DeletedRecordsTest {
         fetched(Batches.placed(1, 1, 1, new byte[1]), 2, 0);
         FetchPosition asked = next();
         int ready = it.timesReady;
-        it.shard.run(() -> it.partition.fetched(asked, new LeaderResponse(Errors.NONE, 2, 1, null, NOTHING)));
+        it.shard.run(() -> it.partition.fetching().fetched(asked,
+                new LeaderResponse(Errors.NONE, 2, 1, null, NOTHING)));
         assertThat(it.log.logStartOffset()).isEqualTo(1);
-        assertThat(Objects.requireNonNull(it.shard.call(it.partition::nextFetch)).logStartOffset()).isZero();
+        assertThat(Objects.requireNonNull(it.shard.call(it.partition.fetching()::nextFetch)).logStartOffset())
+                .isZero();
         it.passMs(10);
         assertThat(it.timesReady).isEqualTo(ready + 1);
         assertThat(next().logStartOffset()).isEqualTo(1);
@@ -192,7 +194,7 @@ class DeletedRecordsTest {
     }
 
     private FetchPosition next() {
-        return Objects.requireNonNull(it.call(it.partition::nextFetch));
+        return Objects.requireNonNull(it.call(it.partition.fetching()::nextFetch));
     }
 
     private long segments() throws IOException {
@@ -201,7 +203,7 @@ class DeletedRecordsTest {
 
     private void fetched(ByteBuffer records, long highWatermark, long logStart) {
         FetchPosition asked = next();
-        it.run(() -> it.partition.fetched(asked,
+        it.run(() -> it.partition.fetching().fetched(asked,
                 new LeaderResponse(Errors.NONE, highWatermark, logStart, null, records)));
         it.passMs(0);
     }

@@ -62,9 +62,10 @@ class FollowerTest {
         it.follow(2, 1);
         FetchPosition position = next();
         it.shard.run(
-                () -> assertThat(it.partition.fetched(position, answer(batch(0, 1), 1, 0, null))).isFalse());
+                () -> assertThat(it.partition.fetching().fetched(position, answer(batch(0, 1), 1, 0, null)))
+                        .isFalse());
         while (it.log.logEndOffset() == 0) step();
-        assertThat(it.shard.call(it.partition::nextFetch)).isNull();
+        assertThat(it.shard.call(it.partition.fetching()::nextFetch)).isNull();
         assertThat(it.timesReady).isEqualTo(1);
         it.passMs(0);
         assertThat(it.log.recoveryPoint()).isEqualTo(1);
@@ -96,7 +97,7 @@ class FollowerTest {
         FetchPosition position = next();
         it.shard.run(() -> {
             for (int i = 0; i < OneReplica.MAX_IO_TASKS; i++) it.context().io().execute(() -> {});
-            it.partition.fetched(position, answer(NOTHING, 0, 0, new EpochEndOffset(1, 2)));
+            it.partition.fetching().fetched(position, answer(NOTHING, 0, 0, new EpochEndOffset(1, 2)));
         });
         it.passMs(1_000);
         assertThat(it.log.logEndOffset()).isEqualTo(2);
@@ -132,7 +133,7 @@ class FollowerTest {
         it.follow(2, 1);
         fetched(0, 1, 1, 0);
         FetchPosition position = next();
-        it.run(() -> it.partition.fetched(position,
+        it.run(() -> it.partition.fetching().fetched(position,
                 new LeaderResponse(Errors.OFFSET_OUT_OF_RANGE, -1, 40, null, NOTHING)));
         assertThat(it.log.logStartOffset()).isEqualTo(40);
         assertThat(next()).isEqualTo(new FetchPosition(2, 1, 40, -1, 40));
@@ -145,7 +146,7 @@ class FollowerTest {
         it.follow(2, 1);
         fetched(0, 1, 1, 0);
         FetchPosition position = next();
-        it.run(() -> it.partition.fetched(position,
+        it.run(() -> it.partition.fetching().fetched(position,
                 new LeaderResponse(Errors.OFFSET_OUT_OF_RANGE, -1, -1, null, NOTHING)));
         assertThat(next()).isEqualTo(position);
     }
@@ -163,11 +164,11 @@ class FollowerTest {
             it = new OneReplica(LogConfig.DEFAULT.with(flushing), 2);
             it.follow(2, 1);
             FetchPosition position = next();
-            it.run(() -> it.partition.fetched(position,
+            it.run(() -> it.partition.fetching().fetched(position,
                     new LeaderResponse(Errors.OFFSET_OUT_OF_RANGE, -1, 41, null, NOTHING)));
             FetchPosition amidst = next();
             ByteBuffer batch = Batches.placed(40, 1, 1, new byte[1], new byte[1], new byte[1]);
-            it.run(() -> it.partition.fetched(amidst, answer(batch, 43, 41, null)));
+            it.run(() -> it.partition.fetching().fetched(amidst, answer(batch, 43, 41, null)));
             it.passMs(0);
             assertThat(next()).isEqualTo(new FetchPosition(2, 1, 43, 1, 41));
             assertThat(it.consumerFetches(41, false).bytes()).isPositive();
@@ -188,12 +189,12 @@ class FollowerTest {
         it.follow(2, 1);
         FetchPosition position = next();
         fetched(0, 1, 0, 0);
-        it.run(() -> it.partition.fetched(position, answer(batch(0, 1), 1, 0, null)));
+        it.run(() -> it.partition.fetching().fetched(position, answer(batch(0, 1), 1, 0, null)));
         assertThat(it.log.logEndOffset()).isEqualTo(1);
 
         FetchPosition ofEpoch1 = next();
         it.follow(3, 2);
-        it.run(() -> it.partition.fetched(ofEpoch1, answer(batch(1, 1), 2, 0, null)));
+        it.run(() -> it.partition.fetching().fetched(ofEpoch1, answer(batch(1, 1), 2, 0, null)));
         assertThat(it.log.logEndOffset()).isEqualTo(1);
         assertThat(it.log.highWatermark()).isZero();
     }
@@ -204,7 +205,7 @@ class FollowerTest {
         ByteBuffer batch = batch(0, 1);
         batch.put(70, (byte) (batch.get(70) ^ 1));
         FetchPosition position = next();
-        it.run(() -> it.partition.fetched(position, answer(batch, 5, 0, null)));
+        it.run(() -> it.partition.fetching().fetched(position, answer(batch, 5, 0, null)));
         assertThat(it.log.logEndOffset()).isZero();
         assertThat(next()).isEqualTo(position);
     }
@@ -217,7 +218,7 @@ class FollowerTest {
         it.follow(3, 2);
         FetchPosition position = next();
         it.shard.run(() -> {
-            it.partition.fetched(position, answer(NOTHING, 1, 0, new EpochEndOffset(1, 1)));
+            it.partition.fetching().fetched(position, answer(NOTHING, 1, 0, new EpochEndOffset(1, 1)));
             it.partition
                     .assign(new PartitionRegistration(1, 3, 99, BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2)));
             assertThat(it.partition.isLeader()).isFalse();
@@ -239,7 +240,7 @@ class FollowerTest {
         FetchPosition position = next();
         boolean[] released = new boolean[1];
         it.shard.run(() -> {
-            it.partition.fetched(position, answer(NOTHING, 0, 0, new EpochEndOffset(-1, 0)));
+            it.partition.fetching().fetched(position, answer(NOTHING, 0, 0, new EpochEndOffset(-1, 0)));
             it.partition.remove(() -> released[0] = true);
             assertThat(released[0]).isFalse();
         });
@@ -265,13 +266,13 @@ class FollowerTest {
         fetched(0, 1, 1, 0);
         assertThat(it.partition.isOffline()).isTrue();
         assertThat(it.log.logEndOffset()).isZero();
-        assertThat(it.call(it.partition::nextFetch)).isNull();
+        assertThat(it.call(it.partition.fetching()::nextFetch)).isNull();
     }
 
     @Test
     void followerWithoutALeaderDoesNotFetch() {
         it.follow(-1, 1);
-        assertThat(it.call(it.partition::nextFetch)).isNull();
+        assertThat(it.call(it.partition.fetching()::nextFetch)).isNull();
         it.follow(2, 2);
         assertThat(next().leader()).isEqualTo(2);
     }
@@ -290,7 +291,7 @@ class FollowerTest {
     // ---- helpers
 
     private FetchPosition next() {
-        FetchPosition next = it.call(it.partition::nextFetch);
+        FetchPosition next = it.call(it.partition.fetching()::nextFetch);
         if (next == null)
             throw new AssertionError("nothing to ask");
         return next;
@@ -299,13 +300,13 @@ class FollowerTest {
     /** Handles a response of the leader with one record. */
     private void fetched(long offset, int epoch, long highWatermark, long logStart) {
         FetchPosition position = next();
-        it.run(() -> it.partition.fetched(position,
+        it.run(() -> it.partition.fetching().fetched(position,
                 answer(batch(offset, epoch), highWatermark, logStart, null)));
     }
 
     private void diverged(EpochEndOffset leader) {
         FetchPosition position = next();
-        it.run(() -> it.partition.fetched(position, answer(NOTHING, 0, 0, leader)));
+        it.run(() -> it.partition.fetching().fetched(position, answer(NOTHING, 0, 0, leader)));
         it.passMs(0);
     }
 

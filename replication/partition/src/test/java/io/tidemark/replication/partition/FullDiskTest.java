@@ -102,10 +102,10 @@ class FullDiskTest {
     void aFollowerFetchesWhatWasAcceptedAndStopsWithHalfOfTheReserve() {
         it.follow(2, 1);
         leaveFree(RESERVE / 2);
-        assertThat(it.call(it.partition::throttledMs)).isZero();
+        assertThat(it.call(it.partition.fetching()::throttledMs)).isZero();
         leaveFree(RESERVE / 2 - 1);
-        assertThat(it.call(it.partition::throttledMs)).isEqualTo(Follower.ROOM_CHECK_MS);
+        assertThat(it.call(it.partition.fetching()::throttledMs)).isEqualTo(Follower.ROOM_CHECK_MS);
         leaveFree(2 * RESERVE);
-        assertThat(it.call(it.partition::throttledMs)).isZero();
+        assertThat(it.call(it.partition.fetching()::throttledMs)).isZero();
     }
 }

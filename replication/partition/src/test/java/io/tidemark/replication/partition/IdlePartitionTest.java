@@ -9,6 +9,7 @@ import io.tidemark.replication.log.LogConfig.Flushing;
 import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Rolling;
 import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.replication.request.FetchPosition;
 import io.tidemark.replication.request.LeaderResponse;
 import io.tidemark.replication.shard.ShardPartitions;
@@ -50,9 +51,10 @@ class IdlePartitionTest {
 
     private void follow() {
         it.follow(2, 1);
-        FetchPosition position = Objects.requireNonNull(it.call(it.partition::nextFetch));
+        FetchPosition position = Objects.requireNonNull(it.call(it.partition.fetching()::nextFetch));
         ByteBuffer batch = Batches.placed(0, 1, it.scheduler.clock().wallMs(), new byte[10]);
-        it.run(() -> it.partition.fetched(position, new LeaderResponse(Errors.NONE, 1, 0, null, batch)));
+        it.run(() -> it.partition.fetching().fetched(position,
+                new LeaderResponse(Errors.NONE, 1, 0, null, batch)));
         it.passMs(0);
     }
 
@@ -100,9 +102,9 @@ class IdlePartitionTest {
                 of.faults(), of.proposer(), of.cluster(), of.fetches(),
                 new ReplicationLimits(10_000, 500, 1_500, 100, 20, 4, 2, 2, 5_000), of.throttles());
         it.passMs(5_100 - it.nowMs() % 5_000);
-        assertThat(every5s.untilFlushCheckMs(1)).isEqualTo(4_900);
-        assertThat(every5s.untilFlushCheckMs(4_901)).isEqualTo(9_900);
-        assertThat(of.untilFlushCheckMs(4_901)).isEqualTo(4_901);
+        assertThat(every5s.jobs().untilFlushCheckMs(1)).isEqualTo(4_900);
+        assertThat(every5s.jobs().untilFlushCheckMs(4_901)).isEqualTo(9_900);
+        assertThat(of.jobs().untilFlushCheckMs(4_901)).isEqualTo(4_901);
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.tidemark.replication.metadata.IsrProposer;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.repair.RepairSource;
+import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.replication.request.ConsumerLocation;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
@@ -52,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * brokers, the controllers and the clients.
  */
 public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSchedule {
-    static final int SELF = 1;
+    public static final int SELF = 1;
 
     /** How many tasks the I/O thread takes before it rejects one. */
     static final int MAX_IO_TASKS = 11;
@@ -75,10 +76,10 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     final Set<Integer> near = new HashSet<>();
 
     /** The other replicas, as a source for repairs. */
-    RepairSource repairs = RepairSource.NONE;
+    public RepairSource repairs = RepairSource.NONE;
 
     /** Whether the replica has reported damage. */
-    boolean isDamaged;
+    public boolean isDamaged;
 
     boolean isSessionExpired;
     long answeredMs = Long.MAX_VALUE;
@@ -93,7 +94,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     private final List<Path> paths;
     private final BiFunction<OneReplica, ReplicaContext, ReplicaContext> extension;
     public SimulatedProcess process;
-    SimulatedShard shard;
+    public SimulatedShard shard;
     public LogStore store;
     public PartitionLog log;
     public Partition partition;
@@ -101,12 +102,12 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     private int partitionEpoch;
     private ReplicaContext context;
 
-    OneReplica(LogConfig config, int minInsync) {
+    public OneReplica(LogConfig config, int minInsync) {
         this(config, minInsync, List.of(Path.of("/data")));
     }
 
-    /** @param paths its log directories; the replica is created in the first one */
-    OneReplica(LogConfig config, int minInsync, List<Path> paths) {
+    /** Creates the replica in the first of several log directories. */
+    public OneReplica(LogConfig config, int minInsync, List<Path> paths) {
         this(config, minInsync, paths, (_, context) -> context);
     }
 
@@ -169,8 +170,8 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
         restart(() -> {});
     }
 
-    /** @param onDisk runs before anything is read from the disk */
-    void restart(Runnable onDisk) {
+    /** As {@link #restart()}; {@code onDisk} runs before anything is read from the disk. */
+    public void restart(Runnable onDisk) {
         process.kill();
         if (!disk.isCrashed())
             disk.processCrash();
@@ -293,7 +294,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
         return produceResults;
     }
 
-    static ProduceRequest request(int acks, ByteBuffer batch, int leaderEpoch,
+    public static ProduceRequest request(int acks, ByteBuffer batch, int leaderEpoch,
             ProduceResults produceResults) {
         return new ProduceRequest(batch, AppendOrigin.CLIENT, acks, 1000, leaderEpoch, produceResults);
     }

@@ -222,7 +222,7 @@ class ReadReplicaTest {
         });
         assertThat(fetch("near", 2).error()).isEqualTo(Errors.OFFSET_OUT_OF_RANGE);
         fetched(1, batch(1), 2);
-        it.run(() -> it.partition.fetched(position(2), new LeaderResponse(Errors.NONE, 2, 1, null,
+        it.run(() -> it.partition.fetching().fetched(position(2), new LeaderResponse(Errors.NONE, 2, 1, null,
                 ByteBuffer.allocate(0))));
         assertThat(fetch("near", 0).error()).as("below its log start").isEqualTo(Errors.OFFSET_OUT_OF_RANGE);
         assertThat(fetch("near", 1).bytes()).isPositive();
@@ -269,7 +269,7 @@ class ReadReplicaTest {
 
     /** Handles the leader's response to a fetch from this offset. */
     private void fetched(long offset, ByteBuffer records, long highWatermark) {
-        it.run(() -> it.partition.fetched(position(offset),
+        it.run(() -> it.partition.fetching().fetched(position(offset),
                 new LeaderResponse(Errors.NONE, highWatermark, 0, null, records)));
     }
 

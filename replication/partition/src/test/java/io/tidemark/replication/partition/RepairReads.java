@@ -8,11 +8,11 @@ import io.tidemark.replication.request.PartitionFetch;
 import org.jspecify.annotations.Nullable;
 
 /** Reads from a replica for the repair of another one, as the broker does. */
-final class RepairReads {
+public final class RepairReads {
     private RepairReads() {}
 
     /** Returns the batches of the range, or null if the replica does not have them intact. */
-    static @Nullable FetchedBatches read(Partition other, RepairRequest request) {
+    public static @Nullable FetchedBatches read(Partition other, RepairRequest request) {
         FetchedPartition found = other
                 .fetch(new PartitionFetch(new FetchReader.Repair(), request.firstOffset(),
                         PartitionFetch.NO_EPOCH, PartitionFetch.NO_EPOCH, request.maxBytes()), true);

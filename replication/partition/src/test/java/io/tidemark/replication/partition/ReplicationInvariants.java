@@ -113,7 +113,7 @@ final class ReplicationInvariants {
                     .append('/')
                     .append(log.highWatermark()).append('/').append(log.recoveryPoint()).append('/')
                     .append(log.logEndOffset()).append(" next ")
-                    .append(life.shard.call(life.partition::nextFetch));
+                    .append(life.shard.call(life.partition.fetching()::nextFetch));
         }
         return text.toString();
     }

@@ -3,6 +3,7 @@ package io.tidemark.replication.partition;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Flushing;
 import io.tidemark.replication.log.LogConfig.Rolling;
+import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.sim.LinkLatency;
 import io.tidemark.sim.SeededRandomness;
 

@@ -30,8 +30,8 @@ final class SimulatedFetcher implements FetchSchedule {
 
     void poll() {
         long nowMs = simulation().nowMs();
-        FetchPosition next = follower.partition.nextFetch();
-        if (next == null || follower.ownBrokerEpoch() < 0 || follower.partition.throttledMs() > 0)
+        FetchPosition next = follower.partition.fetching().nextFetch();
+        if (next == null || follower.ownBrokerEpoch() < 0 || follower.partition.fetching().throttledMs() > 0)
             return;
         if (next.equals(pending) && nowMs - sentMs < TIMEOUT_MS)
             return;
@@ -85,7 +85,7 @@ final class SimulatedFetcher implements FetchSchedule {
     }
 
     private void answered(FetchPosition position, LeaderResponse response) {
-        boolean isUrgent = follower.partition.fetched(position, response);
+        boolean isUrgent = follower.partition.fetching().fetched(position, response);
         if (position.equals(pending))
             pending = null;
         if (isUrgent && response.error() == org.apache.kafka.common.protocol.Errors.NONE)

@@ -8,6 +8,7 @@ import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.metadata.ClusterMetadata;
+import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedShard;

@@ -216,12 +216,12 @@ class ThrottledReplicaTest {
     // ---- helpers
 
     private long heldBackMs() {
-        return it.call(it.partition::throttledMs);
+        return it.call(it.partition.fetching()::throttledMs);
     }
 
     private void received(long offset, long highWatermark) {
         ByteBuffer batch = Batches.placed(offset, 1, 1, new byte[100]);
-        it.run(() -> it.partition.fetched(new FetchPosition(2, 1, offset, -1, 0),
+        it.run(() -> it.partition.fetching().fetched(new FetchPosition(2, 1, offset, -1, 0),
                 new LeaderResponse(Errors.NONE, highWatermark, 0, null, batch)));
         assertThat(it.log.logEndOffset()).isEqualTo(offset + 1);
     }

@@ -250,7 +250,8 @@ class MissingEvidenceTest {
 
     private static void assertDoesNotBeginAt(long leaderStartOffset, OneReplica follower) {
         follower.follow(2, 1);
-        follower.run(() -> follower.partition.fetched(Objects.requireNonNull(follower.partition.nextFetch()),
+        follower.run(() -> follower.partition.fetching().fetched(
+                Objects.requireNonNull(follower.partition.fetching().nextFetch()),
                 new LeaderResponse(Errors.OFFSET_OUT_OF_RANGE, -1, leaderStartOffset, null,
                         ByteBuffer.allocate(0))));
         follower.passMs(1_000);

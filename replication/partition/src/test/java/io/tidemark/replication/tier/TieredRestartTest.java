@@ -37,7 +37,8 @@ class TieredRestartTest {
     /** Answers the follower's fetch as a leader whose own log begins at an offset. */
     private void answerOutOfRange(long leaderStartOffset) {
         OneReplica it = second.it;
-        it.run(() -> it.partition.fetched(Objects.requireNonNull(it.partition.nextFetch()),
+        it.run(() -> it.partition.fetching().fetched(
+                Objects.requireNonNull(it.partition.fetching().nextFetch()),
                 new LeaderResponse(Errors.OFFSET_OUT_OF_RANGE, -1, leaderStartOffset, null,
                         ByteBuffer.allocate(0))));
         it.passMs(100);
@@ -104,7 +105,7 @@ class TieredRestartTest {
         long start = first.it.log.logStartOffset();
         second.it.follow(2, 2);
         answerOutOfRange(start);
-        assertThat(second.it.call(second.it.partition::nextFetch)).as("it backs off").isNull();
+        assertThat(second.it.call(second.it.partition.fetching()::nextFetch)).as("it backs off").isNull();
         first.it.lead(2, 1);
         first.settle();
         second.faulty.takeDown();

@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 /** Bugs that the simulations of clusters and coordinators must detect. */
 public final class ClusterMutations {
     private static final String PARTITION = "io.tidemark.replication.partition.";
+    private static final String ISR = "io.tidemark.replication.isr.";
+    private static final String REPLICA = "io.tidemark.replication.replica.";
     private static final String TIER = "io.tidemark.replication.tier.";
     private static final String PRODUCER = "io.tidemark.replication.producer.";
     private static final String TRANSACTIONS = "io.tidemark.broker.transaction.coordinator.";
@@ -31,25 +33,26 @@ public final class ClusterMutations {
                     "LogEnd own = endOf(last);",
                     "LogEnd own = LogEnd.newBuilder().setFlushesEveryRecord(true).build();"),
             new Mutation("the high watermark goes one too far", SeedRunner.class, 0,
-                    PARTITION + "HighWatermark", "local.log.advanceHighWatermark(replicated);",
-                    "local.log.advanceHighWatermark(Math.min(replicated + 1, local.log.logEndOffset()));"),
+                    ISR + "HighWatermark", "local.log().advanceHighWatermark(replicated);",
+                    "local.log().advanceHighWatermark(Math.min(replicated + 1, local.log().logEndOffset()));"),
             new Mutation("a follower truncates by its high watermark and not by epochs", SeedRunner.class, 17,
                     PARTITION + "EpochTruncation",
                     "EpochEndOffset own = log.endOffsetForEpoch(leader.leaderEpoch());",
                     "if (log.highWatermark() < log.logEndOffset()) return log.highWatermark();"
                             + "EpochEndOffset own = log.endOffsetForEpoch(leader.leaderEpoch());"),
             new Mutation("acks=all is answered at the leader's append", SeedRunner.class, 0,
-                    PARTITION + "Leader", "if (produce.request.acks() != ProduceRequest.ALL)", "if (true)"),
+                    PARTITION + "LeaderAppends", "if (produce.request().acks() != ProduceRequest.ALL)",
+                    "if (true)"),
             new Mutation("an ISR change is accepted without a check of the partition epoch", SeedRunner.class,
                     169, "io.tidemark.controller.decision.partition.IsrProposals",
                     "return proposal.partitionEpoch() < was.partitionEpoch()", "return false"),
             new Mutation("a fenced leader goes on to serve writes", SeedRunner.class, 18,
-                    PARTITION + "CurrentRole", "boolean leads = next.isLedBy(local.context.brokerId());",
-                    "boolean leads = next.isLedBy(local.context.brokerId());"
+                    PARTITION + "CurrentRole", "boolean leads = next.isLedBy(context.brokerId());",
+                    "boolean leads = next.isLedBy(context.brokerId());"
                             + "if (role instanceof Leader && !leads) return;"),
             new Mutation("a fenced leader takes the next epoch for its own", SeedRunner.class, 6,
-                    PARTITION + "CurrentRole", "boolean leads = next.isLedBy(local.context.brokerId());",
-                    "boolean leads = next.isLedBy(local.context.brokerId()) || role instanceof Leader;"),
+                    PARTITION + "CurrentRole", "boolean leads = next.isLedBy(context.brokerId());",
+                    "boolean leads = next.isLedBy(context.brokerId()) || role instanceof Leader;"),
             new Mutation("a restarted broker leads by the metadata of its previous registration",
                     SeedRunner.class, 1, "io.tidemark.broker.replica.ReplicaHost",
                     "return ownEpoch >= 0 && dependencies.cache().ownBrokerEpoch() == ownEpoch;",
@@ -58,20 +61,20 @@ public final class ClusterMutations {
                     SeedRunner.class, 14, PARTITION + "RefusedFirstBatches",
                     "if (RecordBatch.baseSequence(records) <= 0)", "if (log.logEndOffset() > 0)"),
             new Mutation("a retry is acknowledged before the first attempt is replicated", SeedRunner.class,
-                    15, PARTITION + "Leader",
+                    15, PARTITION + "LeaderAppends",
                     "case Duplicate(long first, long last, long timeMs) -> atEndOfTurn(request, first, last, timeMs);",
                     "case Duplicate(long first, long last, long timeMs) -> request.refuse(new ProduceResult("
-                            + "Errors.NONE, null, first, last, timeMs, local.log.logStartOffset()));"),
+                            + "Errors.NONE, null, first, last, timeMs, local.log().logStartOffset()));"),
             new Mutation("a follower joins the ISR without all records from before the leader's epoch",
-                    SeedRunner.class, 204, PARTITION + "IsrPolicy",
-                    "Math.max(local.log.highWatermark(), epochStartOffset)", "local.log.highWatermark()"),
+                    SeedRunner.class, 204, ISR + "IsrPolicy",
+                    "Math.max(local.log().highWatermark(), epochStartOffset)", "local.log().highWatermark()"),
             new Mutation("the high watermark moves while too few replicas are in sync",
-                    SeedRunner.class, 15, PARTITION + "HighWatermark",
+                    SeedRunner.class, 15, ISR + "HighWatermark",
                     "committedIsr.size() < minInsync ||", ""),
             new Mutation("a follower does not report that its later log start offset is durable",
-                    SeedRunner.class, 25, PARTITION + "LogTrimming", "        onDurable.run();\n", ""),
+                    SeedRunner.class, 25, REPLICA + "LogTrimming", "        onDurable.run();\n", ""),
             new Mutation("a follower that has nothing to fetch never joins the ISR", SeedRunner.class, 12,
-                    PARTITION + "Leader", "left = policy.withIdleJoiners(isr);", "left = isr;"));
+                    ISR + "IsrTracker", "left = policy.withIdleJoiners(isr);", "left = isr;"));
 
     private static final List<Mutation> OF_TRANSACTIONS = List.of(
             new Mutation("a late end of a transaction ends the next one (KAFKA-17754)",

@@ -17,7 +17,7 @@ import javax.tools.ToolProvider;
  * that this follower lacks, and they are lost when it is elected. A run that finds nothing there proves nothing.
  */
 final class InsertedBug {
-    private static final String CLASS = "io/tidemark/replication/partition/HighWatermark";
+    private static final String CLASS = "io/tidemark/replication/isr/HighWatermark";
     private static final Path SOURCE = Path.of(System.getProperty("tidemark.root", "../.."))
             .resolve("replication/partition/src/main/java/" + CLASS + ".java");
     private static final String CORRECT = "for (int i = 0; i < followers.count()";

@@ -1,0 +1,184 @@
+package io.tidemark.replication.isr;
+
+import io.tidemark.common.metadata.image.BrokerIds;
+import io.tidemark.common.port.Outcome;
+import io.tidemark.common.port.Outcome.Answered;
+import io.tidemark.common.port.Outcome.NotDone;
+import io.tidemark.common.port.Outcome.Unknown;
+import io.tidemark.replication.metadata.CommittedIsr;
+import io.tidemark.replication.metadata.IsrMember;
+import io.tidemark.replication.metadata.IsrProposal;
+import io.tidemark.replication.metadata.PartitionRegistration;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.TopicIdPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A leader's ISR proposals: one at a time, each for the latest known partition epoch. As long as a proposal may still
+ * be committed, the replicas that it adds count as members ({@link #mayContain}).
+ *
+ * <pre>
+ *              propose                 Answered, or a later partition epoch by the image
+ *   settled ------------> in flight -----------------------------------------------------> settled
+ *      ^                   |  ^  |
+ *      |   NotDone, and no |  |  | Unknown: again after isrRetryMs
+ *      `-- try is Unknown -'  '--'
+ * </pre>
+ *
+ * <p>A try that was not done settles a proposal only if the outcome of every try is known, since an earlier one may
+ * still be in flight. If the controllers refuse a later try in that case, the current ISR is proposed unchanged: once
+ * that is committed, the partition epoch has increased and the delayed try is refused. A refusal because this leader's
+ * epochs are stale settles nothing; the next image does.
+ *
+ * <p>While no controller can be reached, a proposal that only removes members is repeated and stays unsettled, which
+ * shows that the leader may be cut off ({@link #isUnsettledFor}). One that adds members is settled, so that they do not
+ * hold the high watermark back, and is made again if they still qualify.
+ *
+ * <p>Owned by the shard; ends with the leader epoch.
+ */
+final class IsrNegotiation {
+    /** A proposal with all its attempts. */
+    private static final class Attempt {
+        private final PartitionRegistration base;
+        private final BrokerIds proposedIsr;
+        private final long sinceMs;
+        private List<IsrMember> members;
+        private boolean isUncertain;
+
+        Attempt(PartitionRegistration base, BrokerIds proposedIsr, List<IsrMember> members, long sinceMs) {
+            this.sinceMs = sinceMs;
+            this.base = base;
+            this.proposedIsr = proposedIsr;
+            this.members = members;
+        }
+
+        boolean addsMembers() {
+            return !base.isr().containsAll(proposedIsr);
+        }
+    }
+
+    private final IsrContext context;
+    private final TopicIdPartition partition;
+    private final Followers followers;
+    private final IsrTracker.Listener listener;
+    private @Nullable Attempt current;
+    private long backoffUntilMs = Long.MIN_VALUE;
+
+    IsrNegotiation(IsrContext context, TopicIdPartition partition, Followers followers,
+            IsrTracker.Listener listener) {
+        this.context = context;
+        this.partition = partition;
+        this.followers = followers;
+        this.listener = listener;
+    }
+
+    /** Returns whether a proposal can be made now. */
+    boolean isFree() {
+        return current == null && context.nowMs() >= backoffUntilMs;
+    }
+
+    /** Returns whether an unsettled proposal may have made this broker a member of the ISR. */
+    boolean mayContain(int brokerId) {
+        return current != null && current.proposedIsr.contains(brokerId);
+    }
+
+    /** Returns whether a proposal has been unsettled for at least this long. */
+    boolean isUnsettledFor(long ms) {
+        return current != null && context.nowMs() - current.sinceMs >= ms;
+    }
+
+    /** Proposes a new ISR; only allowed while {@link #isFree}. */
+    void propose(PartitionRegistration base, BrokerIds newIsr) {
+        if (!isFree())
+            throw new IllegalStateException("a second proposal for " + partition);
+        Attempt attempt = new Attempt(base, newIsr, members(base, newIsr), context.nowMs());
+        current = attempt;
+        send(attempt);
+    }
+
+    /** Drops the current proposal, because a later partition epoch is known or the leader epoch has ended. */
+    void superseded() {
+        current = null;
+    }
+
+    private List<IsrMember> members(PartitionRegistration base, BrokerIds isr) {
+        List<IsrMember> members = new ArrayList<>(isr.size());
+        for (int i = 0; i < isr.size(); i++)
+            members.add(new IsrMember(isr.get(i), brokerEpoch(base, isr.get(i))));
+        return members;
+    }
+
+    private long brokerEpoch(PartitionRegistration base, int brokerId) {
+        if (base.isLedBy(brokerId))
+            return context.cluster().ownBrokerEpoch();
+        ReplicaProgress follower = followers.find(brokerId);
+        return follower == null ? IsrMember.ANY_EPOCH : follower.brokerEpoch();
+    }
+
+    private void send(Attempt attempt) {
+        IsrProposal proposal = new IsrProposal(partition, attempt.base.leaderEpoch(),
+                attempt.base.partitionEpoch(), attempt.members);
+        context.proposer().propose(proposal, outcome -> onOutcome(attempt, outcome));
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private boolean isCurrent(Attempt attempt) {
+        return attempt == current;
+    }
+
+    private void onOutcome(Attempt attempt, Outcome<CommittedIsr> outcome) {
+        if (!isCurrent(attempt))
+            return;
+        switch (outcome) {
+            case Answered<CommittedIsr>(CommittedIsr committed) -> committed(attempt, committed);
+            case NotDone<CommittedIsr> notDone -> notDone(attempt, notDone);
+            case Unknown<CommittedIsr> _ -> {
+                attempt.isUncertain = true;
+                retryLater(attempt);
+            }
+        }
+    }
+
+    private void committed(Attempt attempt, CommittedIsr committed) {
+        boolean isLater = committed.partitionEpoch() > attempt.base.partitionEpoch();
+        boolean isOurs = committed.leaderEpoch() == attempt.base.leaderEpoch();
+        if (isLater && isOurs)
+            listener.isrCommitted(attempt.base.withIsr(committed.isr(), committed.partitionEpoch()));
+        else
+            retryLater(attempt);
+    }
+
+    private void notDone(Attempt attempt, NotDone<CommittedIsr> notDone) {
+        switch (notDone.error()) {
+            case FENCED_LEADER_EPOCH, INVALID_UPDATE_VERSION, NEW_LEADER_ELECTED, UNKNOWN_TOPIC_ID,
+                    UNKNOWN_TOPIC_OR_PARTITION ->
+                {
+                }
+            default -> {
+                if (notDone.isRetriable() && (attempt.isUncertain || !attempt.addsMembers()))
+                    retryLater(attempt);
+                else
+                    settleRefused(attempt);
+            }
+        }
+    }
+
+    private void settleRefused(Attempt attempt) {
+        if (attempt.isUncertain) {
+            attempt.members = members(attempt.base, attempt.base.isr());
+            retryLater(attempt);
+            return;
+        }
+        current = null;
+        backoffUntilMs = context.nowMs() + context.limits().isrRetryMs();
+        listener.proposalRefused();
+    }
+
+    private void retryLater(Attempt attempt) {
+        context.shard().schedule(context.limits().isrRetryMs(), () -> {
+            if (isCurrent(attempt))
+                send(attempt);
+        });
+    }
+}

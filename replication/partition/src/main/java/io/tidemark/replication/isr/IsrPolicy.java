@@ -1,0 +1,137 @@
+package io.tidemark.replication.isr;
+
+import io.tidemark.common.metadata.image.BrokerIds;
+import io.tidemark.replication.replica.LocalReplica;
+import io.tidemark.replication.replica.ReplicationLimits;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which replicas belong into the ISR. Three rules:
+ * <ul>
+ * <li>A member that has not been caught up for {@code replica.lag.time.max.ms} is removed, however few remain.
+ * <li>A member that has not fetched for {@link ReplicationLimits#quickLagMs} while a produce request has waited for
+ * it that long is removed, as long as {@code min.insync.replicas} members remain, so that a hung broker does not
+ * block producers for {@code replica.lag.time.max.ms}. If a produce request has already waited that long for it in
+ * another partition, and it has not fetched since, it is removed at once. No member is removed by this rule if the
+ * controllers have not answered since the member's last fetch either: then this leader is probably the one that is
+ * cut off, and would remain alone in the ISR.
+ * <li>A follower is added when it has everything below the high watermark and below the leader epoch's start offset,
+ * has persisted a log start offset at least as high as the leader's, and its broker may join (KIP-841).
+ * </ul>
+ * Owned by the shard; stateless.
+ */
+final class IsrPolicy {
+    private final IsrContext context;
+    private final LocalReplica local;
+    private final Followers followers;
+    private final long epochStartOffset;
+
+    IsrPolicy(IsrContext context, LocalReplica local, Followers followers, long epochStartOffset) {
+        this.context = context;
+        this.local = local;
+        this.followers = followers;
+        this.epochStartOffset = epochStartOffset;
+    }
+
+    /**
+     * Returns the ISR without the members that lag by the first rule.
+     *
+     * @param isrCaughtUpMs when all members had everything; the time of a follower's last fetch may be older, since it
+     *     sends its position again only after new records
+     */
+    BrokerIds withoutLaggards(BrokerIds isr, long isrCaughtUpMs, long nowMs) {
+        long lagMs = context.limits().replicaLagTimeMaxMs();
+        if (nowMs - isrCaughtUpMs <= lagMs)
+            return isr;
+        BrokerIds left = isr;
+        for (int i = 0; i < followers.count(); i++) {
+            ReplicaProgress follower = followers.get(i);
+            if (!follower.isCaughtUp(local.log().logEndOffset(), nowMs, lagMs))
+                left = left.minus(follower.brokerId());
+        }
+        return left;
+    }
+
+    /**
+     * Returns the ISR without the members that block a produce request, removing as many as allowed, the one that has
+     * not fetched for the longest time first.
+     *
+     * @param requiredOffset the offset that the produce request waits for
+     * @param sinceMs when it started to wait
+     */
+    BrokerIds withoutSilent(BrokerIds isr, long requiredOffset, long sinceMs, int minInsync, long nowMs) {
+        BrokerIds left = isr;
+        while (left.size() > minInsync) {
+            ReplicaProgress silent = mostSilent(left, requiredOffset);
+            if (silent == null)
+                break;
+            long silentMs = nowMs - Math.max(silent.lastFetchMs(), sinceMs);
+            if (silentMs < context.limits().quickLagMs() && !isKnownSilent(silent))
+                break;
+            if (!context.cluster().haveControllersAnsweredSince(silent.lastFetchMs()))
+                break;
+            left = left.minus(silent.brokerId());
+        }
+        return left;
+    }
+
+    private boolean isKnownSilent(ReplicaProgress follower) {
+        return context.silentBrokers().contains(follower.brokerId());
+    }
+
+    private @Nullable ReplicaProgress mostSilent(BrokerIds isr, long requiredOffset) {
+        ReplicaProgress found = null;
+        for (int i = 0; i < followers.count(); i++) {
+            ReplicaProgress follower = followers.get(i);
+            if (!isr.contains(follower.brokerId()) || follower.logEndOffset() >= requiredOffset)
+                continue;
+            if (found == null || isMoreSilent(follower, found))
+                found = follower;
+        }
+        return found;
+    }
+
+    private boolean isMoreSilent(ReplicaProgress one, ReplicaProgress other) {
+        if (isKnownSilent(one) != isKnownSilent(other))
+            return isKnownSilent(one);
+        return one.lastFetchMs() < other.lastFetchMs();
+    }
+
+    /** Returns the ISR with all followers that may join. */
+    BrokerIds withJoiners(BrokerIds isr) {
+        BrokerIds joined = isr;
+        for (int i = 0; i < followers.count(); i++) {
+            ReplicaProgress follower = followers.get(i);
+            if (!isr.contains(follower.brokerId()) && mayJoin(follower))
+                joined = joined.plus(follower.brokerId());
+        }
+        return joined;
+    }
+
+    /** Returns the ISR with the followers that may join and are at the log end offset. Others join when they fetch. */
+    BrokerIds withIdleJoiners(BrokerIds isr) {
+        BrokerIds joined = isr;
+        for (int i = 0; i < followers.count(); i++) {
+            ReplicaProgress follower = followers.get(i);
+            boolean hasAll = follower.logEndOffset() == local.log().logEndOffset();
+            if (hasAll && !isr.contains(follower.brokerId()) && mayJoin(follower))
+                joined = joined.plus(follower.brokerId());
+        }
+        return joined;
+    }
+
+    private boolean mayJoin(ReplicaProgress follower) {
+        return follower.logEndOffset() >= Math.max(local.log().highWatermark(), epochStartOffset)
+                && follower.logStartOffset() >= local.log().logStartOffset()
+                && context.cluster().mayJoinIsr(follower.brokerId(), follower.brokerEpoch());
+    }
+
+    /**
+     * Returns whether the high watermark waits for a follower that is about to join. Otherwise, under load, it would
+     * stay ahead of a follower that is as fast as the others but fetches at different moments. It waits for a
+     * follower that stops fetching no longer than {@link ReplicationLimits#quickLagMs}.
+     */
+    boolean isJoining(ReplicaProgress follower, long nowMs) {
+        return follower.wasCaughtUp(nowMs, context.limits().quickLagMs()) && mayJoin(follower);
+    }
+}

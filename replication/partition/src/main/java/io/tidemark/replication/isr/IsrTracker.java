@@ -1,0 +1,232 @@
+package io.tidemark.replication.isr;
+
+import io.tidemark.common.metadata.image.BrokerIds;
+import io.tidemark.replication.metadata.ClusterMetadata;
+import io.tidemark.replication.metadata.PartitionRegistration;
+import io.tidemark.replication.replica.LocalReplica;
+import io.tidemark.replication.request.ConsumerLocation;
+import io.tidemark.replication.request.FetchReader;
+import io.tidemark.replication.request.FetchedPartition;
+import io.tidemark.replication.request.FollowerView;
+import java.util.List;
+
+/**
+ * The ISR of a partition, as its leader sees it in one leader epoch. It tracks the followers' progress from their
+ * fetches, proposes ISR changes, and advances the high watermark. Owned by the shard.
+ */
+public final class IsrTracker {
+    /** The leader, which has the requests that wait for the followers. Called on the shard. */
+    public interface Listener {
+        /** Called when the controllers have committed a proposal; must pass the result to {@link #update}. */
+        void isrCommitted(PartitionRegistration later);
+
+        /** Called when a proposal was refused, so that the followers it adds no longer count. */
+        void proposalRefused();
+
+        /** Called when a broker was found silent; must call {@link #removeSilent} if a produce request waits. */
+        void checkSilentFollowers();
+    }
+
+    private final IsrContext context;
+    private final LocalReplica local;
+    private final Listener listener;
+    private final Followers followers = new Followers();
+    private final IsrPolicy policy;
+    private final IsrNegotiation negotiation;
+    private final StaleLeaderCheck staleLeaderCheck;
+    private final HighWatermark highWatermark;
+    private final ReadReplicaSelector readReplicas;
+    private PartitionRegistration registration;
+
+    /** When the log last grew while all members of the ISR had everything. */
+    private long isrCaughtUpMs;
+
+    /** @param epochStartOffset the log end offset at the start of this leader epoch */
+    public IsrTracker(IsrContext context, LocalReplica local, PartitionRegistration registration,
+            long epochStartOffset, Listener listener) {
+        this.context = context;
+        this.local = local;
+        this.listener = listener;
+        this.registration = registration;
+        this.policy = new IsrPolicy(context, local, followers, epochStartOffset);
+        this.negotiation = new IsrNegotiation(context, local.id(), followers, listener);
+        this.staleLeaderCheck = new StaleLeaderCheck(context, local.id(), followers, negotiation);
+        this.highWatermark = new HighWatermark(context, local, followers, policy, negotiation);
+        this.readReplicas = new ReadReplicaSelector(context.cluster(), registration.leader(), followers);
+        this.isrCaughtUpMs = context.nowMs();
+        followers.assign(registration.replicas(), registration.leader(), isrCaughtUpMs);
+    }
+
+    /** Joins the other leaders of the shard, which tell each other about silent brokers. */
+    public void begin() {
+        context.silentBrokers().add(listener);
+    }
+
+    /** Applies a later partition epoch of the same leader epoch. */
+    public void update(PartitionRegistration later) {
+        registration = later;
+        negotiation.superseded();
+        staleLeaderCheck.recheck(later.isr());
+        followers.assign(later.replicas(), later.leader(), context.nowMs());
+    }
+
+    /** Ends with the leader epoch, and drops an unsettled proposal. */
+    public void end() {
+        context.silentBrokers().remove(listener);
+        negotiation.superseded();
+        staleLeaderCheck.end();
+    }
+
+    // ---- state
+
+    /** The newest registration, with the committed ISR. */
+    public PartitionRegistration registration() {
+        return registration;
+    }
+
+    /** The followers, in the order of the assigned replicas; those that are not in the ISR are the OSR. */
+    public List<FollowerView> followers() {
+        return followers.views(registration.isr(), context.nowMs());
+    }
+
+    public boolean isFollower(int brokerId) {
+        return followers.find(brokerId) != null;
+    }
+
+    public boolean isMember(int brokerId) {
+        return registration.isr().contains(brokerId);
+    }
+
+    public boolean isUnderMinIsr() {
+        return registration.isr().size() < minInsync();
+    }
+
+    private int minInsync() {
+        return local.minInsyncReplicas(registration.replicas().size());
+    }
+
+    /** Returns whether a replica is not in the ISR or has not yet fetched everything. */
+    public boolean isAnyBehind() {
+        return registration.isr().size() <= followers.count()
+                || local.log().highWatermark() < local.log().logEndOffset();
+    }
+
+    /** Returns the follower that a consumer is to read from, or {@link FetchedPartition#NO_REPLICA}. */
+    public int selectReadReplica(ConsumerLocation location, long fetchOffset) {
+        return readReplicas.select(registration.isr(), location, fetchOffset);
+    }
+
+    /** Returns the lowest log start offset of the followers that are alive or could become leader, if there are any. */
+    public long minLogStartOffset() {
+        long low = Long.MAX_VALUE;
+        for (int i = 0; i < followers.count(); i++) {
+            ReplicaProgress follower = followers.get(i);
+            if (isAliveOrElectable(follower.brokerId()))
+                low = Math.min(low, follower.logStartOffset());
+        }
+        return low;
+    }
+
+    private boolean isAliveOrElectable(int brokerId) {
+        ClusterMetadata cluster = context.cluster();
+        return cluster.isAlive(brokerId) || isMember(brokerId) || negotiation.mayContain(brokerId)
+                || cluster.isEligible(local.id(), brokerId);
+    }
+
+    // ---- progress
+
+    /** Called before the leader appends: members that have everything begin to lag only now. */
+    public void beforeAppend() {
+        if (local.log().highWatermark() == local.log().logEndOffset())
+            isrCaughtUpMs = context.nowMs();
+    }
+
+    /**
+     * Records the progress that a follower's fetch reports.
+     *
+     * @return false if the fetch is ignored: it has an older broker epoch, or is not from a follower
+     */
+    public boolean fetched(FetchReader.Follower reader, long fetchOffset) {
+        ReplicaProgress follower = followers.find(reader.brokerId());
+        if (follower == null || !follower.fetched(reader.brokerEpoch(), fetchOffset, reader.logStartOffset(),
+                local.log().logEndOffset(), context.nowMs()))
+            return false;
+        context.silentBrokers().markActive(reader.brokerId());
+        staleLeaderCheck.recheck(registration.isr());
+        return true;
+    }
+
+    /** Advances the high watermark of the log as far as possible, and returns whether it has changed. */
+    public boolean advanceHighWatermark() {
+        return highWatermark.advance(registration.isr(), minInsync());
+    }
+
+    /** Restarts the lag times of all followers: this broker was stalled, and cannot tell which of them were silent. */
+    public void stalled() {
+        context.silentBrokers().clear();
+        followers.resetTimes(context.nowMs());
+    }
+
+    /** Returns whether this leader has probably been replaced. Called while a produce request waits. */
+    public boolean checkStale() {
+        return staleLeaderCheck.check(registration.isr());
+    }
+
+    /** Returns whether {@link #checkStale} has found this leader stale, and it still is. */
+    public boolean isStillStale() {
+        return staleLeaderCheck.recheck(registration.isr());
+    }
+
+    // ---- ISR changes
+
+    /** Proposes to add a follower that has just fetched, if it may join, together with all others that may. */
+    public void proposeJoin(int brokerId) {
+        if (isMember(brokerId) || !negotiation.isFree())
+            return;
+        BrokerIds joined = policy.withJoiners(registration.isr());
+        if (joined.contains(brokerId))
+            negotiation.propose(registration, joined);
+    }
+
+    /**
+     * Proposes to remove members that lag by {@code replica.lag.time.max.ms}, or else to add followers that had
+     * caught up before they were allowed to join and have nothing more to fetch.
+     */
+    public void checkLag() {
+        staleLeaderCheck.recheck(registration.isr());
+        if (followers.count() == 0 || !negotiation.isFree())
+            return;
+        BrokerIds isr = registration.isr();
+        BrokerIds left = isr.size() < 2 ? isr : policy.withoutLaggards(isr, isrCaughtUpMs, context.nowMs());
+        if (left.equals(isr))
+            left = policy.withIdleJoiners(isr);
+        if (!left.equals(isr))
+            negotiation.propose(registration, left);
+    }
+
+    /** Returns whether a member was found silent in any partition of the shard. */
+    public boolean hasSilentMember() {
+        return context.silentBrokers().isAnyIn(registration.isr());
+    }
+
+    /**
+     * Proposes to remove members that block a produce request because they do not fetch.
+     *
+     * @param requiredOffset the offset that the request waits for
+     * @param sinceMs when it started to wait
+     */
+    public void removeSilent(long requiredOffset, long sinceMs) {
+        if (!negotiation.isFree())
+            return;
+        BrokerIds left = policy.withoutSilent(registration.isr(), requiredOffset, sinceMs, minInsync(),
+                context.nowMs());
+        if (left.equals(registration.isr()))
+            return;
+        negotiation.propose(registration, left);
+        for (int i = 0; i < registration.isr().size(); i++) {
+            int member = registration.isr().get(i);
+            if (!left.contains(member))
+                context.silentBrokers().markSilent(member);
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.tidemark.replication.partition;
+
+import io.tidemark.replication.isr.IsrTracker;
+import io.tidemark.replication.record.AppendOrigin;
+import io.tidemark.replication.record.AppendOutcome.Appended;
+import io.tidemark.replication.record.AppendOutcome.Duplicate;
+import io.tidemark.replication.record.AppendOutcome.Refused;
+import io.tidemark.replication.replica.LocalReplica;
+import io.tidemark.replication.request.ProduceRequest;
+import io.tidemark.replication.request.ProduceResult;
+import io.tidemark.replication.space.Room;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * The batches that a leader receives, from their admission to the end of the turn. Then they are written together, and
+ * each request is answered or joins the {@link PendingProduces}. Owned by the shard; ends with the leader epoch.
+ */
+final class LeaderAppends {
+    private final ReplicaContext context;
+    private final LocalReplica local;
+    private final ReplicaTraffic traffic;
+    private final IsrTracker isr;
+    private final LeaderTiering tiering;
+    private final PendingProduces produces;
+    private final LeaderTimer timer;
+    private final RefusedFirstBatches refusedBatches;
+    private List<PendingProduce> appendedThisTurn = new ArrayList<>(0);
+    private List<PendingProduce> spare = new ArrayList<>(0);
+
+    LeaderAppends(ReplicaContext context, LocalReplica local, ReplicaTraffic traffic, IsrTracker isr,
+            LeaderTiering tiering, PendingProduces produces, LeaderTimer timer) {
+        this.context = context;
+        this.local = local;
+        this.traffic = traffic;
+        this.isr = isr;
+        this.tiering = tiering;
+        this.produces = produces;
+        this.timer = timer;
+        this.refusedBatches = new RefusedFirstBatches(local.log());
+    }
+
+    /** Stages a batch whose leader epoch has been checked, or refuses it. */
+    void append(ProduceRequest request) {
+        Errors error = admit(request);
+        if (error != Errors.NONE) {
+            refuse(request, error);
+            return;
+        }
+        isr.beforeAppend();
+        int bytes = request.records().remaining();
+        switch (local.log().append(request.records(), isr.registration().leaderEpoch(), request.origin())) {
+            case Appended(long first, long last, long timeMs) -> {
+                traffic.appended(last - first + 1, bytes);
+                atEndOfTurn(request, first, last, timeMs);
+            }
+            case Duplicate(long first, long last, long timeMs) -> atEndOfTurn(request, first, last, timeMs);
+            case Refused(Errors refusal, String sentence) ->
+                request.refuse(
+                        new ProduceResult(refusal, sentence, -1, -1, -1, local.log().logStartOffset()));
+        }
+    }
+
+    /** Checks before the append: a refused batch is not in the log, so its producer can safely retry it. */
+    private Errors admit(ProduceRequest request) {
+        if (request.acks() == ProduceRequest.ALL) {
+            if (isr.isStillStale())
+                return Errors.NOT_LEADER_OR_FOLLOWER;
+            if (isr.isUnderMinIsr())
+                return Errors.NOT_ENOUGH_REPLICAS;
+            if (produces.size() + appendedThisTurn.size() >= context.limits().maxWaitingProduces())
+                return Errors.REQUEST_TIMED_OUT;
+        }
+        if (!hasRoom(request))
+            return Errors.KAFKA_STORAGE_ERROR;
+        return request.origin() == AppendOrigin.CLIENT ? refusedBatches.check(request.records())
+                : Errors.NONE;
+    }
+
+    /** Returns whether there is room for a batch; a duplicate needs none. */
+    private boolean hasRoom(ProduceRequest request) {
+        return switch (request.origin()) {
+            case CLIENT -> (local.room() == Room.FOR_ALL && !tiering.isRefusing())
+                    || local.log().isDuplicate(request.records());
+            case COORDINATOR -> local.room() != Room.FOR_METADATA;
+            // Without the marker, transactional consumers would wait for ever. It is small.
+            case MARKER, LATER_MARKER -> true;
+        };
+    }
+
+    void refuse(ProduceRequest request, Errors error) {
+        if (request.origin() == AppendOrigin.CLIENT)
+            recordRefused(request.records());
+        request.refuse(
+                error == Errors.KAFKA_STORAGE_ERROR ? tiering.withoutRoom() : ProduceResult.failed(error));
+    }
+
+    /** Records a client's refused batch, so that later batches of its producer are refused until it is retried. */
+    void recordRefused(ByteBuffer records) {
+        refusedBatches.refused(records);
+    }
+
+    /**
+     * A duplicate whose offset is no longer known is answered with DUPLICATE_SEQUENCE_NUMBER, which clients treat as
+     * success.
+     */
+    private void atEndOfTurn(ProduceRequest request, long first, long last, long timeMs) {
+        Errors error = first < 0 ? Errors.DUPLICATE_SEQUENCE_NUMBER : Errors.NONE;
+        ProduceResult success = new ProduceResult(error, null, first, last, timeMs,
+                local.log().logStartOffset());
+        appendedThisTurn.add(new PendingProduce(request, success, context.nowMs()));
+    }
+
+    /** Writes all batches of the turn at once, then answers their requests or adds them to the pending ones. */
+    void write() {
+        local.log().write();
+        List<PendingProduce> written = appendedThisTurn;
+        appendedThisTurn = spare;
+        for (int i = 0; i < written.size(); i++) written(written.get(i));
+        written.clear();
+        spare = written;
+    }
+
+    private void written(PendingProduce produce) {
+        produce.request().listener().recordsDone();
+        if (produce.request().acks() != ProduceRequest.ALL)
+            produce.succeed();
+        else if (isr.isUnderMinIsr())
+            produce.fail(ProduceResult.failed(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
+        else if (produce.requiredOffset() <= local.log().highWatermark())
+            produce.succeed();
+        else
+            await(produce);
+    }
+
+    private void await(PendingProduce produce) {
+        produces.add(produce);
+        timer.fireBy(Math.min(produce.sinceMs() + context.limits().quickLagMs(), produce.deadlineMs()));
+    }
+
+    /** Refuses the batches that are still staged, because the log went offline before they were written. */
+    void refuseUnwritten() {
+        List<PendingProduce> unwritten = appendedThisTurn;
+        appendedThisTurn = new ArrayList<>(0);
+        for (PendingProduce each : unwritten)
+            each.request().refuse(ProduceResult.failed(Errors.KAFKA_STORAGE_ERROR));
+    }
+}

@@ -1,0 +1,64 @@
+package io.tidemark.replication.replica;
+
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Shard;
+import io.tidemark.replication.log.LogOfflineException;
+import java.io.IOException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The threads and the clock with which the replicas of one shard work on their logs in the background.
+ *
+ * @param io runs flushes, truncations and copies; it may reject tasks
+ */
+public record JobContext(Shard shard, Clock clock, Executor io, ReplicationLimits limits) {
+    /** Work that may block, for an I/O thread. */
+    public interface BlockingWork {
+        void run() throws IOException;
+    }
+
+    /** Runs a task on an I/O thread, and submits it again later as long as the threads reject it. */
+    public void onIo(Runnable task) {
+        try {
+            io.execute(task);
+        } catch (RejectedExecutionException busy) {
+            shard.schedule(limits.ioRetryMs(), () -> onIo(task));
+        }
+    }
+
+    /** As {@link #onIo(Runnable)}; afterwards runs {@code then} on the shard with the work's failure, or null. */
+    public void onIo(BlockingWork work, Consumer<@Nullable IOException> then) {
+        onIo(() -> {
+            IOException failure = failureOf(work);
+            shard.execute(() -> then.accept(failure));
+        });
+    }
+
+    private static @Nullable IOException failureOf(BlockingWork work) {
+        try {
+            work.run();
+            return null;
+        } catch (IOException e) {
+            return e;
+        } catch (LogOfflineException e) {
+            return new IOException(e.getMessage(), e);
+        }
+    }
+
+    long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
+    }
+
+    /**
+     * Returns when to check for records that may stay unflushed for {@code ms}, in milliseconds from now. The result
+     * is aligned, so that all logs are checked at the same times.
+     */
+    public long untilFlushCheckMs(long ms) {
+        long nowMs = nowMs();
+        return Math.ceilDiv(nowMs + ms, limits.flushCheckMs()) * limits.flushCheckMs() - nowMs;
+    }
+}

@@ -1,0 +1,150 @@
+package io.tidemark.replication.replica;
+
+import io.tidemark.replication.directory.LogDirectory;
+import io.tidemark.replication.log.GroupCommit;
+import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.record.Damage;
+import io.tidemark.replication.repair.RepairPorts;
+import io.tidemark.replication.repair.ReplicaRepair;
+import io.tidemark.replication.space.Room;
+import org.apache.kafka.common.TopicIdPartition;
+
+/**
+ * This broker's replica: its log, the disk under it, and the offset up to which it counts as replicated. With
+ * {@code flush.messages=1} that is the flushed part of the log, else the written part. Owned by the shard.
+ */
+public final class LocalReplica {
+    private final JobContext context;
+    private final TopicIdPartition id;
+    private final ReplicaRepair repair;
+    private final Runnable onFlushed;
+    private PartitionLog log;
+    private LogDirectory directory;
+    private GroupCommit flushes;
+    private int minInsyncReplicas;
+
+    /** The size of the segments that stay only because they are not in remote storage yet, as last counted. */
+    private long backlogBytes;
+
+    /**
+     * @param minInsyncReplicas {@code min.insync.replicas}
+     * @param onFlushed runs after each flush, successful or not
+     */
+    public LocalReplica(JobContext context, RepairPorts repairs, TopicIdPartition id, PartitionLog log,
+            LogDirectory directory, int minInsyncReplicas, Runnable onFlushed) {
+        this.context = context;
+        this.id = id;
+        this.repair = new ReplicaRepair(repairs);
+        this.onFlushed = onFlushed;
+        this.log = log;
+        this.directory = directory;
+        this.flushes = flushesOf(log);
+        this.minInsyncReplicas = minInsyncReplicas;
+    }
+
+    public TopicIdPartition id() {
+        return id;
+    }
+
+    /** The current log. A move to another log directory replaces it, so callers must not keep it. */
+    public PartitionLog log() {
+        return log;
+    }
+
+    LogDirectory directory() {
+        return directory;
+    }
+
+    /** Switches to another log in another directory. No flush of the previous log runs or starts. */
+    void moved(PartitionLog newLog, LogDirectory newDirectory) {
+        releaseBacklog();
+        log = newLog;
+        directory = newDirectory;
+        flushes = flushesOf(newLog);
+    }
+
+    /** Applies a change of the topic's configuration. */
+    public void reconfigure(LogConfig config, int newMinInsyncReplicas) {
+        log.reconfigure(config);
+        minInsyncReplicas = newMinInsyncReplicas;
+        flushes.reconfigured();
+    }
+
+    /** Returns {@code min.insync.replicas}, but at most the number of replicas. */
+    public int minInsyncReplicas(int replicationFactor) {
+        return Math.min(minInsyncReplicas, replicationFactor);
+    }
+
+    // ---- flushes
+
+    private GroupCommit flushesOf(PartitionLog of) {
+        return new GroupCommit(of, context.shard(), context.io(), _ -> onFlushed.run(), onFlushed,
+                context::untilFlushCheckMs);
+    }
+
+    /** Returns the offset up to which this replica counts as having the log. */
+    public long replicatedOffset() {
+        return log.config().flushing().messages() == 1 ? Math.min(log.recoveryPoint(), log.logEndOffset())
+                : log.logEndOffset();
+    }
+
+    /** Starts a flush in the background if one is due, or sets a timer for it. */
+    public void flushIfDue() {
+        flushes.flushIfDue();
+    }
+
+    /** Starts no flush until {@link #resumeFlushes}, and runs {@code whenStopped} once none runs. */
+    void stopFlushes(Runnable whenStopped) {
+        flushes.stop(whenStopped);
+    }
+
+    void resumeFlushes() {
+        flushes.resume();
+    }
+
+    // ---- damage
+
+    /**
+     * Starts the repair of a damage that a reader has met.
+     *
+     * @return whether the reader is to wait until it is woken; else no replica has an intact copy
+     */
+    public boolean awaitRepair(Damage damage) {
+        return repair.isAwaited(damage);
+    }
+
+    ReplicaRepair repair() {
+        return repair;
+    }
+
+    // ---- disk space
+
+    /** Returns which records the disk under its log has room for. */
+    public Room room() {
+        return directory.space().room();
+    }
+
+    /** Returns whether it has a backlog, and those on its disk exceed their limit together. */
+    public boolean isBacklogExcessive() {
+        return backlogBytes > 0
+                && directory.space().isBacklogBeyond(log.config().tiering().backlog().diskPercent());
+    }
+
+    /** Called when records may have left the start of the log: forgets their damage, and counts the backlog again. */
+    void trimmed() {
+        repair.onDeleted();
+        reportBacklog(log.config().tiering().isUploading()
+                ? log.sizeInBytes() - log.sizeFrom(log.backlogEndOffset()) : 0);
+    }
+
+    /** Stops counting its backlog for the disk, because the replica ends or leaves that disk. */
+    public void releaseBacklog() {
+        reportBacklog(0);
+    }
+
+    private void reportBacklog(long bytes) {
+        directory.space().addBacklog(bytes - backlogBytes);
+        backlogBytes = bytes;
+    }
+}

@@ -1,0 +1,162 @@
+package io.tidemark.replication.replica;
+
+import io.tidemark.replication.log.LogOfflineException;
+import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.log.SegmentDeletion;
+import io.tidemark.replication.space.Room;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Removes records from the start of a replica's log, by retention or DeleteRecords. It persists each new log start
+ * offset at once, so that deleted records do not reappear after a crash. Owned by the shard.
+ */
+public final class LogTrimming {
+    private static final Logger LOG = LoggerFactory.getLogger(LogTrimming.class);
+
+    private final JobContext context;
+    private final LocalReplica local;
+    private final Runnable onStartAdvanced;
+    private final Consumer<LogOfflineException> onFailure;
+    private final Runnable onDurable;
+
+    private boolean awaitsFlush;
+    private boolean isCommitting;
+
+    /** The durable log start offset when {@link #onDurable} last ran. */
+    private long reportedStart;
+
+    /**
+     * @param onStartAdvanced wakes the pending fetches: an idle follower joins the ISR only once it has the leader's
+     *     log start offset
+     * @param onFailure called on the shard when the disk under the replica's log has failed
+     * @param onDurable runs on the shard when a later log start offset is durable, or the log has gone offline
+     */
+    public LogTrimming(JobContext context, LocalReplica local, Runnable onStartAdvanced,
+            Consumer<LogOfflineException> onFailure,
+            Runnable onDurable) {
+        this.context = context;
+        this.local = local;
+        this.onStartAdvanced = onStartAdvanced;
+        this.onFailure = onFailure;
+        this.onDurable = onDurable;
+        reportedStart = local.log().durableLogStartOffset();
+    }
+
+    /** Deletes the records below an offset, which must not be above the high watermark. */
+    public void deleteBelow(long offset) {
+        delete(() -> local.log().advanceLogStartOffset(offset));
+    }
+
+    /**
+     * Removes expired segments and producers as configured, and flushes segments that must be flushed before they can
+     * be removed.
+     *
+     * @param isLeader whether it decides about the segments that wait for the remote storage
+     */
+    public void applyRetention(boolean isLeader) {
+        local.log().expireProducers();
+        delete(local.log()::applyRetention);
+        if (isLeader && local.isBacklogExcessive() && local.log().config().tiering().backlog().deletes())
+            deleteBacklog();
+        awaitsFlush = local.log().flushing().hasClosedUnflushed();
+        if (awaitsFlush)
+            local.flushIfDue();
+    }
+
+    private void deleteBacklog() {
+        long end = Math.min(local.log().backlogEndOffset(), local.log().lastStableOffset());
+        if (end <= local.log().logStartOffset())
+            return;
+        LOG.error(
+                "{}: offsets {} to {} are deleted although they may not be in the remote storage: such segments take more"
+                        + " than remote.log.backlog.max.disk.percent of the disk, and remote.log.backlog.policy is delete",
+                local.id(), local.log().logStartOffset(), end - 1);
+        deleteBelow(end);
+    }
+
+    /** Returns whether retention may remove more once a flush has ended. */
+    public boolean awaitsFlush() {
+        return awaitsFlush;
+    }
+
+    private void delete(Supplier<SegmentDeletion> removal) {
+        long startBefore = local.log().logStartOffset();
+        deleteFiles(removal.get());
+        if (local.log().logStartOffset() != startBefore)
+            onStartAdvanced.run();
+        local.trimmed();
+        commitLogStart();
+    }
+
+    // ---- the files
+
+    /**
+     * Renames the files of removed segments at once, and deletes them after {@code file.delete.delay.ms}, or
+     * immediately if the disk is full. Readers that have them open go on. The next start deletes what a stop leaves.
+     */
+    private void deleteFiles(SegmentDeletion deletion) {
+        if (deletion.isEmpty())
+            return;
+        PartitionLog log = local.log();
+        long delayMs = local.room() == Room.FOR_ALL ? log.config().fileDeleteDelayMs() : 0;
+        onIo(log, deletion::mark,
+                () -> context.shard().schedule(delayMs, () -> onIo(log, deletion::remove, () -> {})));
+    }
+
+    private void onIo(PartitionLog log, JobContext.BlockingWork work, Runnable then) {
+        context.onIo(work, failure -> {
+            if (failure == null) {
+                then.run();
+                return;
+            }
+            LogOfflineException offline = log.flushFailed(failure);
+            if (log.equals(local.log())) // else the replica has moved to another directory meanwhile
+                onFailure.accept(offline);
+        });
+    }
+
+    // ---- the log start offset
+
+    private void commitLogStart() {
+        PartitionLog log = local.log();
+        if (isCommitting || log.isOffline())
+            return;
+        if (log.durableLogStartOffset() != log.logStartOffset()) {
+            isCommitting = true;
+            local.directory().checkpointer().checkpoint(context.io(),
+                    () -> onCheckpointTried(log));
+        } else if (reportedStart != log.logStartOffset()) {
+            // The checkpoint was written for another log of the directory in the meantime, and included this one.
+            context.shard().execute(this::reportDurable);
+        }
+    }
+
+    /** Runs on any thread. A stopping node does not wait for the checkpoint, so the shard may be closed by now. */
+    private void onCheckpointTried(PartitionLog log) {
+        try {
+            context.shard().execute(() -> onCommitted(log));
+        } catch (RejectedExecutionException closed) {
+            LOG.debug("{}: the node stopped during the checkpoint of its log start offset", local.id());
+        }
+    }
+
+    private void reportDurable() {
+        reportedStart = local.log().durableLogStartOffset();
+        onDurable.run();
+    }
+
+    private void onCommitted(PartitionLog log) {
+        isCommitting = false;
+        boolean hasMoved = log.durableLogStartOffset() != reportedStart;
+        if (hasMoved || log.isOffline())
+            reportDurable();
+        if (hasMoved || !log.equals(local.log()))
+            commitLogStart();
+        else
+            context.shard().schedule(context.limits().ioRetryMs(), this::commitLogStart);
+    }
+}

@@ -1,0 +1,48 @@
+package io.tidemark.replication.replica;
+
+/**
+ * The timeouts and limits of all partitions of a node. Times are in milliseconds.
+ *
+ * @param replicaLagTimeMaxMs {@code replica.lag.time.max.ms}: a follower that has not been caught up for this long
+ *     leaves the ISR
+ * @param quickLagMs a follower that has not fetched for this long, while a produce request with acks=all waits for
+ *     it, is removed from the ISR if enough members remain
+ * @param replacedAfterMs a leader whose ISR proposal has been unsettled for this long, while followers are silent,
+ *     assumes that it has been replaced
+ * @param isrRetryMs how long a leader waits before it repeats an ISR proposal that was refused or had no response
+ * @param ioRetryMs how long a replica waits before it submits work again that the I/O threads have rejected
+ * @param maxWaitingProduces the maximum of pending produce requests per partition; further ones are refused
+ * @param maxWaitingFetches the maximum of pending fetches per partition; further ones are answered at once
+ * @param maxWaitingDeletes the maximum of pending DeleteRecords requests per partition; further ones are refused
+ * @param flushCheckMs {@code log.flush.scheduler.interval.ms}: how often to check for records that are due for a
+ *     flush by {@code flush.ms}; 1 flushes them exactly when they are due
+ */
+public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long replacedAfterMs,
+        long isrRetryMs, long ioRetryMs,
+        int maxWaitingProduces, int maxWaitingFetches, int maxWaitingDeletes, long flushCheckMs) {
+    public static final ReplicationLimits DEFAULT = new ReplicationLimits(10_000, 500, 1_150, 100, 20,
+            10_000, 10_000, 100);
+
+    public ReplicationLimits {
+        if (quickLagMs < 1 || quickLagMs > replicaLagTimeMaxMs)
+            throw new IllegalArgumentException(
+                    "quick lag " + quickLagMs + " ms, lag " + replicaLagTimeMaxMs + " ms");
+        if (replacedAfterMs < quickLagMs)
+            throw new IllegalArgumentException(
+                    "replaced after " + replacedAfterMs + " ms, quick lag " + quickLagMs + " ms");
+        if (isrRetryMs < 1 || ioRetryMs < 1)
+            throw new IllegalArgumentException("the retry backoff must be positive");
+        if (maxWaitingProduces < 1 || maxWaitingFetches < 1 || maxWaitingDeletes < 1)
+            throw new IllegalArgumentException("the limit of waiting requests must be positive");
+        if (flushCheckMs < 1)
+            throw new IllegalArgumentException("the flush check interval must be positive");
+    }
+
+    /** Creates limits with which records are flushed exactly when they are due. */
+    public ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long replacedAfterMs,
+            long isrRetryMs, long truncationRetryMs, int maxWaitingProduces, int maxWaitingFetches,
+            int maxWaitingDeletes) {
+        this(replicaLagTimeMaxMs, quickLagMs, replacedAfterMs, isrRetryMs, truncationRetryMs,
+                maxWaitingProduces, maxWaitingFetches, maxWaitingDeletes, 1);
+    }
+}

@@ -17,11 +17,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * is 2 for an invalid command line and 1 for anything else, unless the command declares another one. The stack trace is
  * printed only if debugging is on.
  */
-record ErrorReporter(BooleanSupplier debug)
-        implements
-            IParameterExceptionHandler,
-            IExecutionExceptionHandler {
+final class ErrorReporter implements IParameterExceptionHandler, IExecutionExceptionHandler {
     static final int EXIT_BAD_ARGUMENT = 2;
+
+    private final BooleanSupplier debug;
+
+    ErrorReporter(BooleanSupplier debug) {
+        this.debug = debug;
+    }
 
     @Override
     public int handleParseException(ParameterException error, String[] args) {

@@ -26,15 +26,24 @@ import org.jspecify.annotations.Nullable;
  * transactional id; one per request before version 4. From version 6 on also the broker that stores the state of a share
  * partition, whose key is {@code group:topic id:partition}. The first request creates the topic in which the coordinators
  * keep their state, and the client has to retry.
- *
- * @param creator creates the coordinators' topics when they are missing, also where clients may not create topics
  */
-public record FindCoordinatorApi(MetadataCache images, TopicCreator creator)
+public final class FindCoordinatorApi
         implements
             ApiHandler<FindCoordinatorRequestData, FindCoordinatorResponseData> {
     private static final short FIRST_WITH_KEYS = 4;
     private static final short FIRST_WITH_SHARE_PARTITIONS = 6;
     private static final int NO_NODE = -1;
+
+    private final MetadataCache images;
+    private final TopicCreator creator;
+
+    /**
+     * @param creator creates the coordinators' topics when they are missing, also where clients may not create topics
+     */
+    public FindCoordinatorApi(MetadataCache images, TopicCreator creator) {
+        this.images = images;
+        this.creator = creator;
+    }
 
     @Override
     public ApiKeys key() {

@@ -16,12 +16,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <R> a record
  */
-record RecordBatches<R>(LogFormat<?, R> format, Compression compression) {
+final class RecordBatches<R> {
     /** The most bytes of a record beside its key and value: lengths, deltas, attributes, the header count. */
     private static final int RECORD_OVERHEAD_BYTES = 32;
 
     /** A placeholder: the log sets the epoch. */
     private static final int NO_LEADER_EPOCH = -1;
+
+    private final LogFormat<?, R> format;
+    private final Compression compression;
+
+    RecordBatches(LogFormat<?, R> format, Compression compression) {
+        this.format = format;
+        this.compression = compression;
+    }
 
     /** A record in its encoded form. */
     record Packed(ByteBuffer key, @Nullable ByteBuffer value) {

@@ -11,9 +11,17 @@ import java.util.OptionalLong;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Passes what offsets need to know to the protocol that the group uses. */
-record MembersOfAllKinds(ClassicGroups classic, ConsumerGroups consumers, StreamsGroups streams)
-        implements
-            GroupMembers {
+final class MembersOfAllKinds implements GroupMembers {
+    private final ClassicGroups classic;
+    private final ConsumerGroups consumers;
+    private final StreamsGroups streams;
+
+    MembersOfAllKinds(ClassicGroups classic, ConsumerGroups consumers, StreamsGroups streams) {
+        this.classic = classic;
+        this.consumers = consumers;
+        this.streams = streams;
+    }
+
     private GroupMembers of(String groupId, GroupsState state) {
         return switch (state.kind(groupId)) {
             case null -> classic;

@@ -17,14 +17,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * Shows each move of a plan with its reason, and the brokers before and after.
- *
- * @param bytesPerSecond the rate of each broker that the estimate assumes
- */
-record BalanceView(BalancePlan plan, long bytesPerSecond) implements PlanView {
+/** Shows each move of a plan with its reason, and the brokers before and after. */
+final class BalanceView implements PlanView {
     /** The most partitions in a table; JSON has them all. */
     private static final int MAX_ROWS = 20;
+
+    private final BalancePlan plan;
+    private final long bytesPerSecond;
+
+    /** @param bytesPerSecond the rate of each broker that the estimate assumes */
+    BalanceView(BalancePlan plan, long bytesPerSecond) {
+        this.plan = plan;
+        this.bytesPerSecond = bytesPerSecond;
+    }
 
     @Override
     public void print(PrintWriter out) {

@@ -16,9 +16,17 @@ import org.apache.kafka.common.errors.RetriableException;
  * Measures how long the brokers take for a small request. It asks for the end of one log on each broker, which the
  * thread that also serves that broker's clients looks up.
  */
-record EndOffsetProbe(ClusterClient client, Clock clock) implements BrokerLatency {
+final class EndOffsetProbe implements BrokerLatency {
     /** The most brokers that are asked. */
     private static final int MAX_BROKERS = 20;
+
+    private final ClusterClient client;
+    private final Clock clock;
+
+    EndOffsetProbe(ClusterClient client, Clock clock) {
+        this.client = client;
+        this.clock = clock;
+    }
 
     @Override
     public OptionalLong measure(Map<TopicPartition, TopicPartitionInfo> partitions) throws CommandException {

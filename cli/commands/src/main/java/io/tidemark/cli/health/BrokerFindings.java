@@ -19,7 +19,15 @@ import java.util.stream.Collectors;
  * Judges brokers that do not serve, with what their absence means for partitions: one finding for all brokers in the
  * same condition, instead of one for each partition.
  */
-record BrokerFindings(ObservedCluster cluster, BrokerStates brokers) {
+final class BrokerFindings {
+    private final ObservedCluster cluster;
+    private final BrokerStates brokers;
+
+    BrokerFindings(ObservedCluster cluster, BrokerStates brokers) {
+        this.cluster = cluster;
+        this.brokers = brokers;
+    }
+
     /** The findings about brokers, in the order of their conditions. */
     List<HealthFinding> of(List<PartitionHealth> partitions) {
         Map<BrokerCondition, Map<Integer, BrokerState>> absent = new EnumMap<>(BrokerCondition.class);

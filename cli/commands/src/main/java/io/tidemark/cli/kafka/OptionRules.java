@@ -10,10 +10,15 @@ import picocli.CommandLine.ParameterException;
 /**
  * Checks which options of a command line fit together. Kafka's tools select their action by an option, such as
  * {@code --list}, and accept the other options for some of the actions only.
- *
- * @param spec a command whose command line has been parsed
  */
-public record OptionRules(CommandSpec spec) {
+public final class OptionRules {
+    private final CommandSpec spec;
+
+    /** @param spec a command whose command line has been parsed */
+    public OptionRules(CommandSpec spec) {
+        this.spec = spec;
+    }
+
     public boolean has(String option) {
         return spec.commandLine().getParseResult().hasMatchedOption(option);
     }

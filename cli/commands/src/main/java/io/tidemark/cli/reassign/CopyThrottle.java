@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Limits how fast replicas are copied (KIP-73). The rate is a config of each running broker, and the replicas that it
  * applies to are a config of each topic. Without the second the first has no effect.
  */
-public record CopyThrottle(ClusterClient client) {
+public final class CopyThrottle {
     private static final String LEADER_RATE = "leader.replication.throttled.rate";
     private static final String FOLLOWER_RATE = "follower.replication.throttled.rate";
     private static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
@@ -35,6 +35,12 @@ public record CopyThrottle(ClusterClient client) {
 
     /** The most topics in a request. */
     private static final int MAX_TOPICS = 500;
+
+    private final ClusterClient client;
+
+    public CopyThrottle(ClusterClient client) {
+        this.client = client;
+    }
 
     /** Sets the rate for the copies of some moves, in bytes per second and broker. */
     public void set(Collection<PlannedMove> moves, long bytesPerSecond) throws CommandException {

@@ -15,9 +15,17 @@ import java.io.PrintWriter;
 import java.util.List;
 
 /** Shows a plan: what each broker gains and loses, and the partitions that move. */
-record PlanReport(ReplicaLayout layout, ReassignmentPlan plan) implements PlanView {
+final class PlanReport implements PlanView {
     /** The most partitions in a table; a file or JSON has them all. */
     private static final int MAX_ROWS = 20;
+
+    private final ReplicaLayout layout;
+    private final ReassignmentPlan plan;
+
+    PlanReport(ReplicaLayout layout, ReassignmentPlan plan) {
+        this.layout = layout;
+        this.plan = plan;
+    }
 
     @Override
     public void print(PrintWriter out) {

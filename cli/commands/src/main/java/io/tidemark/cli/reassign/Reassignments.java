@@ -25,9 +25,15 @@ import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Sends a cluster the requests about reassignments, in parts that it accepts. */
-public record Reassignments(ClusterClient client) {
+public final class Reassignments {
     /** The most partitions in a request; our controllers accept ten times as many. */
     private static final int MAX_PARTITIONS = 1_000;
+
+    private final ClusterClient client;
+
+    public Reassignments(ClusterClient client) {
+        this.client = client;
+    }
 
     /** Starts moves. Partitions that were deleted meanwhile are ignored. */
     public void start(List<PlannedMove> moves) throws CommandException {

@@ -10,10 +10,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the result of a scrub. */
-record ScrubReport(ClusterScrub scrub) {
+final class ScrubReport {
     private static final int HEALED = 0;
     private static final int DAMAGE_LEFT = 1;
     private static final int INCOMPLETE = 2;
+
+    private final ClusterScrub scrub;
+
+    ScrubReport(ClusterScrub scrub) {
+        this.scrub = scrub;
+    }
 
     int exitCode() {
         if (scrub.hasDamage())

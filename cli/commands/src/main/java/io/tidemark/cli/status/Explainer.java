@@ -32,9 +32,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads what an explanation needs, and selects the findings about its subject. */
-record Explainer(ClusterClient clusterClient, PrintWriter err) {
+final class Explainer {
     private static final Pattern PARTITION = Pattern.compile("(.+)-(\\d{1,9})");
     private static final Pattern BROKER = Pattern.compile("\\d{1,9}");
+
+    private final ClusterClient clusterClient;
+    private final PrintWriter err;
+
+    Explainer(ClusterClient clusterClient, PrintWriter err) {
+        this.clusterClient = clusterClient;
+        this.err = err;
+    }
 
     Explanation explain(Subject.Kind kind, String name) throws CommandException {
         return switch (kind) {

@@ -12,7 +12,13 @@ import org.apache.kafka.common.protocol.types.Schema;
  * Reads and writes the body of a request or a response without a frame, such as one that another message carries.
  * Immutable; safe on any thread.
  */
-public record BodyCodec(WireLimits limits) {
+public final class BodyCodec {
+    private final WireLimits limits;
+
+    public BodyCodec(WireLimits limits) {
+        this.limits = limits;
+    }
+
     /** Whether bodies of this key and version can be read. */
     public static boolean reads(int key, int version) {
         if (key != (short) key || version != (short) version || !ApiKeys.hasId(key))

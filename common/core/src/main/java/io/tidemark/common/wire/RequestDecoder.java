@@ -19,7 +19,15 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * <p>The first eight bytes (key, version, correlation id) are the same in every header version, so they are enough to
  * detect a request that is not served. Bytes after the body are ignored, as in Apache Kafka.
  */
-public record RequestDecoder(WireLimits limits, ServedVersions served) {
+public final class RequestDecoder {
+    private final WireLimits limits;
+    private final ServedVersions served;
+
+    public RequestDecoder(WireLimits limits, ServedVersions served) {
+        this.limits = limits;
+        this.served = served;
+    }
+
     /**
      * Reads the frame from its reader index to its writer index; neither changes. The caller keeps the ownership of the
      * frame, and must not release it while the body is in use.

@@ -7,7 +7,13 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the request frames that a node sends to another node. Immutable; as thread-safe as its allocator. */
-public record RequestEncoder(ByteBufAllocator allocator) {
+public final class RequestEncoder {
+    private final ByteBufAllocator allocator;
+
+    public RequestEncoder(ByteBufAllocator allocator) {
+        this.allocator = allocator;
+    }
+
     /**
      * Writes {@code body} as a request of its own API. Records and ownership are handled as in
      * {@link ResponseEncoder#encode}.

@@ -7,7 +7,13 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Reads the response frames that a node receives from another node. Immutable; safe on any thread. */
-public record ResponseDecoder(WireLimits limits) {
+public final class ResponseDecoder {
+    private final WireLimits limits;
+
+    public ResponseDecoder(WireLimits limits) {
+        this.limits = limits;
+    }
+
     /**
      * The correlation id of the frame, by which the caller finds the arguments of {@link #decode}.
      *

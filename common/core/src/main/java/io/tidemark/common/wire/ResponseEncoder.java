@@ -12,7 +12,13 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * <p>The header of ApiVersions is version 0 whatever the body's version, since the client that reads it does not know
  * yet which versions are served (KIP-511).
  */
-public record ResponseEncoder(ByteBufAllocator allocator) {
+public final class ResponseEncoder {
+    private final ByteBufAllocator allocator;
+
+    public ResponseEncoder(ByteBufAllocator allocator) {
+        this.allocator = allocator;
+    }
+
     /**
      * Writes {@code body} as the response to a request. The frame owns its buffers and takes over the
      * {@link RecordsRegion}s in the body; records in memory are not copied and must not change until it is sent. If

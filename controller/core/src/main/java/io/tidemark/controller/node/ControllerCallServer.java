@@ -13,13 +13,25 @@ import io.tidemark.controller.service.ForwardService;
 import java.util.function.Consumer;
 
 /** Dispatches calls by their type. Confined to the controller's shard. */
-public record ControllerCallServer(HelloResponder helloResponder, ForwardService forwards,
-        PullService pulls, BrokerLifecycle lifecycle) implements CallServer {
+public final class ControllerCallServer implements CallServer {
     /** Handles hellos. */
     @FunctionalInterface
     public interface HelloResponder {
         /** Returns the response to a hello; called on the controller's shard. */
         HelloResponse respond(HelloRequest request);
+    }
+
+    private final HelloResponder helloResponder;
+    private final ForwardService forwards;
+    private final PullService pulls;
+    private final BrokerLifecycle lifecycle;
+
+    public ControllerCallServer(HelloResponder helloResponder, ForwardService forwards, PullService pulls,
+            BrokerLifecycle lifecycle) {
+        this.helloResponder = helloResponder;
+        this.forwards = forwards;
+        this.pulls = pulls;
+        this.lifecycle = lifecycle;
     }
 
     @Override

@@ -18,8 +18,14 @@ import org.slf4j.LoggerFactory;
  * Starts elections after a change of {@code unclean.leader.election.enable}: partitions without a leader may now get
  * one. Confined to the controller's shard.
  */
-public record UncleanElectionTrigger(QuorumController controller) {
+public final class UncleanElectionTrigger {
     private static final Logger LOG = LoggerFactory.getLogger(UncleanElectionTrigger.class);
+
+    private final QuorumController controller;
+
+    public UncleanElectionTrigger(QuorumController controller) {
+        this.controller = controller;
+    }
 
     /** Called for each change of the committed image. */
     void onCommitted(ClusterDelta delta) {

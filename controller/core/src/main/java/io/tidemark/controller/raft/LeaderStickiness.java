@@ -12,12 +12,19 @@ import java.util.function.BooleanSupplier;
  *
  * <p>A voter's request for an actual vote is left to JRaft: either a majority has granted the pre-vote before or the
  * leader is transferring its leadership, and the candidate's term has begun anyway. Called by workers.
- *
- * @param leads whether this node is the leader or is transferring its leadership; called on any thread
  */
-record LeaderStickiness(BooleanSupplier leads, ElectionTimers timers, ElectionOrder order)
-        implements
-            VoteGuard {
+final class LeaderStickiness implements VoteGuard {
+    private final BooleanSupplier leads;
+    private final ElectionTimers timers;
+    private final ElectionOrder order;
+
+    /** @param leads whether this node is the leader or is transferring its leadership; called on any thread */
+    LeaderStickiness(BooleanSupplier leads, ElectionTimers timers, ElectionOrder order) {
+        this.leads = leads;
+        this.timers = timers;
+        this.order = order;
+    }
+
     @Override
     public boolean refuses(RequestVoteRequest request) {
         boolean hasLeader = leads.getAsBoolean() || timers.hasLeader();

@@ -14,9 +14,17 @@ import org.jspecify.annotations.Nullable;
  * Reads entries from the cache or, when they are not cached, from the segments together with the entries that follow:
  * a follower that reads an old entry will read the next ones. Guarded by the storage's lock.
  */
-record EntryReader(PartitionLog log, EntryCache cache) {
+final class EntryReader {
     /** The number of bytes that are read at once, unless a single entry is larger. */
     static final int CHUNK_BYTES = 64 << 10;
+
+    private final PartitionLog log;
+    private final EntryCache cache;
+
+    EntryReader(PartitionLog log, EntryCache cache) {
+        this.log = log;
+        this.cache = cache;
+    }
 
     /**
      * Returns the entry at an index, or null when the log has none.

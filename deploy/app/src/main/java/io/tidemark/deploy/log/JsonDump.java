@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Dumps as JSON, one object a line; the field {@code type} names its type. */
-record JsonDump(JsonLines json, DumpLimit limit) implements DumpSink, EventSink {
+final class JsonDump implements DumpSink, EventSink {
     private record Line(String type, String partition, @OmitNull @Nullable String file,
             @Inline Record fields) {}
 
@@ -35,6 +35,14 @@ record JsonDump(JsonLines json, DumpLimit limit) implements DumpSink, EventSink 
         Time(long timestampMs) {
             this(timestampMs, InspectedText.isoIfPresent(timestampMs));
         }
+    }
+
+    private final JsonLines json;
+    private final DumpLimit limit;
+
+    JsonDump(JsonLines json, DumpLimit limit) {
+        this.json = json;
+        this.limit = limit;
     }
 
     @Override

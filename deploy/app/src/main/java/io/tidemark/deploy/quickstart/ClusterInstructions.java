@@ -5,7 +5,15 @@ import java.io.PrintWriter;
 import java.util.stream.Collectors;
 
 /** Prints how to use, stop and remove a cluster that keeps running. */
-record ClusterInstructions(LocalCluster cluster, PrintWriter out) {
+final class ClusterInstructions {
+    private final LocalCluster cluster;
+    private final PrintWriter out;
+
+    ClusterInstructions(LocalCluster cluster, PrintWriter out) {
+        this.cluster = cluster;
+        this.out = out;
+    }
+
     void print() {
         String pids = cluster.nodes()
                 .stream()

@@ -10,8 +10,21 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** The steps of the quickstart, with their output. */
-record QuickstartSteps(LocalCluster cluster, Sample sample, Clock clock, TimeLimit timeLimit,
-        PrintWriter out) {
+final class QuickstartSteps {
+    private final LocalCluster cluster;
+    private final Sample sample;
+    private final Clock clock;
+    private final TimeLimit timeLimit;
+    private final PrintWriter out;
+
+    QuickstartSteps(LocalCluster cluster, Sample sample, Clock clock, TimeLimit timeLimit, PrintWriter out) {
+        this.cluster = cluster;
+        this.sample = sample;
+        this.clock = clock;
+        this.timeLimit = timeLimit;
+        this.out = out;
+    }
+
     /** Runs all steps; returns whether all written records were read back correctly. */
     boolean run() throws CommandException, IOException, InterruptedException {
         startCluster();

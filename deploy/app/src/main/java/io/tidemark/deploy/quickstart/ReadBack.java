@@ -17,13 +17,21 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Reads a whole topic with Kafka's consumer, as the only member of a group, and commits the offsets. */
-record ReadBack(ClientConfig clientConfig, TimeLimit timeLimit) {
+final class ReadBack {
     private static final Duration READ_WITHIN = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(100);
     static final String GROUP = "readers";
 
     /** For records without a valid number header. */
     private static final int NO_NUMBER = -1;
+
+    private final ClientConfig clientConfig;
+    private final TimeLimit timeLimit;
+
+    ReadBack(ClientConfig clientConfig, TimeLimit timeLimit) {
+        this.clientConfig = clientConfig;
+        this.timeLimit = timeLimit;
+    }
 
     /** Reads all records up to the current end offsets, each partition's in their order. */
     List<SampleRecord> all() throws CommandException, InterruptedException {

@@ -8,7 +8,13 @@ import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 
 /** The configs of groups: those that are set for the group, or else the broker's. Thread-safe. */
-public record GroupConfigValues(MetadataCache metadata) {
+public final class GroupConfigValues {
+    private final MetadataCache metadata;
+
+    public GroupConfigValues(MetadataCache metadata) {
+        this.metadata = metadata;
+    }
+
     /** Returns the value for a group: its own one, or else that of the broker's key, or else the default. */
     public <T> T get(String groupId, ConfigKey<T> key) {
         // Clients may send an empty group id, which no config can have.

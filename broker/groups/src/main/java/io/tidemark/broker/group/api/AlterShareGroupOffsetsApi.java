@@ -22,9 +22,15 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** AlterShareGroupOffsets (key 91), version 0: sets where a share group without members begins to read. */
-record AlterShareGroupOffsetsApi(GroupCoordinators groups)
+final class AlterShareGroupOffsetsApi
         implements
             ApiHandler<AlterShareGroupOffsetsRequestData, AlterShareGroupOffsetsResponseData> {
+    private final GroupCoordinators groups;
+
+    AlterShareGroupOffsetsApi(GroupCoordinators groups) {
+        this.groups = groups;
+    }
+
     @Override
     public ApiKeys key() {
         return ApiKeys.ALTER_SHARE_GROUP_OFFSETS;

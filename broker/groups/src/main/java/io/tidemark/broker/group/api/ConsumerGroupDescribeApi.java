@@ -22,9 +22,15 @@ import org.apache.kafka.common.protocol.Errors;
  * ConsumerGroupDescribe (key 69), versions 0 and 1: the members of consumer groups, the partitions that they have, and
  * those that they should have.
  */
-public record ConsumerGroupDescribeApi(GroupCoordinators groups)
+public final class ConsumerGroupDescribeApi
         implements
             ApiHandler<ConsumerGroupDescribeRequestData, ConsumerGroupDescribeResponseData> {
+    private final GroupCoordinators groups;
+
+    public ConsumerGroupDescribeApi(GroupCoordinators groups) {
+        this.groups = groups;
+    }
+
     @Override
     public ApiKeys key() {
         return ApiKeys.CONSUMER_GROUP_DESCRIBE;

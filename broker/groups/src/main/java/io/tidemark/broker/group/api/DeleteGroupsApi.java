@@ -24,9 +24,13 @@ import org.apache.kafka.common.resource.ResourceType;
  * DeleteGroups (key 42), versions 0 to 3: removes groups without members, and their offsets. A group that is named
  * twice is removed once.
  */
-public record DeleteGroupsApi(GroupCoordinators groups)
-        implements
-            ApiHandler<DeleteGroupsRequestData, DeleteGroupsResponseData> {
+public final class DeleteGroupsApi implements ApiHandler<DeleteGroupsRequestData, DeleteGroupsResponseData> {
+    private final GroupCoordinators groups;
+
+    public DeleteGroupsApi(GroupCoordinators groups) {
+        this.groups = groups;
+    }
+
     @Override
     public ApiKeys key() {
         return ApiKeys.DELETE_GROUPS;

@@ -21,9 +21,15 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** DeleteShareGroupOffsets (key 92), version 0: deletes the offsets of topics, of a share group without members. */
-record DeleteShareGroupOffsetsApi(GroupCoordinators groups)
+final class DeleteShareGroupOffsetsApi
         implements
             ApiHandler<DeleteShareGroupOffsetsRequestData, DeleteShareGroupOffsetsResponseData> {
+    private final GroupCoordinators groups;
+
+    DeleteShareGroupOffsetsApi(GroupCoordinators groups) {
+        this.groups = groups;
+    }
+
     @Override
     public ApiKeys key() {
         return ApiKeys.DELETE_SHARE_GROUP_OFFSETS;

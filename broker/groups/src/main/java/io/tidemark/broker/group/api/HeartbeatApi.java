@@ -14,9 +14,13 @@ import org.apache.kafka.common.protocol.Errors;
 /**
  * Heartbeat (key 12), versions 0 to 4: keeps a member's session alive; the response reports whether it has to rejoin.
  */
-public record HeartbeatApi(GroupCoordinators groups)
-        implements
-            ApiHandler<HeartbeatRequestData, HeartbeatResponseData> {
+public final class HeartbeatApi implements ApiHandler<HeartbeatRequestData, HeartbeatResponseData> {
+    private final GroupCoordinators groups;
+
+    public HeartbeatApi(GroupCoordinators groups) {
+        this.groups = groups;
+    }
+
     @Override
     public ApiKeys key() {
         return ApiKeys.HEARTBEAT;

@@ -19,7 +19,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** ShareGroupDescribe (key 77), version 1: the members of share groups, and the partitions that they have. */
-record ShareGroupDescribeApi(GroupCoordinators groups)
+final class ShareGroupDescribeApi
         implements
             ApiHandler<ShareGroupDescribeRequestData, ShareGroupDescribeResponseData> {
     static final AccessRule<ShareGroupDescribeRequestData, ShareGroupDescribeResponseData> RULE = new DescribedGroupsRule<>(
@@ -28,6 +28,12 @@ record ShareGroupDescribeApi(GroupCoordinators groups)
             new Response<>(ShareGroupDescribeResponseData::new, ShareGroupDescribeResponseData::groups,
                     ShareGroupDescribeResponseData::setGroups),
             groupFields());
+
+    private final GroupCoordinators groups;
+
+    ShareGroupDescribeApi(GroupCoordinators groups) {
+        this.groups = groups;
+    }
 
     @Override
     public ApiKeys key() {

@@ -13,9 +13,15 @@ import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** ShareGroupHeartbeat (key 76), version 1: the only request by which members of a share group join, stay and leave. */
-record ShareGroupHeartbeatApi(GroupCoordinators groups)
+final class ShareGroupHeartbeatApi
         implements
             ApiHandler<ShareGroupHeartbeatRequestData, ShareGroupHeartbeatResponseData> {
+    private final GroupCoordinators groups;
+
+    ShareGroupHeartbeatApi(GroupCoordinators groups) {
+        this.groups = groups;
+    }
+
     @Override
     public ApiKeys key() {
         return ApiKeys.SHARE_GROUP_HEARTBEAT;

@@ -24,11 +24,17 @@ import org.apache.kafka.common.protocol.Errors;
  * that they have, and those that they should have. No node stores the description of processors that version 1 can ask
  * for.
  */
-public record StreamsGroupDescribeApi(GroupCoordinators groups)
+public final class StreamsGroupDescribeApi
         implements
             ApiHandler<StreamsGroupDescribeRequestData, StreamsGroupDescribeResponseData> {
     /** Says that there is no description of the processors. */
     private static final byte NOT_STORED = 1;
+
+    private final GroupCoordinators groups;
+
+    public StreamsGroupDescribeApi(GroupCoordinators groups) {
+        this.groups = groups;
+    }
 
     @Override
     public ApiKeys key() {

@@ -39,8 +39,7 @@ import org.apache.kafka.common.resource.ResourceType;
  * the transaction by AddOffsetsToTxn; from version 5 on this request adds it (KIP-890). From version 6 on topics are
  * identified by id.
  */
-public record TxnOffsetCommitApi(GroupCoordinators groups, MetadataCache images,
-        TransactionVerification verification)
+public final class TxnOffsetCommitApi
         implements
             ApiHandler<TxnOffsetCommitRequestData, TxnOffsetCommitResponseData> {
     private static final short FIRST_WITH_LOADING = 2;
@@ -48,6 +47,17 @@ public record TxnOffsetCommitApi(GroupCoordinators groups, MetadataCache images,
     private static final short FIRST_WITH_ABORTABLE = 4;
     private static final short FIRST_THAT_ADDS = 5;
     private static final short FIRST_WITH_IDS = 6;
+
+    private final GroupCoordinators groups;
+    private final MetadataCache images;
+    private final TransactionVerification verification;
+
+    public TxnOffsetCommitApi(GroupCoordinators groups, MetadataCache images,
+            TransactionVerification verification) {
+        this.groups = groups;
+        this.images = images;
+        this.verification = verification;
+    }
 
     @Override
     public ApiKeys key() {

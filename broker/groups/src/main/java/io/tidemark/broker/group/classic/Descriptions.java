@@ -18,9 +18,15 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Handles DescribeGroups and ListGroups. Groups without members are only in the log. */
-record Descriptions(Map<String, ClassicGroup> groups) {
+final class Descriptions {
     private static final short FIRST_WITH_NOT_FOUND = 6;
     private static final String EMPTY = new ClassicGroupState.Empty().label();
+
+    private final Map<String, ClassicGroup> groups;
+
+    Descriptions(Map<String, ClassicGroup> groups) {
+        this.groups = groups;
+    }
 
     DescribedGroup describe(String groupId, short version, CoordinatorStep<GroupsState, GroupRecord> step) {
         ClassicGroup group = groups.get(groupId);

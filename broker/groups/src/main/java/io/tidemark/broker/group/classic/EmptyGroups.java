@@ -9,9 +9,15 @@ import java.util.Map;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Stores that a group is empty after its last member has left, then removes it from memory. */
-record EmptyGroups(Map<String, ClassicGroup> groups) {
+final class EmptyGroups {
     /** The pause before a failed append is repeated. */
     static final int RETRY_MS = 5_000;
+
+    private final Map<String, ClassicGroup> groups;
+
+    EmptyGroups(Map<String, ClassicGroup> groups) {
+        this.groups = groups;
+    }
 
     void store(ClassicGroup group, CoordinatorStep<GroupsState, GroupRecord> step) {
         int generation = group.generation();

@@ -13,8 +13,16 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Handles LeaveGroup, and members whose session has expired. */
-record LeaveGroups(PendingMembers pending, Rebalances rebalances) {
+final class LeaveGroups {
     private static final short FIRST_WITH_SEVERAL_MEMBERS = 3;
+
+    private final PendingMembers pending;
+    private final Rebalances rebalances;
+
+    LeaveGroups(PendingMembers pending, Rebalances rebalances) {
+        this.pending = pending;
+        this.rebalances = rebalances;
+    }
 
     LeaveGroupResponseData leave(@Nullable ClassicGroup group, LeaveGroupRequestData request, short version,
             CoordinatorStep<GroupsState, GroupRecord> step) {

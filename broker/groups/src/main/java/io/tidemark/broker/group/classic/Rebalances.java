@@ -12,8 +12,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Moves groups from one generation to the next: which members must join again, how long to wait, whom to remove. */
-record Rebalances(GroupSettings settings, PendingMembers pending, EmptyGroups empty) {
+final class Rebalances {
     private static final Logger LOG = LoggerFactory.getLogger(Rebalances.class);
+
+    private final GroupSettings settings;
+    private final PendingMembers pending;
+    private final EmptyGroups empty;
+
+    Rebalances(GroupSettings settings, PendingMembers pending, EmptyGroups empty) {
+        this.settings = settings;
+        this.pending = pending;
+        this.empty = empty;
+    }
 
     /** Called when a member waits for the next generation. */
     void join(ClassicGroup group, Member member, RebalanceReason why,

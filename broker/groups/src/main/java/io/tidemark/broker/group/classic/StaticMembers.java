@@ -11,7 +11,13 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Handles static members that join with a new member id after a restart (KIP-345). */
-record StaticMembers(Rebalances rebalances) {
+final class StaticMembers {
+    private final Rebalances rebalances;
+
+    StaticMembers(Rebalances rebalances) {
+        this.rebalances = rebalances;
+    }
+
     /** Replaces the old member; the new one gets its assignment. A stable group does not rebalance. */
     void replace(ClassicGroup group, Member old, Member successor, JoinReply reply,
             CoordinatorStep<GroupsState, GroupRecord> step) {

@@ -17,7 +17,13 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Handles SyncGroup: the leader sends the assignments, and each member gets its own. */
-record SyncGroups(Rebalances rebalances) {
+final class SyncGroups {
+    private final Rebalances rebalances;
+
+    SyncGroups(Rebalances rebalances) {
+        this.rebalances = rebalances;
+    }
+
     void sync(@Nullable ClassicGroup group, SyncGroupRequestData request,
             Consumer<SyncGroupResponseData> reply, CoordinatorStep<GroupsState, GroupRecord> step) {
         Errors error = check(group, request);

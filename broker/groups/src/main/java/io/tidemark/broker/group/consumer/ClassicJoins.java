@@ -28,9 +28,26 @@ import org.jspecify.annotations.Nullable;
  * Handles JoinGroup for a consumer group, while it moves from one protocol to the other. No member is a leader: the
  * coordinator distributes the partitions, and a member joins again to get others.
  */
-record ClassicJoins(MetadataCache metadata, Randomness randomness, GroupAdmission admission,
-        MemberUpdates updates, GroupConversions conversions, ConsumerSessions sessions) {
+final class ClassicJoins {
     private static final short FIRST_WITH_ASSIGNED_IDS = 4;
+
+    private final MetadataCache metadata;
+    private final Randomness randomness;
+    private final GroupAdmission admission;
+    private final MemberUpdates updates;
+    private final GroupConversions conversions;
+    private final ConsumerSessions sessions;
+
+    ClassicJoins(MetadataCache metadata, Randomness randomness, GroupAdmission admission,
+            MemberUpdates updates,
+            GroupConversions conversions, ConsumerSessions sessions) {
+        this.metadata = metadata;
+        this.randomness = randomness;
+        this.admission = admission;
+        this.updates = updates;
+        this.conversions = conversions;
+        this.sessions = sessions;
+    }
 
     void join(GroupClient client, StoredConsumerGroup group, JoinGroupRequestData request, JoinReply reply,
             CoordinatorStep<GroupsState, GroupRecord> step) {

@@ -18,7 +18,15 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Handles SyncGroup and Heartbeat for members of a consumer group that use the classic protocol. */
-record ClassicMembers(MetadataCache metadata, ConsumerSessions sessions) {
+final class ClassicMembers {
+    private final MetadataCache metadata;
+    private final ConsumerSessions sessions;
+
+    ClassicMembers(MetadataCache metadata, ConsumerSessions sessions) {
+        this.metadata = metadata;
+        this.sessions = sessions;
+    }
+
     SyncGroupResponseData sync(StoredConsumerGroup group, SyncGroupRequestData request,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         String memberId = request.memberId();

@@ -19,9 +19,17 @@ import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.TopicPa
 import org.apache.kafka.common.protocol.Errors;
 
 /** Handles ConsumerGroupDescribe, and lists consumer groups. */
-record ConsumerDescriptions(MetadataCache metadata, GroupRebalance rebalance) {
+final class ConsumerDescriptions {
     private static final byte CLASSIC_MEMBER = 0;
     private static final byte CONSUMER_MEMBER = 1;
+
+    private final MetadataCache metadata;
+    private final GroupRebalance rebalance;
+
+    ConsumerDescriptions(MetadataCache metadata, GroupRebalance rebalance) {
+        this.metadata = metadata;
+        this.rebalance = rebalance;
+    }
 
     DescribedGroup describe(String groupId, CoordinatorStep<GroupsState, GroupRecord> step) {
         DescribedGroup described = new DescribedGroup().setGroupId(groupId);

@@ -14,8 +14,20 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts groups with members between the classic and the consumer protocol, if policy and size limits permit. */
-record GroupConversions(MetadataCache metadata, ClassicGroups classic, ConsumerSessions sessions,
-        GroupAdmission admission) {
+final class GroupConversions {
+    private final MetadataCache metadata;
+    private final ClassicGroups classic;
+    private final ConsumerSessions sessions;
+    private final GroupAdmission admission;
+
+    GroupConversions(MetadataCache metadata, ClassicGroups classic, ConsumerSessions sessions,
+            GroupAdmission admission) {
+        this.metadata = metadata;
+        this.classic = classic;
+        this.sessions = sessions;
+        this.admission = admission;
+    }
+
     /**
      * Turns a classic group into a consumer group for a member that joins. A member that would be refused leaves the
      * group as it is.

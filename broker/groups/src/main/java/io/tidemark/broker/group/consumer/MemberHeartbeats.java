@@ -24,8 +24,22 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the heartbeats of members that join or stay. */
-record MemberHeartbeats(GroupConfigs configs, ConsumerSessions sessions, MemberUpdates updates,
-        ExpressionSearches searches, GroupAdmission admission) {
+final class MemberHeartbeats {
+    private final GroupConfigs configs;
+    private final ConsumerSessions sessions;
+    private final MemberUpdates updates;
+    private final ExpressionSearches searches;
+    private final GroupAdmission admission;
+
+    MemberHeartbeats(GroupConfigs configs, ConsumerSessions sessions, MemberUpdates updates,
+            ExpressionSearches searches, GroupAdmission admission) {
+        this.configs = configs;
+        this.sessions = sessions;
+        this.updates = updates;
+        this.searches = searches;
+        this.admission = admission;
+    }
+
     void handle(ConsumerHeartbeat heartbeat, CoordinatorStep<GroupsState, GroupRecord> step) {
         String groupId = heartbeat.body().groupId();
         StoredConsumerGroup group = Objects.requireNonNullElse(step.newest().consumerGroup(groupId),

@@ -20,8 +20,20 @@ import io.tidemark.common.metadata.image.TopicsImage;
 import java.util.Objects;
 
 /** Adds to the change of a group what a member's request means for it, whatever protocol the member uses. */
-record MemberUpdates(MetadataCache metadata, ConsumerSessions sessions, GroupRebalance rebalance,
-        ExpressionSearches searches) {
+final class MemberUpdates {
+    private final MetadataCache metadata;
+    private final ConsumerSessions sessions;
+    private final GroupRebalance rebalance;
+    private final ExpressionSearches searches;
+
+    MemberUpdates(MetadataCache metadata, ConsumerSessions sessions, GroupRebalance rebalance,
+            ExpressionSearches searches) {
+        this.metadata = metadata;
+        this.sessions = sessions;
+        this.rebalance = rebalance;
+        this.searches = searches;
+    }
+
     /** Adds the records, and renews the member's session. Returns the partitions that the member has after that. */
     MemberAssignment add(GroupChange change, MemberUpdate update,
             CoordinatorStep<GroupsState, GroupRecord> step) {

@@ -14,12 +14,19 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 
-/**
- * Asks the leaders of partitions for their high watermarks, for one request. Thread-safe.
- *
- * @param shard owns the queries while they run
- */
-public record EndOffsets(Shard shard, Peers peers, Supplier<ClusterImage> images) {
+/** Asks the leaders of partitions for their high watermarks, for one request. Thread-safe. */
+public final class EndOffsets {
+    private final Shard shard;
+    private final Peers peers;
+    private final Supplier<ClusterImage> images;
+
+    /** @param shard owns the queries while they run */
+    public EndOffsets(Shard shard, Peers peers, Supplier<ClusterImage> images) {
+        this.shard = shard;
+        this.peers = peers;
+        this.images = images;
+    }
+
     /**
      * Finds the high watermarks of partitions; those whose leader does not answer are left out.
      *

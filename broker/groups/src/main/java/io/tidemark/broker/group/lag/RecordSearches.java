@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Searches the replicas of this broker, each on its shard. Called by the thread of the metrics. */
-record RecordSearches(ReplicaHost replicas) {
+final class RecordSearches {
     /**
      * A search for the next record of a group.
      *
@@ -35,6 +35,12 @@ record RecordSearches(ReplicaHost replicas) {
     private static final int SEARCH_SLICE = 64;
 
     private static final Logger LOG = LoggerFactory.getLogger(RecordSearches.class);
+
+    private final ReplicaHost replicas;
+
+    RecordSearches(ReplicaHost replicas) {
+        this.replicas = replicas;
+    }
 
     /** Runs searches, and returns the results by partition; a replica that is damaged or offline has none. */
     Map<TopicPartition, List<NextRecordTime>> run(Collection<Search> searches) throws InterruptedException {

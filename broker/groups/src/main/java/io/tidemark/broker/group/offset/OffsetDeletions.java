@@ -27,9 +27,15 @@ import org.apache.kafka.common.protocol.Errors;
 /**
  * Handles OffsetDelete and DeleteGroups, and deleted topics. Pending transactional offsets are deleted, too.
  */
-record OffsetDeletions(GroupMembers members) {
+final class OffsetDeletions {
     /** The protocol type of consumers, whose subscriptions are readable. */
     private static final String CONSUMERS = "consumer";
+
+    private final GroupMembers members;
+
+    OffsetDeletions(GroupMembers members) {
+        this.members = members;
+    }
 
     void delete(OffsetDeleteRequestData request, Consumer<OffsetDeleteResponseData> callback,
             CoordinatorStep<GroupsState, GroupRecord> step) {

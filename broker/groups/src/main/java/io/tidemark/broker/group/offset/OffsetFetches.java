@@ -23,8 +23,17 @@ import org.jspecify.annotations.Nullable;
  * are requested, a partition with a pending transactional offset gets a retriable error: a consumer that continued from
  * the offset before would process records twice (KIP-447).
  */
-record OffsetFetches(Map<TopicPartition, CommittedOffset> offsets, Predicate<TopicPartition> isUnstable) {
+final class OffsetFetches {
     private static final long NOTHING_COMMITTED = -1;
+
+    private final Map<TopicPartition, CommittedOffset> offsets;
+    private final Predicate<TopicPartition> isUnstable;
+
+    private OffsetFetches(Map<TopicPartition, CommittedOffset> offsets,
+            Predicate<TopicPartition> isUnstable) {
+        this.offsets = offsets;
+        this.isUnstable = isUnstable;
+    }
 
     /**
      * Returns the offsets of one group.

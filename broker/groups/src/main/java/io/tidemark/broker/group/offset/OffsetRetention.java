@@ -26,10 +26,16 @@ import org.apache.kafka.common.TopicPartition;
  *
  * <p>Old clients could set the expiration with the commit.
  */
-record OffsetRetention(long retentionMs, GroupMembers members)
-        implements
-            RecordExpiry.Selection<GroupsState, GroupRecord> {
+final class OffsetRetention implements RecordExpiry.Selection<GroupsState, GroupRecord> {
     private static final long NEVER_HAD_MEMBERS = Long.MIN_VALUE;
+
+    private final long retentionMs;
+    private final GroupMembers members;
+
+    OffsetRetention(long retentionMs, GroupMembers members) {
+        this.retentionMs = retentionMs;
+        this.members = members;
+    }
 
     @Override
     public NavigableSet<String> keys(GroupsState state) {

@@ -32,7 +32,15 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Translates AlterShareGroupOffsets and DeleteShareGroupOffsets for {@link ShareOffsets}, and the results back. */
-record OffsetRequests(MetadataCache metadata, ShareOffsets offsets) {
+final class OffsetRequests {
+    private final MetadataCache metadata;
+    private final ShareOffsets offsets;
+
+    OffsetRequests(MetadataCache metadata, ShareOffsets offsets) {
+        this.metadata = metadata;
+        this.offsets = offsets;
+    }
+
     // ---- AlterShareGroupOffsets
 
     void alter(AlterShareGroupOffsetsRequestData request,

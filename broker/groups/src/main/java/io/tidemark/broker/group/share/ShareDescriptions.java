@@ -20,7 +20,13 @@ import org.apache.kafka.common.message.ShareGroupDescribeResponseData.TopicParti
 import org.apache.kafka.common.protocol.Errors;
 
 /** Handles ShareGroupDescribe, and lists share groups. */
-record ShareDescriptions(MetadataCache metadata) {
+final class ShareDescriptions {
+    private final MetadataCache metadata;
+
+    ShareDescriptions(MetadataCache metadata) {
+        this.metadata = metadata;
+    }
+
     DescribedGroup describe(String groupId, CoordinatorStep<GroupsState, GroupRecord> step) {
         DescribedGroup described = new DescribedGroup().setGroupId(groupId);
         StoredShareGroup group = step.committed().shareGroup(groupId);

@@ -25,8 +25,7 @@ import org.apache.kafka.common.protocol.Errors;
  * Changes what a share group without members has read: sets its offsets, deletes them, or deletes the group with all
  * that is stored for it.
  */
-record ShareOffsets(ShareMemberSessions sessions, ShareRebalance rebalance, PartitionStates states,
-        StateJobs jobs) {
+final class ShareOffsets {
     /**
      * The result of a change.
      *
@@ -37,6 +36,19 @@ record ShareOffsets(ShareMemberSessions sessions, ShareRebalance rebalance, Part
         static Result refused(Errors error) {
             return new Result(error, Map.of());
         }
+    }
+
+    private final ShareMemberSessions sessions;
+    private final ShareRebalance rebalance;
+    private final PartitionStates states;
+    private final StateJobs jobs;
+
+    ShareOffsets(ShareMemberSessions sessions, ShareRebalance rebalance, PartitionStates states,
+            StateJobs jobs) {
+        this.sessions = sessions;
+        this.rebalance = rebalance;
+        this.states = states;
+        this.jobs = jobs;
     }
 
     /** Returns why the offsets of a group cannot be changed now; NONE if they can. */

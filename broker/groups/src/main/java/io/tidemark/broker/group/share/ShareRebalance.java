@@ -24,9 +24,17 @@ import org.apache.kafka.common.Uuid;
  * Begins a new epoch of a group when its members or the partitions that they can have have changed, and distributes the
  * partitions anew.
  */
-record ShareRebalance(MetadataCache metadata, GroupConfigs configs) {
+final class ShareRebalance {
     /** The epoch of a group that has just been created, before its first member subscribes to anything. */
     private static final int FIRST_EPOCH = 1;
+
+    private final MetadataCache metadata;
+    private final GroupConfigs configs;
+
+    ShareRebalance(MetadataCache metadata, GroupConfigs configs) {
+        this.metadata = metadata;
+        this.configs = configs;
+    }
 
     /**
      * Adds the records of a new epoch, if there must be one, and of a new distribution, if the last one is not too recent.

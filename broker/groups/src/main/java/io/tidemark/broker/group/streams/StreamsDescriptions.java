@@ -32,7 +32,17 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Handles StreamsGroupDescribe, and lists streams groups. */
-record StreamsDescriptions(MetadataCache metadata, StreamsConfigs configs, StreamsSessions sessions) {
+final class StreamsDescriptions {
+    private final MetadataCache metadata;
+    private final StreamsConfigs configs;
+    private final StreamsSessions sessions;
+
+    StreamsDescriptions(MetadataCache metadata, StreamsConfigs configs, StreamsSessions sessions) {
+        this.metadata = metadata;
+        this.configs = configs;
+        this.sessions = sessions;
+    }
+
     DescribedGroup describe(String groupId, CoordinatorStep<GroupsState, GroupRecord> step) {
         DescribedGroup described = new DescribedGroup().setGroupId(groupId);
         StoredStreamsGroup group = step.committed().streamsGroup(groupId);

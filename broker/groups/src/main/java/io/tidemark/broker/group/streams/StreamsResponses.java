@@ -19,8 +19,16 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.TaskIds
 import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse;
 
 /** Says in the response to a heartbeat what the member has, and why it perhaps has nothing. */
-record StreamsResponses(StreamsConfigs configs, StreamsSessions sessions) {
+final class StreamsResponses {
     private static final short FIRST_WITH_TAGS = 1;
+
+    private final StreamsConfigs configs;
+    private final StreamsSessions sessions;
+
+    StreamsResponses(StreamsConfigs configs, StreamsSessions sessions) {
+        this.configs = configs;
+        this.sessions = sessions;
+    }
 
     /** Returns the result of a heartbeat for the group as it is after it. */
     StreamsHeartbeat.Result of(StoredStreamsGroup group, StreamsHeartbeat heartbeat, Planned planned,

@@ -21,9 +21,15 @@ import org.jspecify.annotations.Nullable;
  * DeleteShareGroupState (key 86), version 0: deletes the state of share partitions. The coordinator of a share group
  * sends it.
  */
-record DeleteShareGroupStateApi(ShareCoordinators coordinators)
+final class DeleteShareGroupStateApi
         implements
             InterBrokerApi<DeleteShareGroupStateRequestData, DeleteShareGroupStateResponseData> {
+    private final ShareCoordinators coordinators;
+
+    DeleteShareGroupStateApi(ShareCoordinators coordinators) {
+        this.coordinators = coordinators;
+    }
+
     @Override
     public ApiKeys key() {
         return ApiKeys.DELETE_SHARE_GROUP_STATE;

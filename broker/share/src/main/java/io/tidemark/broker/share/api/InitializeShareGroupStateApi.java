@@ -21,9 +21,15 @@ import org.jspecify.annotations.Nullable;
  * InitializeShareGroupState (key 83), version 0: begins the state of share partitions. The coordinator of a share group
  * sends it. A repetition with the same state epoch does not undo what a leader has written; in Kafka it does.
  */
-record InitializeShareGroupStateApi(ShareCoordinators coordinators)
+final class InitializeShareGroupStateApi
         implements
             InterBrokerApi<InitializeShareGroupStateRequestData, InitializeShareGroupStateResponseData> {
+    private final ShareCoordinators coordinators;
+
+    InitializeShareGroupStateApi(ShareCoordinators coordinators) {
+        this.coordinators = coordinators;
+    }
+
     @Override
     public ApiKeys key() {
         return ApiKeys.INITIALIZE_SHARE_GROUP_STATE;

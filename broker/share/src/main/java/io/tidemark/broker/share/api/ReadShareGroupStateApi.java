@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * earlier leaders may write. If the response would be too large, the rest of the partitions has
  * COORDINATOR_NOT_AVAILABLE, and the leader repeats the request for them.
  */
-record ReadShareGroupStateApi(ShareCoordinators coordinators)
+final class ReadShareGroupStateApi
         implements
             InterBrokerApi<ReadShareGroupStateRequestData, ReadShareGroupStateResponseData> {
     /** The most batches in a response, unless a single partition has more; each has 20 bytes. */
@@ -78,6 +78,12 @@ record ReadShareGroupStateApi(ShareCoordinators coordinators)
         private static void fail(PartitionResult result, Errors error, @Nullable String message) {
             result.setErrorCode(error.code()).setErrorMessage(message);
         }
+    }
+
+    private final ShareCoordinators coordinators;
+
+    ReadShareGroupStateApi(ShareCoordinators coordinators) {
+        this.coordinators = coordinators;
     }
 
     @Override

@@ -20,9 +20,15 @@ import org.apache.kafka.common.protocol.Errors;
  * ReadShareGroupStateSummary (key 87), versions 0 and 1: the state of share partitions in short. The coordinator of a
  * share group sends it to describe the group. The leader epoch in the request has no effect, as in Kafka.
  */
-record ReadShareGroupStateSummaryApi(ShareCoordinators coordinators)
+final class ReadShareGroupStateSummaryApi
         implements
             InterBrokerApi<ReadShareGroupStateSummaryRequestData, ReadShareGroupStateSummaryResponseData> {
+    private final ShareCoordinators coordinators;
+
+    ReadShareGroupStateSummaryApi(ShareCoordinators coordinators) {
+        this.coordinators = coordinators;
+    }
+
     @Override
     public ApiKeys key() {
         return ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY;

@@ -40,10 +40,20 @@ import org.apache.kafka.common.requests.ShareRequestMetadata;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** ShareAcknowledge (key 79), versions 1 to 2: with renewed locks (KIP-1222). */
-public record ShareAcknowledgeApi(Supplier<ClusterImage> images, ShareSessions sessions,
-        SharePartitions partitions)
+public final class ShareAcknowledgeApi
         implements
             ApiHandler<ShareAcknowledgeRequestData, ShareAcknowledgeResponseData> {
+    private final Supplier<ClusterImage> images;
+    private final ShareSessions sessions;
+    private final SharePartitions partitions;
+
+    public ShareAcknowledgeApi(Supplier<ClusterImage> images, ShareSessions sessions,
+            SharePartitions partitions) {
+        this.images = images;
+        this.sessions = sessions;
+        this.partitions = partitions;
+    }
+
     @Override
     public ApiKeys key() {
         return ApiKeys.SHARE_ACKNOWLEDGE;

@@ -34,11 +34,8 @@ import org.apache.kafka.common.requests.ShareRequestMetadata;
 /**
  * ShareFetch (key 78), versions 1 to 2: with a strict number of records (KIP-1206) and renewed locks (KIP-1222). What it
  * says of earlier records is applied first, so that records that it releases can be in its own response.
- *
- * @param maxBytes {@code fetch.max.bytes}
  */
-public record ShareFetchApi(Supplier<ClusterImage> images, ShareSessions sessions,
-        SharePartitions partitions, TopicRights rights, int maxBytes)
+public final class ShareFetchApi
         implements
             ApiHandler<ShareFetchRequestData, ShareFetchResponseData>,
             ConnectionObserver {
@@ -47,6 +44,22 @@ public record ShareFetchApi(Supplier<ClusterImage> images, ShareSessions session
 
     /** A session with more partitions that do not exist is ended: each request could add others. */
     static final int MAX_UNKNOWN_PARTITIONS = 10_000;
+
+    private final Supplier<ClusterImage> images;
+    private final ShareSessions sessions;
+    private final SharePartitions partitions;
+    private final TopicRights rights;
+    private final int maxBytes;
+
+    /** @param maxBytes {@code fetch.max.bytes} */
+    public ShareFetchApi(Supplier<ClusterImage> images, ShareSessions sessions, SharePartitions partitions,
+            TopicRights rights, int maxBytes) {
+        this.images = images;
+        this.sessions = sessions;
+        this.partitions = partitions;
+        this.rights = rights;
+        this.maxBytes = maxBytes;
+    }
 
     @Override
     public ApiKeys key() {

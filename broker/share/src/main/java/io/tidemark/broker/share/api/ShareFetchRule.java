@@ -22,7 +22,13 @@ import org.jspecify.annotations.Nullable;
  * handler, which has the session, checks the topics by {@code TopicRights}. A client decides how long its fetch waits
  * for records, so the response is checked once more, by the ACLs of that moment.
  */
-record ShareFetchRule(TopicNames names) implements AccessRule<ShareFetchRequestData, ShareFetchResponseData> {
+final class ShareFetchRule implements AccessRule<ShareFetchRequestData, ShareFetchResponseData> {
+    private final TopicNames names;
+
+    ShareFetchRule(TopicNames names) {
+        this.names = names;
+    }
+
     @Override
     public AccessDecision<ShareFetchRequestData, ShareFetchResponseData> admit(
             ApiRequest<ShareFetchRequestData> request, ClientAccess access) {

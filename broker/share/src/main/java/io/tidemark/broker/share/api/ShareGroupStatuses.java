@@ -15,7 +15,13 @@ import java.util.TreeMap;
 import org.apache.kafka.common.TopicIdPartition;
 
 /** Describes what share groups have in flight on the node. Safe on any thread. */
-record ShareGroupStatuses(SharePartitions partitions) {
+final class ShareGroupStatuses {
+    private final SharePartitions partitions;
+
+    ShareGroupStatuses(SharePartitions partitions) {
+        this.partitions = partitions;
+    }
+
     /**
      * Adds the requested groups to a response.
      *

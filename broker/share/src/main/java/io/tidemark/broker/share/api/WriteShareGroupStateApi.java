@@ -25,10 +25,16 @@ import org.jspecify.annotations.Nullable;
  * WriteShareGroupState (key 85), versions 0 and 1: changes the state of share partitions. The leaders of the partitions
  * send it. A write with another state epoch than the stored one is refused; Kafka accepts a greater one.
  */
-record WriteShareGroupStateApi(ShareCoordinators coordinators)
+final class WriteShareGroupStateApi
         implements
             InterBrokerApi<WriteShareGroupStateRequestData, WriteShareGroupStateResponseData> {
     private static final List<DeliveryState> STATES = List.of(DeliveryState.values());
+
+    private final ShareCoordinators coordinators;
+
+    WriteShareGroupStateApi(ShareCoordinators coordinators) {
+        this.coordinators = coordinators;
+    }
 
     @Override
     public ApiKeys key() {

@@ -28,12 +28,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Appends batches of letters at the leaders of their partitions, with acks=all and without retries. Thread-safe.
- *
- * @param peers has connections of its own, since responses wait for replicas
- */
-record LetterAppends(MetadataCache images, ReplicaHost replicas, Peers peers, Clock clock) {
+/** Appends batches of letters at the leaders of their partitions, with acks=all and without retries. Thread-safe. */
+final class LetterAppends {
     /** How long a leader waits for the replicas, in milliseconds. Long, since a batch that is sent again is doubled. */
     static final int TIMEOUT_MS = 30_000;
 
@@ -42,6 +38,19 @@ record LetterAppends(MetadataCache images, ReplicaHost replicas, Peers peers, Cl
 
     /** The first version that names topics by their ids, so that no letter gets into a later topic of the same name. */
     private static final short VERSION = 13;
+
+    private final MetadataCache images;
+    private final ReplicaHost replicas;
+    private final Peers peers;
+    private final Clock clock;
+
+    /** @param peers has connections of its own, since responses wait for replicas */
+    LetterAppends(MetadataCache images, ReplicaHost replicas, Peers peers, Clock clock) {
+        this.images = images;
+        this.replicas = replicas;
+        this.peers = peers;
+        this.clock = clock;
+    }
 
     /**
      * Appends a batch.

@@ -24,10 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads the contents of records from the logs of partitions that this broker leads, or from their remote storage.
  * The partition's shard finds the place, and an I/O thread reads it. Thread-safe.
- *
- * @param io threads that may block
  */
-record SourceRecords(ReplicaHost replicas, Executor io) {
+final class SourceRecords {
     /** How much is read at once, except for a single larger batch. */
     static final int READ_BYTES = 1 << 20;
 
@@ -48,6 +46,15 @@ record SourceRecords(ReplicaHost replicas, Executor io) {
 
         /** They cannot be read now. */
         record Unavailable() implements Result {}
+    }
+
+    private final ReplicaHost replicas;
+    private final Executor io;
+
+    /** @param io threads that may block */
+    SourceRecords(ReplicaHost replicas, Executor io) {
+        this.replicas = replicas;
+        this.io = io;
     }
 
     /** @param callback called once, on any thread */

@@ -32,10 +32,18 @@ import org.apache.kafka.common.protocol.Errors;
  * From version 4 on the leaders of the partitions send it, for several transactions at once, to add partitions or to
  * verify that the transaction contains them (KIP-890).
  */
-public record AddPartitionsToTxnApi(TransactionCoordinators transactions, Supplier<ClusterImage> images)
+public final class AddPartitionsToTxnApi
         implements
             ApiHandler<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> {
     private static final short FIRST_OF_BROKERS = 4;
+
+    private final TransactionCoordinators transactions;
+    private final Supplier<ClusterImage> images;
+
+    public AddPartitionsToTxnApi(TransactionCoordinators transactions, Supplier<ClusterImage> images) {
+        this.transactions = transactions;
+        this.images = images;
+    }
 
     @Override
     public ApiKeys key() {

@@ -25,11 +25,17 @@ import org.apache.kafka.common.resource.ResourceType;
  * AddPartitionsToTxn: producers (before version 4) need Write on the transactional id and on the topics, and may not
  * add internal topics; if one partition is refused, none is added. Brokers need ClusterAction.
  */
-record AddPartitionsToTxnRule(TopicNames names)
+final class AddPartitionsToTxnRule
         implements
             AccessRule<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> {
     /** The first version that brokers send, and clients do not (KIP-890). */
     static final short FIRST_OF_BROKERS = 4;
+
+    private final TopicNames names;
+
+    AddPartitionsToTxnRule(TopicNames names) {
+        this.names = names;
+    }
 
     @Override
     public AccessDecision<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> admit(

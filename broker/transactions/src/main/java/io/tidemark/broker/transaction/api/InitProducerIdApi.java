@@ -24,11 +24,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If no id is available in time, the client gets COORDINATOR_LOAD_IN_PROGRESS, and retries.
  */
-public record InitProducerIdApi(ProducerIdBlocks ids, TransactionCoordinators transactions)
+public final class InitProducerIdApi
         implements
             ApiHandler<InitProducerIdRequestData, InitProducerIdResponseData> {
     private static final long NO_ID = -1;
     private static final short NO_EPOCH = -1;
+
+    private final ProducerIdBlocks ids;
+    private final TransactionCoordinators transactions;
+
+    public InitProducerIdApi(ProducerIdBlocks ids, TransactionCoordinators transactions) {
+        this.ids = ids;
+        this.transactions = transactions;
+    }
 
     @Override
     public ApiKeys key() {

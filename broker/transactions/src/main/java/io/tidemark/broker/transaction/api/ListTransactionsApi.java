@@ -27,9 +27,15 @@ import org.jspecify.annotations.Nullable;
  * ListTransactions (key 66), versions 0 to 2: the transactions that this broker coordinates. A pattern must match the
  * whole transactional id.
  */
-public record ListTransactionsApi(TransactionCoordinators transactions)
+public final class ListTransactionsApi
         implements
             ApiHandler<ListTransactionsRequestData, ListTransactionsResponseData> {
+    private final TransactionCoordinators transactions;
+
+    public ListTransactionsApi(TransactionCoordinators transactions) {
+        this.transactions = transactions;
+    }
+
     @Override
     public ApiKeys key() {
         return ApiKeys.LIST_TRANSACTIONS;

@@ -19,7 +19,13 @@ import org.jspecify.annotations.Nullable;
  * Handles EndTxn requests. From transaction version 2 on (KIP-890) each end gives the producer the next epoch, so that
  * a repeated request is not mistaken for the end of the next transaction.
  */
-record EndTxnRequests(TransactionCompletion completion) {
+final class EndTxnRequests {
+    private final TransactionCompletion completion;
+
+    EndTxnRequests(TransactionCompletion completion) {
+        this.completion = completion;
+    }
+
     /**
      * Commits or aborts a transaction.
      *

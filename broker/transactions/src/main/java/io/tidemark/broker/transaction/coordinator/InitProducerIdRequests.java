@@ -19,7 +19,15 @@ import org.jspecify.annotations.Nullable;
  * Handles InitProducerId requests with a transactional id. One producer has the id at a time: each gets a higher epoch,
  * which fences its predecessor, and an open transaction of the predecessor is aborted first.
  */
-record InitProducerIdRequests(int maxTimeoutMs, TransactionCompletion completion) {
+final class InitProducerIdRequests {
+    private final int maxTimeoutMs;
+    private final TransactionCompletion completion;
+
+    InitProducerIdRequests(int maxTimeoutMs, TransactionCompletion completion) {
+        this.maxTimeoutMs = maxTimeoutMs;
+        this.completion = completion;
+    }
+
     /**
      * Assigns a transactional id to a producer. A request with the producer's current id and epoch (KIP-360) comes from
      * the same producer, which gets the next epoch unless another one has taken over since.

@@ -19,13 +19,26 @@ import org.apache.kafka.common.protocol.Errors;
 /**
  * Appends transaction markers to partitions that this broker leads. A repeated marker is appended again, and has no
  * effect. Thread-safe.
- *
- * @param clock supplies the markers' timestamps
  */
-public record MarkerAppends(MetadataCache images, ReplicaHost replicas,
-        TransactionVerifier transactionVerifier, OffsetTransactionCompletion offsets, Clock clock) {
+public final class MarkerAppends {
     /** How long a marker waits for the replicas, in milliseconds; after that the coordinator sends it again. */
     static final int TIMEOUT_MS = 3_000;
+
+    private final MetadataCache images;
+    private final ReplicaHost replicas;
+    private final TransactionVerifier transactionVerifier;
+    private final OffsetTransactionCompletion offsets;
+    private final Clock clock;
+
+    /** @param clock supplies the markers' timestamps */
+    public MarkerAppends(MetadataCache images, ReplicaHost replicas, TransactionVerifier transactionVerifier,
+            OffsetTransactionCompletion offsets, Clock clock) {
+        this.images = images;
+        this.replicas = replicas;
+        this.transactionVerifier = transactionVerifier;
+        this.offsets = offsets;
+        this.clock = clock;
+    }
 
     /**
      * Appends a marker.

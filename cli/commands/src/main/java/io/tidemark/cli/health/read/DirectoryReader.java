@@ -15,9 +15,15 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.ApiException;
 
 /** Reads the log directories of brokers. */
-record DirectoryReader(Admin admin) {
+final class DirectoryReader {
     /** Disks are a minor part of the picture, so a broker that hangs since its status was read delays it only shortly. */
     private static final int TIMEOUT_MS = 5_000;
+
+    private final Admin admin;
+
+    DirectoryReader(Admin admin) {
+        this.admin = admin;
+    }
 
     /** The directories by broker; a broker that does not respond, or does not permit it, is absent. */
     Map<Integer, List<ObservedDirectory>> read(Collection<Integer> brokers) {

@@ -31,7 +31,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a group whose members commit offsets, and watches for a while whether it makes progress. */
-public record GroupReader(ClusterClient clusterClient, Clock clock) {
+public final class GroupReader {
     /** Longer than the five seconds after which consumers commit by default. */
     private static final long WATCH_MS = 6_000;
     /** Longer than the 30 seconds after which Kafka Streams commits by default. */
@@ -57,6 +57,14 @@ public record GroupReader(ClusterClient clusterClient, Clock clock) {
 
     /** The last sample, and whether all samples were taken during a rebalance. */
     private record Watched(Sample last, boolean isRebalancing, long watchedMs) {}
+
+    private final ClusterClient clusterClient;
+    private final Clock clock;
+
+    public GroupReader(ClusterClient clusterClient, Clock clock) {
+        this.clusterClient = clusterClient;
+        this.clock = clock;
+    }
 
     /** Reads the group; takes some seconds if it is rebalancing, or if records wait that no member seems to read. */
     public ObservedGroup read(String groupId, Progress progress) throws CommandException {

@@ -28,10 +28,16 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a share group. */
-public record ShareGroupReader(ClusterClient clusterClient) {
+public final class ShareGroupReader {
     private static final String LETTER_TOPIC = "errors.deadletterqueue.topic.name";
     private static final String TAKES_LETTERS = "errors.deadletterqueue.group.enable";
     private static final String CREATES_TOPICS = "errors.deadletterqueue.auto.create.topics.enable";
+
+    private final ClusterClient clusterClient;
+
+    public ShareGroupReader(ClusterClient clusterClient) {
+        this.clusterClient = clusterClient;
+    }
 
     public ObservedShareGroup read(ShareGroupDescription group) throws CommandException {
         String groupId = group.groupId();

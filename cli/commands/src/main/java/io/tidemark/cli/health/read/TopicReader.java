@@ -24,14 +24,19 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads partitions and {@code min.insync.replicas}.
- *
- * @param unread receives a sentence for what could not be read
- */
-record TopicReader(ClusterClient clusterClient, List<String> unread) {
+/** Reads partitions and {@code min.insync.replicas}. */
+final class TopicReader {
     /** The maximum number of topics whose configs are read; a response has dozens of entries for each. */
     static final int MAX_CONFIGS = 2_000;
+
+    private final ClusterClient clusterClient;
+    private final List<String> unread;
+
+    /** @param unread receives a sentence for what could not be read */
+    TopicReader(ClusterClient clusterClient, List<String> unread) {
+        this.clusterClient = clusterClient;
+        this.unread = unread;
+    }
 
     /** The partitions of topics, or of all if null, ordered by name and number; topics that do not exist are skipped. */
     List<ObservedPartition> partitions(@Nullable Collection<String> topics) throws CommandException {

@@ -24,8 +24,16 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the oldest open transaction of partitions. What does not respond is left out. */
-record TransactionReader(Admin admin, Clock clock) {
+final class TransactionReader {
     static final int TIMEOUT_MS = 5_000;
+
+    private final Admin admin;
+    private final Clock clock;
+
+    TransactionReader(Admin admin, Clock clock) {
+        this.admin = admin;
+        this.clock = clock;
+    }
 
     Map<TopicPartition, OpenTransaction> read(Collection<TopicPartition> partitions) {
         Map<TopicPartition, ProducerState> oldest = new HashMap<>();

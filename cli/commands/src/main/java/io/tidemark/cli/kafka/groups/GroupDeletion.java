@@ -16,12 +16,20 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 
 /** Deletes groups, or a group's offsets in some topics. */
-record GroupDeletion(ClusterClient clusterClient, PrintWriter out) {
+final class GroupDeletion {
     private static final int NAME_WIDTH = 15;
     private static final int PARTITION_WIDTH = 10;
     private static final String DONE = "Successful";
 
     private record DeletedOffset(TopicPartition partition, String status) {}
+
+    private final ClusterClient clusterClient;
+    private final PrintWriter out;
+
+    GroupDeletion(ClusterClient clusterClient, PrintWriter out) {
+        this.clusterClient = clusterClient;
+        this.out = out;
+    }
 
     /** Deletes groups, and reports the result; returns whether all are deleted. */
     boolean deleteGroups(List<String> groups) {

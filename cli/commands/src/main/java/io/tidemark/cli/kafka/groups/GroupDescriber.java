@@ -12,10 +12,20 @@ import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.common.GroupState;
 
 /** Describes groups, each with a table of its own. */
-record GroupDescriber(ClusterClient clusterClient, PrintWriter out, PrintWriter err) {
+final class GroupDescriber {
     /** What a table shows. */
     enum View {
         OFFSETS, MEMBERS, STATE
+    }
+
+    private final ClusterClient clusterClient;
+    private final PrintWriter out;
+    private final PrintWriter err;
+
+    GroupDescriber(ClusterClient clusterClient, PrintWriter out, PrintWriter err) {
+        this.clusterClient = clusterClient;
+        this.out = out;
+        this.err = err;
     }
 
     /**

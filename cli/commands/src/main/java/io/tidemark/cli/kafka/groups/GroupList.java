@@ -18,9 +18,15 @@ import org.apache.kafka.common.GroupType;
 import org.jspecify.annotations.Nullable;
 
 /** Lists consumer groups, sorted by name. */
-record GroupList(ClusterClient clusterClient) {
+final class GroupList {
     private static final int GROUP_WIDTH = 25;
     private static final int WIDTH = 20;
+
+    private final ClusterClient clusterClient;
+
+    GroupList(ClusterClient clusterClient) {
+        this.clusterClient = clusterClient;
+    }
 
     /** The names of all groups. */
     List<String> names() throws CommandException {

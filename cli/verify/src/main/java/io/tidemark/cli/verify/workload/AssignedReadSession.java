@@ -17,11 +17,17 @@ import org.apache.kafka.common.TopicPartition;
  * Reads partitions that it has chosen itself, some from the first record and some from an offset within the log. It
  * never moves on its own: a position that the log does not have is an error, and ends the session.
  */
-record AssignedReadSession(SessionContext context) implements ClientSession {
+final class AssignedReadSession implements ClientSession {
     private static final int FROM_START_PERCENT = 30;
 
     /** How far before the end the others begin, at most. */
     private static final int MAX_BEFORE_END = 5_000;
+
+    private final SessionContext context;
+
+    AssignedReadSession(SessionContext context) {
+        this.context = context;
+    }
 
     @Override
     public void run() throws CommandException {

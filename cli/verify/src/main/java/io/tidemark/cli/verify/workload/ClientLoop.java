@@ -4,14 +4,21 @@ import io.tidemark.cli.CommandException;
 import java.time.Duration;
 import org.apache.kafka.common.KafkaException;
 
-/**
- * Runs one session after the other until the process is to end, whatever happens to them. Owned by its thread.
- *
- * @param slot the place of this loop among those of the process, from 0
- */
-public record ClientLoop(ProcessContext process, ClientWorkload workload, int slot) implements Runnable {
+/** Runs one session after the other until the process is to end, whatever happens to them. Owned by its thread. */
+public final class ClientLoop implements Runnable {
     /** Bounds how often a client begins anew while there is no cluster to serve it. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private final ProcessContext process;
+    private final ClientWorkload workload;
+    private final int slot;
+
+    /** @param slot the place of this loop among those of the process, from 0 */
+    public ClientLoop(ProcessContext process, ClientWorkload workload, int slot) {
+        this.process = process;
+        this.workload = workload;
+        this.slot = slot;
+    }
 
     @Override
     public void run() {

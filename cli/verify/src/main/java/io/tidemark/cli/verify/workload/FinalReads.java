@@ -26,12 +26,8 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Reads each partition from its first record to its last one, once all faults have ended and nobody writes any more. A
  * partition is read again until its end was reached, or the time is over. Owned by the command's main thread.
- *
- * @param isReadCommitted whether to read only what was committed. Then an open transaction hides the end of a
- *     partition
- * @param timeout when to give up
  */
-public record FinalReads(ProcessContext process, boolean isReadCommitted, Duration timeout) {
+public final class FinalReads {
     private static final Duration POLL = Duration.ofMillis(500);
 
     /** The polls without progress after which other partitions are read first: an open transaction may still end. */
@@ -41,6 +37,21 @@ public record FinalReads(ProcessContext process, boolean isReadCommitted, Durati
 
     /** The most records that one operation reads: they take 16 bytes of memory each, and one line in the history. */
     private static final int MAX_RECORDS = 5_000_000;
+
+    private final ProcessContext process;
+    private final boolean isReadCommitted;
+    private final Duration timeout;
+
+    /**
+     * @param isReadCommitted whether to read only what was committed. Then an open transaction hides the end of a
+     *     partition
+     * @param timeout when to give up
+     */
+    public FinalReads(ProcessContext process, boolean isReadCommitted, Duration timeout) {
+        this.process = process;
+        this.isReadCommitted = isReadCommitted;
+        this.timeout = timeout;
+    }
 
     /**
      * Reads the topics of the run that exist.

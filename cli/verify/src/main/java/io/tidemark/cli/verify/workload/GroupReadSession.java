@@ -14,8 +14,16 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
 /** Reads topics as the member of a group for a while, and commits most of what it has read. */
-record GroupReadSession(SessionContext context, GroupProtocol protocol) implements ClientSession {
+final class GroupReadSession implements ClientSession {
     private static final int COMMIT_PERCENT = 80;
+
+    private final SessionContext context;
+    private final GroupProtocol protocol;
+
+    GroupReadSession(SessionContext context, GroupProtocol protocol) {
+        this.context = context;
+        this.protocol = protocol;
+    }
 
     @Override
     public void run() throws CommandException {

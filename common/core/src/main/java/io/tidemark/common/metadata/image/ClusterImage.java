@@ -10,7 +10,8 @@ import java.util.List;
  * The state of the cluster at one offset of the metadata log. Immutable: a replay creates a new image, which shares
  * everything that did not change. Nodes that replayed the same records have equal images. Safe on any thread.
  *
- * <p>Comparing or hashing images takes time proportional to their size.
+ * <p>Comparing or hashing images takes time proportional to their size; {@link ImageFingerprint} compares images across
+ * processes.
  *
  * @param endOffset the offset after the last entry that was replayed; 0 for {@link #EMPTY}
  * @param formed the event that formed the cluster; the default instance before it

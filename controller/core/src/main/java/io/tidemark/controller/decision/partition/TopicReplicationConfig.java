@@ -21,7 +21,15 @@ import org.jspecify.annotations.Nullable;
  * here than for any broker that may lead; therefore it cannot be set for a single broker, and the value in a
  * configuration file does not count.
  */
-record TopicReplicationConfig(Optional<Integer> minInsync, boolean unclean) {
+final class TopicReplicationConfig {
+    private final Optional<Integer> minInsync;
+    private final boolean unclean;
+
+    private TopicReplicationConfig(Optional<Integer> minInsync, boolean unclean) {
+        this.minInsync = minInsync;
+        this.unclean = unclean;
+    }
+
     /** Returns the configuration of a topic without values of its own. */
     static TopicReplicationConfig ofCluster(ClusterImage image, NodeConfig node) {
         ConfigImage all = image.configs().of(ConfigResource.CLUSTER_DEFAULT);

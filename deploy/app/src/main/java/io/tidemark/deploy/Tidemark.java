@@ -38,7 +38,7 @@ public final class Tidemark extends ConsoleCommand {
     }
 
     /** Runs one command line; the caller flushes {@code out}. */
-    static int run(String[] args, Map<String, String> environment, PrintWriter out, PrintWriter err) {
+    public static int run(String[] args, Map<String, String> environment, PrintWriter out, PrintWriter err) {
         boolean isDebugging = !environment.getOrDefault(DEBUG_VARIABLE, "").isEmpty();
         if (args.length == 2 && args[0].equals(NodeCommand.NAME) && !args[1].startsWith("-"))
             return runNode(args[1], isDebugging, out, err);

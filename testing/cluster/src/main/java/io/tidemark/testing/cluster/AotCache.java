@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -31,9 +32,8 @@ public final class AotCache {
     /** A cache that does not fit is no news for a node's log. */
     private static final String QUIET = " -Xlog:aot*=off -Xlog:cds*=off";
 
-    /** As the JVMs of the tests: in a node that runs for a minute, C2 takes more processor time than it saves. */
-    private static final String COMPILER = " -XX:TieredStopAtLevel="
-            + Integer.getInteger("tidemark.compiler", 4);
+    /** With profiles in the cache, a node compiles the methods of its start, which it never runs again. */
+    private static final String NO_PROFILES = " -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining";
 
     /** Gets the directory of the recording, and the address of a node. A distribution keeps a cache that it has. */
     private static final String FOR_COMMANDS = """
@@ -52,12 +52,23 @@ public final class AotCache {
 
     /** What a process of the distribution has to find in its environment to use the cache. */
     public static Map<String, String> environment(Path launcher) throws Exception {
+        return environment(launcher, "");
+    }
+
+    /** The same, with more flags for the JVM. */
+    public static Map<String, String> environment(Path launcher, String flags) throws Exception {
+        String cache = nodeCache(launcher).map(file -> "-XX:AOTCache=" + file + QUIET).orElse("");
+        String options = String.join(" ", cache, ShortLivedJvm.nodeOptions(), flags).strip();
+        return cache.isEmpty() && flags.isEmpty() ? Map.of() : Map.of(OPTIONS, options);
+    }
+
+    /** The cache for the nodes of a distribution, if it can have one. */
+    public static Optional<Path> nodeCache(Path launcher) throws Exception {
         // A launcher in an image is not there, and the image has no cache.
         if (DIRECTORY.isEmpty() || !Files.exists(launcher))
-            return Map.of();
+            return Optional.empty();
         Path cache = recorded(launcher);
-        return Files.size(cache) == 0 ? Map.of()
-                : Map.of(OPTIONS, "-XX:AOTCache=" + cache + QUIET + COMPILER);
+        return Files.size(cache) == 0 ? Optional.empty() : Optional.of(cache);
     }
 
     /** The cache of this distribution; an empty file where none could be recorded. */
@@ -120,7 +131,9 @@ public final class AotCache {
                 """.formatted(ports.getFirst(), ports.getLast(), home.resolve("data")));
         try (ServerProcess node = ServerProcess.start(
                 List.of(launcher.toString(), "node", properties.toString()),
-                Map.of(OPTIONS, "-XX:AOTMode=record -XX:AOTConfiguration=" + recording + QUIET),
+                Map.of(OPTIONS,
+                        "-XX:AOTMode=record -XX:AOTConfiguration=" + recording + QUIET + NO_PROFILES + " "
+                                + ShortLivedJvm.nodeOptions()),
                 home.resolve("node.out"))) {
             node.await("the recorded node serves", () -> serves(node));
             write("127.0.0.1:" + ports.getFirst());
@@ -130,7 +143,7 @@ public final class AotCache {
         }
         try (ServerProcess maker = ServerProcess.start(List.of(launcher.toString(), "--version"),
                 Map.of(OPTIONS, "-XX:AOTMode=create -XX:AOTConfiguration=" + recording
-                        + " -XX:AOTCacheOutput=" + made + " -Xlog:disable"),
+                        + " -XX:AOTCacheOutput=" + made + " -Xlog:disable" + NO_PROFILES),
                 home.resolve("maker.out"))) {
             maker.awaitEnd();
         }

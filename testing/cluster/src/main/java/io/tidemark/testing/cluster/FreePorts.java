@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * before a server has bound its port, or while it is dead, somebody's connection could get it.
  */
 public final class FreePorts {
-    /** The JVMs that the build runs tests in at the same time have ports of their own. */
-    private static final int JVMS = 4;
+    /** Each JVM of the build has ports of its own: up to six for each of two modules that are tested at once. */
+    private static final int JVMS = 12;
     private static final int COUNT = 20_000 / JVMS;
     private static final int FIRST = 11_000 + Integer.getInteger("tidemark.fork", 0) % JVMS * COUNT;
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 
-/** Apache Kafka in combined mode, of the version of its jars, with the flags of Kafka's own launcher. */
+/** Apache Kafka in combined mode, of the version of its jars. Except in tests, it has the flags of Kafka's own launcher. */
 public final class KafkaCluster implements ServerCluster {
     private static final String CLUSTER_ID = "4L6g3nShT-eMCtK--X86sw";
     private static final int PATIENCE_S = 90;
@@ -108,12 +107,10 @@ public final class KafkaCluster implements ServerCluster {
     }
 
     private List<String> java(String mainClass, String... arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(LAUNCHER_FLAGS);
-        command.addAll(List.of("-cp", jars.toAbsolutePath() + "/*", mainClass));
-        command.addAll(List.of(arguments));
-        return command;
+        Command java = ShortLivedJvm.IS_C1_ONLY ? ShortLivedJvm.kafkaProgram(home).with("-Xmx1G")
+                : Command.in(home, Path.of(System.getProperty("java.home"), "bin", "java").toString())
+                        .with(LAUNCHER_FLAGS);
+        return java.with("-cp", jars.toAbsolutePath() + "/*", mainClass).with(arguments).words();
     }
 
     @Override

@@ -7,7 +7,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +16,6 @@ public final class ServerProcess implements AutoCloseable {
     private static final Duration ENDS_WITHIN = Duration.ofSeconds(60);
     /** For what a process is to bring about beside those of other tests. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final CountDownLatch NEVER = new CountDownLatch(1);
 
     /** Sends a signal, such as STOP, to a process that does not run on this machine. */
     public interface RemoteSignals {
@@ -128,12 +126,12 @@ public final class ServerProcess implements AutoCloseable {
     /** Waits for something that this process is to bring about. */
     public void await(String what, BooleanSupplier condition) throws Exception {
         long end = System.nanoTime() + PATIENCE.toNanos();
+        Polling polling = new Polling();
         while (!condition.getAsBoolean()) {
             if (!isAlive() || System.nanoTime() > end)
                 throw new AssertionError((isAlive() ? "waited in vain until " : "it ended before ") + what
                         + "; it said:\n" + output());
-            if (NEVER.await(5, TimeUnit.MILLISECONDS))
-                throw new AssertionError();
+            polling.pause();
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -57,6 +58,10 @@ public final class SteadyProducer implements AutoCloseable {
             return Math.max(longestNanos, System.nanoTime() - lastNanos) / 1e6;
         }
 
+        synchronized int count() {
+            return acknowledged.size();
+        }
+
         synchronized List<Long> copy() {
             return List.copyOf(acknowledged);
         }
@@ -67,6 +72,7 @@ public final class SteadyProducer implements AutoCloseable {
     private final ConcurrentLinkedQueue<String> failures = new ConcurrentLinkedQueue<>();
     private final KafkaProducer<byte[], byte[]> producer;
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+    private ScheduledFuture<?> sending;
 
     public SteadyProducer(String bootstrapServers, String topic, int partitionCount, int requestTimeoutMs) {
         this(Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers), topic, partitionCount,
@@ -74,7 +80,6 @@ public final class SteadyProducer implements AutoCloseable {
     }
 
     /** @param connection where the cluster is, and how to log in */
-    @SuppressWarnings("FutureReturnValueIgnored") // A failure shows as missing acknowledgements.
     public SteadyProducer(Map<String, Object> connection, String topic, int partitionCount,
             int requestTimeoutMs) {
         this.topic = topic;
@@ -87,7 +92,14 @@ public final class SteadyProducer implements AutoCloseable {
                 ProducerConfig.MAX_BLOCK_MS_CONFIG, 60_000));
         producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
         producer.partitionsFor(topic);
-        clock.scheduleAtFixedRate(this::sendToEachPartition, 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
+        sending = clock.scheduleAtFixedRate(this::sendToEachPartition, 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Changes the time between two records of a partition, such as for a long wait. */
+    public void sendEvery(Duration interval) {
+        sending.cancel(false);
+        sending = clock.scheduleAtFixedRate(this::sendToEachPartition, 0, interval.toMillis(),
+                TimeUnit.MILLISECONDS);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The callback handles the result.
@@ -134,7 +146,7 @@ public final class SteadyProducer implements AutoCloseable {
     }
 
     public long acknowledged() {
-        return acknowledgedNumbers().stream().mapToLong(List::size).sum();
+        return partitions.stream().mapToLong(Progress::count).sum();
     }
 
     public List<String> failures() {

@@ -23,6 +23,13 @@ public final class TidemarkCluster implements ServerCluster {
             broker.session.timeout.ms=60000
             """;
 
+    /** Settings for internal topics that each of three nodes leads a part of, with 9 replicas instead of 150. */
+    public static final String FEW_PARTITIONS = """
+            offsets.topic.num.partitions=3
+            transaction.state.log.num.partitions=3
+            share.coordinator.state.topic.num.partitions=3
+            """;
+
     private final Path home;
     private final IntFunction<Path> data;
     private final Path launcher;

@@ -136,10 +136,11 @@ public final class TieredCluster implements AutoCloseable {
 
     public static void await(String what, Callable<Boolean> condition) throws Exception {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+        Polling polling = new Polling();
         while (!condition.call()) {
             if (System.nanoTime() > end)
                 throw new AssertionError("in vain until " + what);
-            Pause.ms(100);
+            polling.pause();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.testing.system.clients;
 
 import io.tidemark.testing.cluster.Command;
+import io.tidemark.testing.cluster.ShortLivedJvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -85,9 +86,7 @@ final class ForeignClients {
                         jars(lib, TOKENS))
                 .flatMap(each -> each).collect(Collectors.joining(File.pathSeparator));
         Path program = Path.of(main.getProtectionDomain().getCodeSource().getLocation().getPath());
-        return Command.in(folder,
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC", "-Xmx256m", "--enable-native-access=ALL-UNNAMED",
+        return ShortLivedJvm.kafkaProgram(folder).with("-Xmx256m", "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow", "-cp",
                 jars + File.pathSeparator + program, main.getName());
     }

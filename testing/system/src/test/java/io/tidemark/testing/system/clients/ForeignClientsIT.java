@@ -63,7 +63,7 @@ class ForeignClientsIT {
     private static final String SETTINGS = """
             num.partitions=3
             default.replication.factor=3
-            """ + TidemarkCluster.PATIENT;
+            """ + TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS;
 
     @TempDir
     static Path directory;

@@ -2,9 +2,11 @@ package io.tidemark.testing.system.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.testing.cluster.AotCache;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.FreePorts;
+import io.tidemark.testing.cluster.Polling;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -14,7 +16,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -58,16 +61,17 @@ class KafkaScriptsIT {
 
         clusterId = shell("bin/kafka-storage.sh random-uuid").strip();
         shell("bin/kafka-storage.sh format --standalone -t " + clusterId + " -c config/server.properties");
-        shell("bin/kafka-server-start.sh -daemon config/server.properties");
+        bash("bin/kafka-server-start.sh -daemon config/server.properties")
+                .withEnvironment(AotCache.environment(ChosenServers.script("tidemark"))).output();
         awaitNode(directory.resolve("logs/kafkaServer.out"));
     }
 
-    /** Waits without sleeping: each check takes as long as starting a process that does nothing. */
     private static void awaitNode(Path log) throws Exception {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
+        Polling polling = new Polling();
         while (!Files.readString(log).contains("Node " + NODE_ID + " serves")) {
             assertThat(System.nanoTime()).as(Files.readString(log)).isLessThan(deadline);
-            new ProcessBuilder("true").start().waitFor(1, TimeUnit.SECONDS);
+            polling.pause();
         }
     }
 
@@ -79,23 +83,32 @@ class KafkaScriptsIT {
 
     /** Runs a line of bash in the directory; it must succeed. */
     private static String shell(String line) throws Exception {
+        return bash(line).output();
+    }
+
+    private static Command bash(String line) {
         return Command.in(directory, "bash", "-c", line)
-                .withEnvironment(Map.of("LOG_DIR", directory.resolve("logs").toString())).output();
+                .withEnvironment(Map.of("LOG_DIR", directory.resolve("logs").toString()));
     }
 
     /** Runs a script and Kafka's own tool with the same arguments, and compares what they print. */
     private static String sameAsKafka(String script, String main, String arguments) throws Exception {
-        String ours = shell("bin/" + script + " --bootstrap-server " + servers + " " + arguments);
-        assertThat(ours).as(script + " " + arguments).isEqualTo(kafkasTool(main, arguments));
+        return sameAsKafka(script, main, arguments, UnaryOperator.identity());
+    }
+
+    /** @param comparable removes what differs between two runs */
+    private static String sameAsKafka(String script, String main, String arguments,
+            UnaryOperator<String> comparable) throws Exception {
+        String ours = comparable
+                .apply(shell("bin/" + script + " --bootstrap-server " + servers + " " + arguments));
+        assertThat(ours).as(script + " " + arguments)
+                .isEqualTo(comparable.apply(kafkasTool(main, arguments)));
         return ours;
     }
 
+    /** Takes the arguments as bash does, none of which has a space. */
     private static String kafkasTool(String main, String arguments) throws Exception {
-        return shell(Path.of(System.getProperty("java.home"), "bin", "java")
-                + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m -XX:+AutoCreateSharedArchive -XX:SharedArchiveFile="
-                + directory.resolve("tools.jsa") + " -Xlog:disable -cp '" + ChosenServers.KAFKA_JARS + "/*' "
-                + main
-                + " --bootstrap-server " + servers + " " + arguments);
+        return ReferenceTools.output(main, servers, arguments.replace("'", "").split(" "));
     }
 
     private static String topics(String arguments) throws Exception {
@@ -135,7 +148,7 @@ class KafkaScriptsIT {
     @Test
     void theClusterHasTheIdThatItWasFormattedWith() throws Exception {
         assertThat(sameAsKafka("kafka-metadata-quorum.sh", "org.apache.kafka.tools.MetadataQuorumCommand",
-                "describe --status | grep -v HighWatermark"))
+                "describe --status", text -> text.replaceAll("HighWatermark.*\\n", "")))
                 .contains("ClusterId:              " + clusterId + "\n");
         assertThat(shell("bin/kafka-storage.sh info -c config/server.properties"))
                 .contains("Found metadata: {cluster.id=" + clusterId + ",");
@@ -179,7 +192,8 @@ class KafkaScriptsIT {
                 + " --resource-pattern-type prefixed"))
                 .contains("(principal=User:ann, host=*, operation=READ, permissionType=ALLOW)");
         assertThat(sameAsKafka("kafka-acls.sh", main,
-                "--list --topic orders --resource-pattern-type match | sort"))
+                "--list --topic orders --resource-pattern-type match",
+                text -> text.lines().sorted().collect(Collectors.joining("\n"))))
                 .isEqualToIgnoringNewLines(
                         """
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.ServerCluster;
+import io.tidemark.testing.cluster.TidemarkCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,8 +69,9 @@ class KafkaStreamsIT {
 
     @BeforeEach
     void start() throws Exception {
-        cluster = ChosenServers.create(directory.resolve("cluster"), 3, "group.initial.rebalance.delay.ms=0\n"
-                + "group.streams.num.standby.replicas=" + (INSTANCES - 1));
+        cluster = ChosenServers.create(directory.resolve("cluster"), 3,
+                TidemarkCluster.FEW_PARTITIONS + "group.initial.rebalance.delay.ms=0\n"
+                        + "group.streams.num.standby.replicas=" + (INSTANCES - 1));
         cluster.startAll();
         try (Admin admin = Admin.create(
                 Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers()))) {

@@ -19,12 +19,14 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -46,8 +48,8 @@ class KafkaToolsIT {
     private static final int PARTITIONS = 3;
     private static final int RECORDS = 30;
     private static final int PATIENCE_S = 60;
-    /** The end of the offsets topic is where nothing more has come for so long. */
-    private static final String NOTHING_MORE_MS = "8000";
+    private static final String OFFSETS = "__consumer_offsets";
+    private static final int OFFSETS_PARTITIONS = 3;
 
     @TempDir
     static Path directory;
@@ -60,7 +62,7 @@ class KafkaToolsIT {
     @BeforeAll
     static void start() throws Exception {
         cluster = ChosenServers.create(directory.resolve("cluster"), 3,
-                "offsets.topic.num.partitions=3\ntransaction.state.log.num.partitions=3\ngroup.initial.rebalance.delay.ms=0\n"
+                TidemarkCluster.FEW_PARTITIONS + "group.initial.rebalance.delay.ms=0\n"
                         + TidemarkCluster.PATIENT);
         cluster.startAll();
         admin = Admin.create(
@@ -93,15 +95,10 @@ class KafkaToolsIT {
             each.get();
     }
 
-    /**
-     * What a tool prints, one word of a table after the other. All load the same classes, which the first one keeps.
-     */
+    /** What a tool prints, one word of a table after the other. */
     private static List<String> tool(String main, String... arguments) throws Exception {
-        return Command.in(directory, Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-XX:+AutoCreateSharedArchive",
-                "-XX:SharedArchiveFile=" + directory.resolve("tools.jsa"), "-Xlog:disable", "-cp",
-                ChosenServers.KAFKA_JARS + "/*", main, "--bootstrap-server", cluster.bootstrapServers())
-                .with(arguments).output().lines().map(KafkaToolsIT::normalized).toList();
+        return ReferenceTools.output(main, cluster.bootstrapServers(), arguments).lines()
+                .map(KafkaToolsIT::normalized).toList();
     }
 
     private static String normalized(String line) {
@@ -229,9 +226,22 @@ class KafkaToolsIT {
         return tool(TRANSACTIONS, "describe-producers", "--topic", name, "--partition", "1");
     }
 
+    /**
+    * Reads each partition to its end, and without a group, which would write to it. The topic is too young to have been
+    * compacted, so each offset has a record.
+    */
     private static List<String> offsetsTopic(String formatter) throws Exception {
-        return tool(CONSOLE, "--topic", "__consumer_offsets", "--from-beginning", "--timeout-ms",
-                NOTHING_MORE_MS, "--formatter", "org.apache.kafka.tools.consumer." + formatter);
+        List<String> lines = new ArrayList<>();
+        for (int number = 0; number < OFFSETS_PARTITIONS; number++) {
+            TopicPartition partition = new TopicPartition(OFFSETS, number);
+            long end = admin.listOffsets(Map.of(partition, OffsetSpec.latest())).partitionResult(partition)
+                    .get().offset();
+            if (end > 0)
+                lines.addAll(tool(CONSOLE, "--topic", OFFSETS, "--partition", Integer.toString(number),
+                        "--offset", "earliest", "--max-messages", Long.toString(end), "--formatter",
+                        "org.apache.kafka.tools.consumer." + formatter));
+        }
+        return lines;
     }
 
     @Test

@@ -3,10 +3,11 @@ package io.tidemark.testing.system.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.cluster.ChosenServers;
-import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.KafkaCluster;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
+import io.tidemark.testing.cluster.ShortLivedJvm;
+import io.tidemark.testing.cluster.TidemarkCluster;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,6 +69,7 @@ class MirrorMakerIT {
             transaction.state.log.replication.factor=1
             transaction.state.log.min.isr=1
             transaction.state.log.num.partitions=1
+            offsets.topic.num.partitions=1
             group.initial.rebalance.delay.ms=0
             """;
 
@@ -81,7 +83,8 @@ class MirrorMakerIT {
     void start() throws Exception {
         kafka = KafkaCluster.format(directory.resolve("old"), ChosenServers.KAFKA_JARS, 1, ALONE);
         kafka.startAll();
-        ours = ChosenServers.create(directory.resolve("new"), 3, "group.initial.rebalance.delay.ms=0");
+        ours = ChosenServers.create(directory.resolve("new"), 3,
+                TidemarkCluster.FEW_PARTITIONS + "group.initial.rebalance.delay.ms=0");
         ours.startAll();
     }
 
@@ -143,14 +146,14 @@ class MirrorMakerIT {
                         sync.group.offsets.interval.seconds = 1
                         emit.checkpoints.interval.seconds = 1
                         new.offset.flush.interval.ms = 1000
+                        offset.storage.partitions = 3
                         # The old cluster has one node.
                         old.config.storage.replication.factor = 1
                         old.offset.storage.replication.factor = 1
                         old.status.storage.replication.factor = 1
                         offset-syncs.topic.replication.factor = 1
                         """.formatted(kafka.bootstrapServers(), ours.bootstrapServers()));
-        return Command.in(directory, Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-cp",
+        return ShortLivedJvm.kafkaProgram(directory).with("-Xmx256m", "-cp",
                 MIRROR_MAKER_JARS + "/*", "org.apache.kafka.connect.mirror.MirrorMaker",
                 settings.toString())
                 .start(directory.resolve("mirror-maker.out"), directory.resolve("mirror-maker.err"));

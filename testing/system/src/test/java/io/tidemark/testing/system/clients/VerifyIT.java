@@ -48,7 +48,8 @@ class VerifyIT {
 
     @BeforeAll
     static void startThreeNodes() throws Exception {
-        cluster = TidemarkCluster.create(home, LAUNCHER, 3, TidemarkCluster.PATIENT);
+        cluster = TidemarkCluster.create(home, LAUNCHER, 3,
+                TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS);
         cluster.startAll();
     }
 

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,7 +96,8 @@ class BrokersTurnedAwayIT {
                 """.formatted(FreePorts.take(1).getFirst(), cluster.controllerPort(1),
                 directory.resolve("late")));
         try (ServerProcess late = ServerProcess.start(List.of(LAUNCHER.toString(), "node", file.toString()),
-                Map.of("TIDEMARK_OPTS", "-Djdk.net.hosts.file=" + hosts), directory.resolve("late.out"))) {
+                AotCache.environment(LAUNCHER, "-Djdk.net.hosts.file=" + hosts),
+                directory.resolve("late.out"))) {
             late.await("it waits for its own name", () -> says(late, "Failed to resolve broker.test"));
             Files.writeString(hosts, "127.0.0.1 broker.test\n", StandardOpenOption.APPEND);
             late.await("it waits for the controller's", () -> says(late, "controller.test does not resolve"));

@@ -60,15 +60,15 @@ class HostilePortIT {
                 Pause.ms(QUIET_MS);
                 double quiet = pace(writer, () -> Pause.ms(QUIET_MS));
                 double attacked = pace(writer, () -> attack(cluster, attackers));
-                requireCounted(cluster);
                 String story = "seed %d: %d attacks, %.0f commands a second before, %.0f meanwhile, %s"
                         .formatted(
                                 seed, 3 * Attack.values().length * ATTACKS_OF_A_KIND, quiet, attacked,
                                 writer.failures());
                 System.out.println("controllers-hostile: " + story);
                 assertThat(attacked).as(story).isGreaterThan(quiet / 10);
-                assertThat(cluster.nodes()).allMatch(node -> cluster.process(node).isAlive());
             }
+            requireCounted(cluster);
+            assertThat(cluster.nodes()).allMatch(node -> cluster.process(node).isAlive());
         }
     }
 

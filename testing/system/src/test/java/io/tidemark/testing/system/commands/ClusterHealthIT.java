@@ -2,6 +2,8 @@ package io.tidemark.testing.system.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.testing.cluster.Command;
+import io.tidemark.testing.cluster.InProcessCommand;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,10 +43,10 @@ class ClusterHealthIT {
     void theCommandsNameCauseAndRemedyAsNodesFail() throws Exception {
         try (TidemarkCluster cluster = TidemarkCluster.create(home, LAUNCHER, 3, SETTINGS)) {
             cluster.startAll();
-            Result created = run(cluster, "topics", "create", "orders", "--partitions", "2", "--replicas",
+            InProcessCommand.run(cluster, "topics", "create", "orders", "--partitions", "2", "--replicas",
                     "3",
                     "--config", "min.insync.replicas=3");
-            assertThat(created.exitCode()).as(created.err()).isZero();
+
             Result well = await(cluster, result -> result.exitCode() == 0, "cluster", "status");
             assertThat(well.out()).contains("3 of 3 are in contact, 1 may fail", "2, all in sync",
                     "The cluster is healthy.");
@@ -88,7 +90,8 @@ class ClusterHealthIT {
             admin.createTopics(List.of(new NewTopic("bills", Map.of(0, List.of(1), 1, List.of(3))))).all()
                     .get(PATIENCE_S, TimeUnit.SECONDS);
         }
-        await(cluster, result -> result.exitCode() == 0, "groups", "reset", "billing", "--topic", "bills",
+        InProcessCommand.await(cluster, Command.Ended::isGood, "groups", "reset", "billing", "--topic",
+                "bills",
                 "--to",
                 "earliest");
     }
@@ -129,9 +132,11 @@ class ClusterHealthIT {
         }
     }
 
-    /** Runs a command again and again until its result is as expected. */
+    /** Repeats a command until its result is as expected; first in this JVM, where that is cheap. */
     private Result await(TidemarkCluster cluster, Predicate<Result> expected, String... arguments)
             throws Exception {
+        InProcessCommand.await(cluster,
+                ended -> expected.test(new Result(ended.exitCode(), ended.out(), ended.err(), 0)), arguments);
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
         Result result = run(cluster, arguments);
         while (!expected.test(result)) {

@@ -2,6 +2,7 @@ package io.tidemark.testing.system.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.testing.cluster.InProcessCommand;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.io.BufferedReader;
@@ -72,7 +73,7 @@ class CommandsIT {
 
     @Test
     void linesGoInAndComeOutAgain() throws Exception {
-        runOk("", "topics", "create", "lines", "--partitions", "1");
+        InProcessCommand.run(cluster, "topics", "create", "lines", "--partitions", "1");
         Result produced = run("a:1\nb:2\nc:3", "produce", "lines", "--key-separator", ":", "--header", "h=x",
                 "--compression", "zstd");
         assertThat(produced).isEqualTo(new Result(0, "", "3 records acknowledged\n"));
@@ -88,7 +89,7 @@ class CommandsIT {
 
     @Test
     void aFileThatWindowsSavedGivesTheSameRecords() throws Exception {
-        runOk("", "topics", "create", "saved", "--partitions", "1");
+        InProcessCommand.run(cluster, "topics", "create", "saved", "--partitions", "1");
         runOk("\uFEFFann\t3 Äpfel\r\nbob\t1 pear\r\n\r\n", "produce", "saved", "--key-separator", "\\t");
         runOk("\uFEFF{\"key\":\"cleo\",\"value\":\"2\"}\r\n\r\n\r\n", "produce", "saved", "--json");
         assertThat(runOk("", "consume", "saved", "--until-end", "--keys"))
@@ -101,7 +102,7 @@ class CommandsIT {
 
     @Test
     void aLineThatIsNotWrittenIsNamedAndTheExitCodeIsOne() throws Exception {
-        runOk("", "topics", "create", "strict", "--config", "max.message.bytes=1000");
+        InProcessCommand.run(cluster, "topics", "create", "strict", "--config", "max.message.bytes=1000");
         Result refused = run("fits\n" + "x".repeat(5_000) + "\n", "produce", "strict");
         assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.err()).hasLineCount(1).startsWith(
@@ -123,8 +124,8 @@ class CommandsIT {
 
     @Test
     void aGroupGoesOnBehindWhatItHasPrinted() throws Exception {
-        runOk("", "topics", "create", "queue", "--partitions", "1");
-        runOk(numbers(10), "produce", "queue");
+        InProcessCommand.run(cluster, "topics", "create", "queue", "--partitions", "1");
+        write("queue", numbers(10));
         assertThat(runOk("", "consume", "queue", "--group", "workers", "--max", "4")).isEqualTo(numbers(4));
         assertThat(runOk("", "groups", "describe", "workers")).startsWith("workers: Empty, 0 members, lag 6")
                 .containsPattern("(?m)^ +queue +0 +4 +10 +6$");
@@ -134,8 +135,8 @@ class CommandsIT {
 
     @Test
     void aGroupIsListedMovedAndDeletedOnlyByWhoIsSure() throws Exception {
-        runOk("", "topics", "create", "moved", "--partitions", "1");
-        runOk(numbers(10), "produce", "moved");
+        InProcessCommand.run(cluster, "topics", "create", "moved", "--partitions", "1");
+        write("moved", numbers(10));
         assertThat(runOk("", "groups", "reset", "movers", "--topic", "moved", "--to", "7", "--dry-run"))
                 .containsPattern("(?m)^ +0 +none +7$");
         assertThat(runOk("", "groups", "list")).doesNotContain("movers");
@@ -149,9 +150,9 @@ class CommandsIT {
 
     @Test
     void aPositionBeyondTheEndOrAMisspelledGroupChangesNothing() throws Exception {
-        runOk("", "topics", "create", "kept", "--partitions", "1");
-        runOk(numbers(3), "produce", "kept");
-        runOk("", "groups", "reset", "keepers", "--topic", "kept", "--to", "1");
+        InProcessCommand.run(cluster, "topics", "create", "kept", "--partitions", "1");
+        write("kept", numbers(3));
+        InProcessCommand.run(cluster, "groups", "reset", "keepers", "--topic", "kept", "--to", "1");
         Path file = Files.writeString(temporary.resolve("offsets"),
                 "{\"topic\":\"kept\",\"partition\":0,\"offset\":9}");
 
@@ -188,7 +189,7 @@ class CommandsIT {
 
     @Test
     void oddNamesStayOnTheirLines() throws Exception {
-        runOk("", "topics", "create", "odd", "--partitions", "2");
+        InProcessCommand.run(cluster, "topics", "create", "odd", "--partitions", "2");
         runOk(numbers(4), "produce", "odd", "--partition", "0");
         String group = "a b\"\\\n\u001b[31m\u202Ered";
         assertThat(runOk("", "groups", "reset", group, "--topic", "odd:0", "--to", "2", "--json"))
@@ -213,9 +214,9 @@ class CommandsIT {
 
     @Test
     void aShiftThatLeavesTheLogIsRefusedOrReported() throws Exception {
-        runOk("", "topics", "create", "shifted", "--partitions", "2");
-        runOk(numbers(9), "produce", "shifted", "--partition", "0");
-        runOk("", "groups", "reset", "shifter", "--topic", "shifted", "--to", "earliest");
+        InProcessCommand.run(cluster, "topics", "create", "shifted", "--partitions", "2");
+        write("shifted", numbers(9));
+        InProcessCommand.run(cluster, "groups", "reset", "shifter", "--topic", "shifted", "--to", "earliest");
         Result beyond = run("", "groups", "reset", "shifter", "--all-topics", "--shift", "10");
         assertThat(beyond.exitCode()).isEqualTo(1);
         assertThat(beyond.err()).contains("shifted-0", "9 records", "--to latest");
@@ -251,8 +252,8 @@ class CommandsIT {
 
     @Test
     void aMemberThatIsAskedToEndCommitsAndLeaves() throws Exception {
-        runOk("", "topics", "create", "watched", "--partitions", "1");
-        runOk(numbers(3), "produce", "watched");
+        InProcessCommand.run(cluster, "topics", "create", "watched", "--partitions", "1");
+        write("watched", numbers(3));
         Path out = temporary.resolve("member.out");
         Process member = launch("", out, temporary.resolve("member.err"), "consume", "watched", "--group",
                 "watchers");
@@ -273,7 +274,7 @@ class CommandsIT {
 
     @Test
     void ofWhatAClosedPipeDidNotTakeNothingIsCommitted() throws Exception {
-        runOk("", "topics", "create", "long", "--partitions", "1");
+        InProcessCommand.run(cluster, "topics", "create", "long", "--partitions", "1");
         String line = "x".repeat(1_000) + "\n";
         runOk(line.repeat(5_000), "produce", "long");
         Process reader = new ProcessBuilder(
@@ -309,7 +310,8 @@ class CommandsIT {
 
     @Test
     void settingsChangeAsAWholeOrNotAtAll() throws Exception {
-        runOk("", "topics", "create", "changed", "--partitions", "1", "--config", "retention.ms=5000");
+        InProcessCommand.run(cluster, "topics", "create", "changed", "--partitions", "1", "--config",
+                "retention.ms=5000");
         assertThat(run("", "topics", "alter", "changed", "--partitions", "3", "--config", "retentoin.ms=1")
                 .err())
                 .endsWith("did you mean retention.ms?\n");
@@ -328,7 +330,7 @@ class CommandsIT {
 
     @Test
     void aClientAboveItsQuotaIsShown() throws Exception {
-        runOk("", "topics", "create", "limited", "--partitions", "1");
+        InProcessCommand.run(cluster, "topics", "create", "limited", "--partitions", "1");
         assertThat(runOk("", "quotas", "set", "--client", "greedy", "producer_byte_rate=10"))
                 .startsWith("Changed client greedy:\n");
         Path settings = Files.writeString(temporary.resolve("client.properties"), "client.id=greedy\n");
@@ -350,6 +352,12 @@ class CommandsIT {
 
     private static String numbers(int last) {
         return IntStream.rangeClosed(1, last).mapToObj(i -> i + "\n").collect(Collectors.joining());
+    }
+
+    /** Prepares a test with a record for each line, all in partition 0. */
+    private void write(String topic, String lines) throws Exception {
+        Path file = Files.writeString(temporary.resolve("lines"), lines);
+        InProcessCommand.run(cluster, "produce", topic, "--partition", "0", file.toString());
     }
 
     /** Runs a command that must succeed, and returns its output. */

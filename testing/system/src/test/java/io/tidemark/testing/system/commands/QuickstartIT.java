@@ -3,7 +3,7 @@ package io.tidemark.testing.system.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.cluster.AotCache;
-import io.tidemark.testing.cluster.Pause;
+import io.tidemark.testing.cluster.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,9 +91,7 @@ class QuickstartIT {
                 .redirectOutput(temporary.resolve("out").toFile())
                 .redirectError(temporary.resolve("err").toFile());
         builder.environment().keySet().removeAll(List.of("TIDEMARK_DEBUG", "JAVA_TOOL_OPTIONS"));
-        builder.environment().put("TIDEMARK_OPTS",
-                AotCache.environment(LAUNCHER).getOrDefault("TIDEMARK_OPTS", "") + " -Djava.io.tmpdir="
-                        + tmp);
+        builder.environment().putAll(AotCache.environment(LAUNCHER, "-Djava.io.tmpdir=" + tmp));
         return builder.start();
     }
 
@@ -121,9 +119,10 @@ class QuickstartIT {
 
     private static void await(String what, BooleanSupplier condition) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+        Polling polling = new Polling();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).as(what).isLessThan(end);
-            Pause.ms(10);
+            polling.pause();
         }
     }
 }

@@ -5,7 +5,8 @@ import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.HostConfig;
 import io.tidemark.testing.cluster.FreePorts;
-import io.tidemark.testing.cluster.Pause;
+import io.tidemark.testing.cluster.Polling;
+import io.tidemark.testing.cluster.ShortLivedJvm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,11 +29,13 @@ import org.testcontainers.containers.ComposeContainer;
 final class ComposedCluster implements AutoCloseable {
     static final int NODES = 3;
     static final String CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
-    static final String HEAP_OPTS = "-Xmx200m";
+
+    /** The compose file has no other variable for flags of the JVM. */
+    static final String HEAP_OPTS = ("-Xmx200m " + ShortLivedJvm.nodeOptions()).strip();
 
     private static final String SERVICE = "com.docker.compose.service";
     private static final String PROJECT = "com.docker.compose.project";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final DockerClient docker = DockerClientFactory.lazyClient();
     private final String image = "tidemark-test-" + UUID.randomUUID();
@@ -126,10 +129,11 @@ final class ComposedCluster implements AutoCloseable {
     /** Waits for a condition that other processes fulfil. */
     static void await(String what, BooleanSupplier condition) throws InterruptedException {
         long end = System.nanoTime() + PATIENCE.toNanos();
+        Polling polling = new Polling();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end)
                 throw new AssertionError("waited in vain until " + what);
-            Pause.ms(20);
+            polling.pause();
         }
     }
 

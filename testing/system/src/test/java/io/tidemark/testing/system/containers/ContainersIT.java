@@ -130,10 +130,11 @@ class ContainersIT {
                         MountableFile
                                 .forHostPath(DEPLOY.resolveSibling("testing/system/target/test-classes")),
                         "/tests")
-                .withCreateContainerCmdModifier(command -> command.withEntrypoint("java", "-cp",
-                        "/tests:/opt/tidemark/lib/*", client, "tidemark-1:9092"))
+                .withCreateContainerCmdModifier(
+                        command -> command.withEntrypoint("java", "-XX:TieredStopAtLevel=1", "-cp",
+                                "/tests:/opt/tidemark/lib/*", client, "tidemark-1:9092"))
                 .withStartupCheckStrategy(
-                        new OneShotStartupCheckStrategy().withTimeout(Duration.ofSeconds(60)))) {
+                        new OneShotStartupCheckStrategy().withTimeout(Duration.ofMinutes(3)))) {
             inside.start();
             assertThat(inside.getLogs()).contains(
                     "nodes [tidemark-1:9092, tidemark-2:9092, tidemark-3:9092]", "all read\n");

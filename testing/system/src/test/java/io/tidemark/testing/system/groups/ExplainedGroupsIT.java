@@ -2,6 +2,7 @@ package io.tidemark.testing.system.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.testing.cluster.InProcessCommand;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,8 +65,11 @@ class ExplainedGroupsIT {
         return Files.readString(out);
     }
 
-    /** Repeats the command until it says this, white space apart. */
+    /** Repeats the command until it says this, white space apart; first in this JVM, where that is cheap. */
     private static void awaitExplanation(String group, String expected) throws Exception {
+        InProcessCommand.await(cluster,
+                ended -> (ended.out() + ended.err()).replaceAll("\\s+", " ").contains(expected), "explain",
+                "group", group);
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
         String said;
         do {
@@ -76,7 +80,7 @@ class ExplainedGroupsIT {
 
     @Test
     void aConsumerGroupWithoutMembersIsFoundAndNoneIsMadeUp() throws Exception {
-        run("topics", "create", "events", "--partitions", "1");
+        InProcessCommand.run(cluster, "topics", "create", "events", "--partitions", "1");
         run("produce", "events");
         run("consume", "events", "--group", "readers", "--max", "1");
         awaitExplanation("readers", "Group readers has no active members. 1 record waits.");
@@ -85,8 +89,9 @@ class ExplainedGroupsIT {
 
     @Test
     void aShareConsumerThatKeepsRecordsIsFound() throws Exception {
-        run("topics", "create", "orders", "--partitions", "1");
-        run("configs", "set", "--group", "billing", "share.auto.offset.reset=earliest",
+        InProcessCommand.run(cluster, "topics", "create", "orders", "--partitions", "1");
+        InProcessCommand.run(cluster, "configs", "set", "--group", "billing",
+                "share.auto.offset.reset=earliest",
                 "share.record.lock.duration.ms=15000", "errors.deadletterqueue.topic.name=dlq.billing");
         run("produce", "orders");
         try (KafkaShareConsumer<String, String> consumer = new KafkaShareConsumer<>(
@@ -119,7 +124,7 @@ class ExplainedGroupsIT {
             awaitExplanation("words",
                     "Application words processes nothing. Topic lines, which it reads, does not exist.");
         }
-        run("topics", "create", "lines", "--partitions", "2");
+        InProcessCommand.run(cluster, "topics", "create", "lines", "--partitions", "2");
         try (KafkaStreams application = new KafkaStreams(builder.build(), settings)) {
             application.start();
             awaitExplanation("words", "Group words is healthy: it is Stable with 1 member");

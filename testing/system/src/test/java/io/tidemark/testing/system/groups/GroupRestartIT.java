@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
+import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.system.groups.GroupUnderLoad.Outcome;
 import io.tidemark.testing.system.groups.RestartedNodes.Ending;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class GroupRestartIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = ChosenServers.create(directory, 3, "");
+        cluster = ChosenServers.create(directory, 3, IS_CAMPAIGN ? "" : TidemarkCluster.FEW_PARTITIONS);
         cluster.startAll();
         nodes = new RestartedNodes(cluster);
     }

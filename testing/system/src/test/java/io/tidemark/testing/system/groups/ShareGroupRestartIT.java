@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
+import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.system.groups.RestartedNodes.Ending;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +38,8 @@ class ShareGroupRestartIT {
 
     @Test
     void everyRecordIsAcceptedAndNoneComesAgainAfterThat() throws Exception {
-        try (ServerCluster cluster = ChosenServers.create(directory, 3, "")) {
+        try (ServerCluster cluster = ChosenServers.create(directory, 3,
+                IS_CAMPAIGN ? "" : TidemarkCluster.FEW_PARTITIONS)) {
             cluster.startAll();
             try (RestartedNodes nodes = new RestartedNodes(cluster)) {
                 prepare(nodes);

@@ -72,6 +72,8 @@ class FullLeaderIT {
                     .allMatch(each -> each < LONGEST_PAUSE.toMillis());
 
             Files.delete(other);
+            // The leader comes back after a minute with room.
+            producer.sendEvery(Duration.ofMillis(100));
             cluster.process(1).await("broker 1 leads again", () -> leads(health) == 1);
             producer.finish();
             assertThat(producer.failures()).isEmpty();

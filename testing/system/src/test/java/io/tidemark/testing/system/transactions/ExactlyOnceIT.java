@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
+import io.tidemark.testing.cluster.TidemarkCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ class ExactlyOnceIT {
     @Test
     void eachRecordIsCopiedOnceWhileEachNodeIsKilled() throws Exception {
         try (ServerCluster cluster = ChosenServers.create(directory, 3,
-                "group.initial.rebalance.delay.ms=0")) {
+                TidemarkCluster.FEW_PARTITIONS + "group.initial.rebalance.delay.ms=0")) {
             cluster.startAll();
             String servers = cluster.bootstrapServers();
             create(servers);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
+import io.tidemark.testing.cluster.TidemarkCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,8 +54,10 @@ class TransactionsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = ChosenServers.create(directory, 3, "group.initial.rebalance.delay.ms=0\n"
-                + "transaction.abort.timed.out.transaction.cleanup.interval.ms=200");
+        cluster = ChosenServers.create(directory, 3,
+                TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS
+                        + "group.initial.rebalance.delay.ms=0\n"
+                        + "transaction.abort.timed.out.transaction.cleanup.interval.ms=200");
         cluster.startAll();
         admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers()));
     }

@@ -195,7 +195,7 @@ services:
       - --override=listener.security.protocol.map=CLIENTS:SASL_SSL,HOST:SASL_SSL,BROKERS:SSL,CONTROLLER:SSL
       - --override=metrics.listener=0.0.0.0:9404
 
-  # Ends when the cluster is well.
+  # Ends when the cluster is healthy.
   secure:
     <<: *node
     profiles:

@@ -84,7 +84,7 @@ final class SimulatedNamespace {
         Path parent = absolute.getParent();
         Path last = absolute.getFileName();
         if (parent == null || last == null)
-            throw new IOException("the root is nobody's to change");
+            throw new IOException("The root directory cannot be changed");
         return new Name(directory(parent), last.toString());
     }
 

@@ -139,7 +139,7 @@ public final class SimulatedScheduler {
     public void runUntil(String what, BooleanSupplier condition, long limitMs, long maxSteps) {
         long until = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(limitMs);
         if (!run(condition, until, maxSteps))
-            throw failed("waited " + limitMs + " ms in vain until " + what, null);
+            throw failed("Timed out after " + limitMs + " ms waiting until " + what, null);
     }
 
     private boolean run(BooleanSupplier condition, long untilNanos, long maxSteps) {

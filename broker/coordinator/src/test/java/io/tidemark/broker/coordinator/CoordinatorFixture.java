@@ -145,7 +145,7 @@ final class CoordinatorFixture {
     }
 
     /** Begins another epoch with this broker as the leader, in which broker 2 has caught up before any other event. */
-    void leadAnewWithAllReplicated() {
+    void leadAgainWithAllReplicated() {
         shard.run(() -> {
             beginEpoch(SELF, SELF, OTHER);
             fetchNothingMore();

@@ -164,7 +164,7 @@ class CoordinatorTest {
         WordMachine machine = it.currentMachine();
         it.add("a");
         it.add("b");
-        it.leadAnewWithAllReplicated();
+        it.leadAgainWithAllReplicated();
         assertThat(machine.events).containsExactly("began with []", "[a]: NOT_COORDINATOR",
                 "[b]: NOT_COORDINATOR", "ended: NOT_COORDINATOR");
     }

@@ -139,7 +139,7 @@ class LeaderFetcherTest {
 
     /** The leader would not repeat the high watermark of the response that came in between. */
     @Test
-    void followerThatReturnsIntoSyncAtTheSameOffsetIsAddedToTheSessionAnew() {
+    void followerThatReturnsIntoSyncAtTheSameOffsetIsAddedToTheSessionAgain() {
         assign(openPartition(new TopicIdPartition(ID.topicId(), 1, "t")), LEADER, BrokerIds.of(SELF, LEADER));
         isReachable = true;
         passMs(2_000);

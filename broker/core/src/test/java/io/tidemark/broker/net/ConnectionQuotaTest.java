@@ -141,7 +141,7 @@ class ConnectionQuotaTest {
     }
 
     @Test
-    void anAddressBeginsAnewWhenItsQuotaIsRaisedOrWasRemoved() throws Exception {
+    void anAddressStartsOverWhenItsQuotaIsRaisedOrWasRemoved() throws Exception {
         ConnectionQuota quota = new ConnectionQuota(limits("", Map.of()), addresses, clock);
         limitAddresses(1);
         assertThat(accepted(quota, 1)).isBetween(10, 11);

@@ -49,7 +49,7 @@ class AbsentLogsTest {
     }
 
     @Test
-    void aLogThatMayHaveBeenOnAReplacedDiskIsLostAlsoAfterItWasCreatedAnew() throws Exception {
+    void aLogThatMayHaveBeenOnAReplacedDiskIsLostAlsoAfterItWasRecreated() throws Exception {
         LogStore store = check(restart("/a", "/new"), false);
         assertThat(store.lostLogs()).containsExactly(ABSENT);
         store.create(ABSENT, TOPIC);

@@ -16,7 +16,7 @@ class ConfigurationPageTest {
         if (Boolean.getBoolean("regenerate"))
             ConfigurationPage.write(PAGE);
         assertThat(PAGE).exists();
-        assertThat(Files.readString(PAGE)).as("%s is out of date; write it anew with: "
+        assertThat(Files.readString(PAGE)).as("%s is out of date; regenerate it with: "
                 + "mvn -pl broker/server -am test -Dtest=ConfigurationPageTest -Dsurefire.failIfNoSpecifiedTests=false -Dregenerate=true",
                 PAGE)
                 .isEqualTo(ConfigurationPage.render());

@@ -26,7 +26,7 @@ final class ClusterInvariants {
 
     private final ClusterWorld world;
 
-    /** The offset up to which each log was compared with the committed records. Each process opens its logs anew. */
+    /** The offset up to which each log was compared with the committed records. Each process opens its logs again. */
     private final Map<PartitionLog, Long> compared = new WeakHashMap<>();
 
     ClusterInvariants(ClusterWorld world) {

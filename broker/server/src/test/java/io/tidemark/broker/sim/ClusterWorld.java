@@ -277,7 +277,7 @@ final class ClusterWorld {
         long until = nowMs() + (clients.hasRemoteStorage() ? CONVERGE_WITH_STORE_MS : CONVERGE_MS);
         while (!condition.getAsBoolean()) {
             if (nowMs() > until)
-                throw new AssertionError("in vain until " + what + ": " + invariants.state());
+                throw new AssertionError("Timed out waiting until " + what + ": " + invariants.state());
             runFor(100);
             for (ClusterBroker broker : brokers) {
                 if (!broker.isUp())

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The stored state of a share partition.
  *
- * @param stateEpoch changes when the state is initialized anew, such as by a reset of the offsets; writes with another
+ * @param stateEpoch changes when the state is reinitialized, such as by a reset of the offsets; writes with another
  *     one are refused
  * @param startOffset the first record that may still be delivered; {@link #UNDECIDED} until the group has begun to read
  * @param batches the states from that offset on, in order; offsets in none of them were never delivered

@@ -78,7 +78,7 @@ public final class ShareGroupDiagnosis {
                 names);
     }
 
-    /** Records that are given up if their next delivery, or the present one, is in vain. */
+    /** Records that are given up if their next delivery, or the present one, fails. */
     private void findFailingRecords() {
         Integer most = group.maxDeliveries();
         if (most == null)

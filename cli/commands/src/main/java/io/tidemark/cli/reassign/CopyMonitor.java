@@ -43,7 +43,7 @@ final class CopyMonitor {
     }
 
     /**
-     * Returns the latest status, and measures anew if it is older than two seconds.
+     * Returns the latest status, and measures again if it is older than two seconds.
      *
      * @param unfinished the moves that have not ended
      * @param partitions their partitions, as far as they are known

@@ -16,7 +16,7 @@ record RestoredRecord(DeadLetter letter, ProducerRecord<byte[], byte[]> record) 
 
     /**
      * How much younger than the dead letter its record can seem, since different clocks set their times. A record that
-     * is younger still is another one: its topic was deleted and made again.
+     * is younger still is another one: its topic was deleted and recreated.
      */
     static final long MAX_CLOCK_DIFFERENCE_MS = 60_000;
 

@@ -47,7 +47,7 @@ final class ClusterStatusCommand extends ConnectingCommand {
         return HealthFinding.isWell(findings) ? 0 : 1;
     }
 
-    /** Reads the cluster's state, again and again until it is well or the time of {@code --wait} has passed. */
+    /** Reads the cluster's state, again and again until it is healthy or the time of {@code --wait} has passed. */
     private ObservedCluster read() throws CommandException, InterruptedException {
         long startNanos = SystemClock.INSTANCE.monotonicNanos();
         try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {

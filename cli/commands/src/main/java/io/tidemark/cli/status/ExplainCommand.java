@@ -58,7 +58,7 @@ public final class ExplainCommand extends ConnectingCommand {
     /**
      * The findings about a subject.
      *
-     * @param facts the facts that show that it is well, if it is
+     * @param facts the facts that show that it is healthy, if it is
      */
     record Explanation(List<HealthFinding> findings, String facts) {
         boolean isWell() {

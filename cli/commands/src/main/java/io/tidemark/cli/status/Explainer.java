@@ -10,13 +10,13 @@ import io.tidemark.cli.health.ApplicationDiagnosis;
 import io.tidemark.cli.health.ClusterDiagnosis;
 import io.tidemark.cli.health.GroupDiagnosis;
 import io.tidemark.cli.health.HealthFinding;
+import io.tidemark.cli.health.HealthyFacts;
 import io.tidemark.cli.health.ObservedCluster;
 import io.tidemark.cli.health.ObservedGroup;
 import io.tidemark.cli.health.ObservedPartition;
 import io.tidemark.cli.health.ObservedShareGroup;
 import io.tidemark.cli.health.ShareGroupDiagnosis;
 import io.tidemark.cli.health.Subject;
-import io.tidemark.cli.health.WellFacts;
 import io.tidemark.cli.health.read.ApplicationReader;
 import io.tidemark.cli.health.read.ClusterReader;
 import io.tidemark.cli.health.read.GroupReader;
@@ -56,7 +56,7 @@ final class Explainer {
 
     private Explanation cluster() throws CommandException {
         ObservedCluster cluster = new ClusterReader(clusterClient).readAll();
-        return new Explanation(ClusterDiagnosis.of(cluster).findings(), WellFacts.cluster(cluster));
+        return new Explanation(ClusterDiagnosis.of(cluster).findings(), HealthyFacts.cluster(cluster));
     }
 
     private Explanation broker(String name) throws CommandException {
@@ -68,14 +68,14 @@ final class Explainer {
         List<HealthFinding> findings = ClusterDiagnosis.of(cluster).findingsAbout(id);
         if (cluster.nodes().stream().noneMatch(each -> each.id() == id) && findings.isEmpty())
             throw new CommandException("There is no broker " + id + "; 'tidemark cluster status' lists them");
-        return new Explanation(findings, WellFacts.broker(id, cluster));
+        return new Explanation(findings, HealthyFacts.broker(id, cluster));
     }
 
     private Explanation topic(String name) throws CommandException {
         ObservedCluster cluster = new ClusterReader(clusterClient).read(Set.of(name));
         requireTopic(name, cluster);
         return new Explanation(ClusterDiagnosis.of(cluster).partitionFindings(),
-                WellFacts.topic(name, cluster));
+                HealthyFacts.topic(name, cluster));
     }
 
     private static void requireTopic(String name, ObservedCluster cluster) throws CommandException {
@@ -97,7 +97,7 @@ final class Explainer {
                 .findFirst().orElseThrow(() -> new CommandException("Topic '" + topic + "' has no partition "
                         + number + "; its last one is " + (cluster.partitions().size() - 1)));
         return new Explanation(ClusterDiagnosis.of(cluster.with(List.of(partition))).partitionFindings(),
-                WellFacts.partition(partition, cluster));
+                HealthyFacts.partition(partition, cluster));
     }
 
     private Explanation group(String name) throws CommandException {
@@ -111,7 +111,7 @@ final class Explainer {
     private Explanation shareGroup(ObservedShareGroup group) throws CommandException {
         List<HealthFinding> findings = new ArrayList<>(outages(group.topics()));
         findings.addAll(ShareGroupDiagnosis.of(group));
-        return new Explanation(findings, WellFacts.group(group));
+        return new Explanation(findings, HealthyFacts.group(group));
     }
 
     private ObservedGroup watch(String name) throws CommandException {
@@ -120,7 +120,7 @@ final class Explainer {
         }
     }
 
-    /** Reads the application anew, since a rebalance may be over by now. */
+    /** Reads the application again, since a rebalance may be over by now. */
     private List<HealthFinding> application(String name) throws CommandException {
         return KnownGroup.read(clusterClient, name) instanceof Streams(var group)
                 ? ApplicationDiagnosis.of(ApplicationReader.read(clusterClient, group))
@@ -133,7 +133,7 @@ final class Explainer {
         List<HealthFinding> findings = new ArrayList<>(application);
         findings.addAll(outages(group.topics()));
         findings.addAll(GroupDiagnosis.of(group));
-        return new Explanation(findings, WellFacts.group(group));
+        return new Explanation(findings, HealthyFacts.group(group));
     }
 
     private List<HealthFinding> outages(Set<String> topics) throws CommandException {

@@ -25,7 +25,7 @@ class ClusterDiagnosisTest {
         ObservedCluster cluster = new ClusterFixture().topic("orders", 6, 1, 1, 2, 3).build();
         assertThat(ClusterDiagnosis.of(cluster).findings()).isEmpty();
         assertThat(ClusterDiagnosis.of(cluster).partitionCounts()).isEmpty();
-        assertThat(WellFacts.cluster(cluster)).isEqualTo(
+        assertThat(HealthyFacts.cluster(cluster)).isEqualTo(
                 "The cluster is healthy: 3 brokers serve, 3 of 3 controllers are in contact, and all replicas of 6 partitions are in sync.");
     }
 

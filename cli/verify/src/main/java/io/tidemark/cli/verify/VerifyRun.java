@@ -28,7 +28,7 @@ final class VerifyRun {
     /** What the clients do, and the part of the whole rate that each of them sends; readers take whatever there is. */
     private record Role(ClientWorkload workload, double share) {}
 
-    /** Readers can read faster than all others write, since some begin anew. */
+    /** Readers can read faster than all others write, since some restart. */
     private static final double READ_SHARE = 10;
 
     private static final List<Role> ROLES = List.of(new Role(ClientWorkload.PLAIN, 0.2),

@@ -63,7 +63,7 @@ public final class UsageMeters<K> {
 
     /**
      * Drops the usage of those whose limit was raised or removed: a limit that was far too low leaves a debt of hours.
-     * The meter that further names share begins anew in any case. Called by one thread at a time.
+     * The meter that further names share restarts in any case. Called by one thread at a time.
      */
     public void forgive(Predicate<K> isRelaxed, long nowMs) {
         meters.forEach((who, meter) -> {

@@ -173,7 +173,7 @@ public final class AutomaticBalance implements ControllerActivationListener, Bal
         }
     }
 
-    /** Runs on a worker. A mistake in the balance does not stop a controller. */
+    /** Runs on a worker. A bug in the balancer does not stop a controller. */
     private static @Nullable BalanceStep step(BalanceJob job, Observation now) {
         try {
             return job.step(now);

@@ -12,7 +12,7 @@ import java.util.Set;
  * @param nowMs milliseconds since 1970
  * @param randomness for new ids, and for the placement of replicas
  * @param config the configuration of the controller's node: the defaults of the cluster
- * @param leaving brokers that are being fenced or registered anew: a {@link Sweep} is removing them from leadership and
+ * @param leaving brokers that are being fenced or re-registered: a {@link Sweep} is removing them from leadership and
  *     from ISRs, so they must not be added again, though the image does not have them fenced yet
  * @param stepSize the size of a sweep's steps
  * @param quota of the client that made the request

@@ -44,7 +44,7 @@ final class Resignation {
 
     /**
      * Selects the target of a transfer. JRaft selects the voter with the longest log, even if its process has just
-     * ended, and waits for it in vain. Therefore a connected voter is named here when another one is not connected.
+     * ended, and waits for it until it times out. Therefore a connected voter is named here when another one is not connected.
      */
     static PeerId transferTarget(Node node) {
         PeerId self = node.getNodeId().getPeerId();

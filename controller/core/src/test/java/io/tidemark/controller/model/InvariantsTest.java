@@ -165,9 +165,9 @@ final class InvariantsTest {
         commit(vouched, change(1, UNCHANGED, 0, 1, 2, 3));
         commit(vouched, change(2, -1, 1, 1, 2));
         commit(vouched, change(3, 3, 2, 3));
-        ClusterHistory registeredAnew = history(new IsrMembersWereProposed(proposedIsrs));
-        commit(registeredAnew, registered(3, 4));
-        assertThatThrownBy(() -> commit(registeredAnew, change(1, UNCHANGED, 0, 1, 2, 3)))
+        ClusterHistory reregistered = history(new IsrMembersWereProposed(proposedIsrs));
+        commit(reregistered, registered(3, 4));
+        assertThatThrownBy(() -> commit(reregistered, change(1, UNCHANGED, 0, 1, 2, 3)))
                 .isInstanceOf(AssertionError.class);
         ClusterHistory without = history(new IsrMembersWereProposed(new ProposedIsrs()));
         assertThatThrownBy(() -> commit(without, change(1, UNCHANGED, 0, 1, 2, 3)))

@@ -128,7 +128,8 @@ final class ModelWorld {
     void runUntil(String what, BooleanSupplier condition, long limitMs) {
         long until = scheduler.clock().elapsedMs() + limitMs;
         while (!condition.getAsBoolean()) {
-            ReplayedEntry.require(scheduler.clock().elapsedMs() < until, "waited %d ms in vain until %s",
+            ReplayedEntry.require(scheduler.clock().elapsedMs() < until,
+                    "Timed out after %d ms waiting until %s",
                     limitMs,
                     what);
             runForMs(50);

@@ -193,7 +193,7 @@ class RaftQuorumTest {
         commit("alone");
         int epoch = controller(1).activeEpoch();
         controller(1).resign();
-        Await.until("it is active anew", () -> controller(1).activeEpoch() > epoch);
+        Await.until("it is active again", () -> controller(1).activeEpoch() > epoch);
         commit("alone again");
     }
 

@@ -16,7 +16,7 @@ public final class Await {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end)
-                throw new AssertionError("waited in vain until " + what);
+                throw new AssertionError("Timed out waiting until " + what);
             if (NEVER.await(5, TimeUnit.MILLISECONDS))
                 throw new AssertionError();
         }

@@ -228,7 +228,7 @@ class RpcControllerCallsTest {
         controller.shard.execute(connection::close);
         requireUnknown("gone");
         Await.until("the controller has heard", () -> controller.open.isEmpty());
-        call(forward("anew"), PATIENCE_MS);
+        call(forward("again"), PATIENCE_MS);
         Await.until("the next is answered", () -> outcomes.size() == 2);
         assertThat(outcomes.getLast()).isInstanceOf(Outcome.Answered.class);
     }

@@ -157,7 +157,7 @@ final class SimulatedCallsTest {
     }
 
     @Test
-    void disconnectingFailsItsCallsAndTheNextOneConnectsAnew() {
+    void disconnectingFailsItsCallsAndTheNextOneReconnects() {
         call(command(1));
         run();
         server.holdsBack = true;

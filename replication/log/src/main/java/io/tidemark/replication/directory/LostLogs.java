@@ -13,7 +13,7 @@ import org.apache.kafka.common.TopicPartition;
  * The logs of a directory that lack records which they had when it was last used. The loss must be reported to the
  * controllers before this replica may lead, otherwise the other replicas would truncate their logs to match it. Until
  * then the file {@code .tidemark_lost_logs} lists them, in the format of an {@link OffsetCheckpoint}: a log that was
- * created anew or checkpointed meanwhile does not show the loss. Thread-safe, but one thread at a time may write.
+ * recreated or checkpointed meanwhile does not show the loss. Thread-safe, but one thread at a time may write.
  */
 final class LostLogs {
     static final String FILE_NAME = ".tidemark_lost_logs";

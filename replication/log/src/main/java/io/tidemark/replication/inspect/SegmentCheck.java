@@ -168,7 +168,7 @@ final class SegmentCheck {
                 case TRANSACTION_INDEX -> new TransactionIndexComparison(path, scan, progress.findings);
                 case LOG, SNAPSHOT -> throw new IllegalArgumentException(kind + " is not an index");
             });
-        } catch (NoSuchFileException isMadeAnewWhenItIsNeeded) {
+        } catch (NoSuchFileException isRecreatedWhenItIsNeeded) {
             return;
         }
     }

@@ -270,8 +270,8 @@ final class LogCrashWorld {
                 Math.max(before.log.highWatermark(), before.model.highWatermarkBefore()), log);
         LogInvariants.check(it);
         recovered += log.logEndOffset() - log.logStartOffset();
-        boolean isAnew = it.isEmpty() && log.parts().producers().states().producerIdCount() == 0;
-        if (isAnew)
+        boolean isNew = it.isEmpty() && log.parts().producers().states().producerIdCount() == 0;
+        if (isNew)
             before.model.restartAt(log.logEndOffset());
         else
             before.model.truncateTo(log.logEndOffset());

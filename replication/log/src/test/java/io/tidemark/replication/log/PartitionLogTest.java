@@ -198,7 +198,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void missingAndWrongIndexesAreMadeAnew() throws IOException {
+    void missingAndWrongIndexesAreRebuilt() throws IOException {
         PartitionLog log = open(SMALL_SEGMENTS, CheckpointedOffsets.NOTHING);
         for (int i = 0; i < 100; i++) append(log, "v" + i);
         new LogClosing(log).closeCleanly();
@@ -304,7 +304,7 @@ class PartitionLogTest {
     }
 
     @Test
-    void aLogThatStartsAnewIsEmptyAtItsOffset() throws IOException {
+    void aLogThatStartsOverIsEmptyAtItsOffset() throws IOException {
         PartitionLog log = open(SMALL_SEGMENTS, CheckpointedOffsets.NOTHING);
         for (int i = 0; i < 50; i++) append(log, "v" + i);
         new LogTruncation(log).truncateFullyAndStartAt(1000, null);

@@ -259,7 +259,7 @@ final class RepairAttempt {
         end(RepairOutcome.HEALED);
     }
 
-    // ---- writing the segment anew
+    // ---- rewriting the segment
 
     private void beginRebuild(DamagedRange left) {
         Expected segment = expected;

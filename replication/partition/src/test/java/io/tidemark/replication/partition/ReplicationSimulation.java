@@ -405,7 +405,7 @@ final class ReplicationSimulation {
         long until = nowMs() + CONVERGE_MS;
         while (!isSo.getAsBoolean()) {
             if (nowMs() > until)
-                throw new AssertionError("in vain until " + what + ": " + invariants.state());
+                throw new AssertionError("Timed out waiting until " + what + ": " + invariants.state());
             runFor(100);
             for (SimulatedBroker broker : brokers) {
                 if (!broker.isUp())

@@ -37,7 +37,7 @@ class RepairCrashTest {
 
     @ParameterizedTest
     @EnumSource
-    void crashWhileASegmentIsWrittenAnew(CrashKind kind) throws IOException {
+    void crashWhileASegmentIsRewritten(CrashKind kind) throws IOException {
         crashEverywhere(kind, true, replica -> {
             DamagedReplica.compact(replica.other);
             Path segment = replica.segments().get(1);

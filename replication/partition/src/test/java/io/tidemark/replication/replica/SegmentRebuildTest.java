@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Segments are written anew where the missing batches do not fit into the damaged bytes. */
+/** Segments are rewritten where the missing batches do not fit into the damaged bytes. */
 class SegmentRebuildTest {
     private static final LogConfig COMPACTED = DamagedReplica.CONFIG
             .with(new Compaction(true, 0, 0, Long.MAX_VALUE, 1_000));

@@ -136,7 +136,7 @@ class MissingEvidenceTest {
     }
 
     @Test
-    void anEmptyLeaderDoesNotBeginAnewOverALostManifest() throws IOException {
+    void anEmptyLeaderDoesNotStartOverOverALostManifest() throws IOException {
         List<String> segments = fill();
         long stored = replica.remote().endOffset();
         replica.delete(List.of(manifest()));

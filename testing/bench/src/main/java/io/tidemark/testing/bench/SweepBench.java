@@ -35,7 +35,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 
 /**
- * Decisions about a million partitions: one broker of ten fenced, registered anew, unfenced, shut down, and the balance
+ * Decisions about a million partitions: one broker of ten fenced, re-registered, unfenced, shut down, and the balance
  * of leaders checked. Takes the number of topics and the partitions of each as arguments (50000 20). Each partition has
  * three replicas; a step is one batch of a sweep, including the replay of its records on the image.
  */

@@ -134,7 +134,7 @@ public final class LoopImages implements AutoCloseable {
         SystemCommand.run(List.of("umount", mountPoint));
         SystemCommand.run(List.of("mount", "-o", OPTIONS, images.get(index).toString(), mountPoint));
         if (Files.exists(directory(index).resolve(WITNESS)))
-            throw new AssertionError("what nobody forced was not lost in " + mountPoint);
+            throw new AssertionError("Unsynced data was not lost in " + mountPoint);
     }
 
     /** Returns the commands that remove everything, for a shell that outlives this process. */

@@ -129,8 +129,9 @@ public final class ServerProcess implements AutoCloseable {
         Polling polling = new Polling();
         while (!condition.getAsBoolean()) {
             if (!isAlive() || System.nanoTime() > end)
-                throw new AssertionError((isAlive() ? "waited in vain until " : "it ended before ") + what
-                        + "; it said:\n" + output());
+                throw new AssertionError(
+                        (isAlive() ? "Timed out waiting until " : "The process exited before ") + what
+                                + "; it said:\n" + output());
             polling.pause();
         }
     }

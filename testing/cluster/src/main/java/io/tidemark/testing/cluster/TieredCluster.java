@@ -139,7 +139,7 @@ public final class TieredCluster implements AutoCloseable {
         Polling polling = new Polling();
         while (!condition.call()) {
             if (System.nanoTime() > end)
-                throw new AssertionError("in vain until " + what);
+                throw new AssertionError("Timed out waiting until " + what);
             polling.pause();
         }
     }

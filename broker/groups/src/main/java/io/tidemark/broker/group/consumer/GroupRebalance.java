@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import org.apache.kafka.common.Uuid;
 
-/** Begins a new epoch of a group when its members or their topics have changed, and distributes the partitions anew. */
+/** Begins a new epoch of a group when its members or their topics have changed, and reassigns the partitions. */
 final class GroupRebalance {
     /** The epoch of a group that has just been created, before its first member subscribes to anything. */
     private static final int FIRST_EPOCH = 1;

@@ -15,7 +15,7 @@
  * </pre>
  *
  * <p><b>State.</b> All of it is in the log ({@link io.tidemark.broker.group.state.StoredConsumerGroup}), except the
- * sessions of members, which begin anew with each coordinator. Decisions are based on the newest state.
+ * sessions of members, which restart with each coordinator. Decisions are based on the newest state.
  *
  * <p><b>Threads.</b> Called on the shard of the group's partition, during steps.
  */

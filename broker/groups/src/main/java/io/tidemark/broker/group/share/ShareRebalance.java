@@ -22,7 +22,7 @@ import org.apache.kafka.common.Uuid;
 
 /**
  * Begins a new epoch of a group when its members or the partitions that they can have have changed, and distributes the
- * partitions anew.
+ * partitions again.
  */
 final class ShareRebalance {
     /** The epoch of a group that has just been created, before its first member subscribes to anything. */

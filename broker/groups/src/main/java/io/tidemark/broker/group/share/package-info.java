@@ -13,7 +13,7 @@
  * </pre>
  *
  * <p><b>State.</b> All of it is in the log ({@link io.tidemark.broker.group.state.StoredShareGroup}), except the sessions
- * of members and the requests to the store that are under way. A new coordinator begins the sessions anew, and repeats
+ * of members and the requests to the store that are under way. A new coordinator restarts the sessions, and repeats
  * the requests whose results are not in the log.
  *
  * <p><b>Threads.</b> Called on the shard of the group's partition, during steps; {@code StateCalls} on any thread.

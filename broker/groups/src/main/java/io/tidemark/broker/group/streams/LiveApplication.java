@@ -50,7 +50,7 @@ final class LiveApplication {
     private @Nullable String shutdownRequester;
     private long firstMembersUntilMs;
 
-    /** Returns the plan for an application. It is only made anew when the application or any topic has changed. */
+    /** Returns the plan for an application. It is only rebuilt when the application or any topic has changed. */
     Planned planned(StreamsTopology topology, ClusterImage image) {
         Planned last = planned;
         if (last != null && last.isCurrent(topology, image.topics()))

@@ -19,7 +19,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Begins a new epoch of a group when its members or topics have changed, and distributes the tasks anew. */
+/** Begins a new epoch of a group when its members or topics have changed, and reassigns the tasks. */
 final class TaskRebalance {
     /** The epoch that members are in until the first distribution. */
     private static final int BEFORE_FIRST_TARGET = 1;

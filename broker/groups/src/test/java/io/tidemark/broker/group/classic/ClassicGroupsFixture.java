@@ -103,7 +103,7 @@ final class ClassicGroupsFixture {
     }
 
     /** Joins as a client does that gets its member id first. */
-    ResponseHolder<JoinGroupResponseData> joinAnew(String... protocols) {
+    ResponseHolder<JoinGroupResponseData> joinAsNewMember(String... protocols) {
         String memberId = join(joining("", protocols), NEWEST_JOIN).get().memberId();
         return join(joining(memberId, protocols), NEWEST_JOIN);
     }
@@ -166,7 +166,7 @@ final class ClassicGroupsFixture {
 
     /** Makes the group stable with one member. */
     JoinGroupResponseData stable() {
-        JoinGroupResponseData joined = joinAnew("range").get();
+        JoinGroupResponseData joined = joinAsNewMember("range").get();
         sync(joined.generationId(), joined.memberId(), joined.memberId()).get();
         return joined;
     }

@@ -104,9 +104,9 @@ class ClassicGroupsTest {
         fixture.machine.log(Log.WAITS);
         fixture.leave(member);
         fixture.groups.removeGroup(GROUP);
-        ResponseHolder<JoinGroupResponseData> anew = fixture.joinAnew("range");
+        ResponseHolder<JoinGroupResponseData> again = fixture.joinAsNewMember("range");
         fixture.machine.commit();
-        assertThat(anew.isPresent()).isTrue();
+        assertThat(again.isPresent()).isTrue();
         assertThat(fixture.groups.isInUse(GROUP)).isTrue();
     }
 
@@ -128,7 +128,7 @@ class ClassicGroupsTest {
     @Test
     void pendingRequestsFailWhenTheCoordinatorEnds() {
         fixture.stable();
-        ResponseHolder<JoinGroupResponseData> second = fixture.joinAnew("range");
+        ResponseHolder<JoinGroupResponseData> second = fixture.joinAsNewMember("range");
         fixture.machine.end(Errors.NOT_COORDINATOR);
         assertThat(Errors.forCode(second.get().errorCode())).isEqualTo(Errors.NOT_COORDINATOR);
     }
@@ -136,7 +136,7 @@ class ClassicGroupsTest {
     @Test
     void groupAboveTheMaximumSizeShrinks() {
         String first = fixture.stable().memberId();
-        ResponseHolder<JoinGroupResponseData> second = fixture.joinAnew("range");
+        ResponseHolder<JoinGroupResponseData> second = fixture.joinAsNewMember("range");
         fixture.joinAgain(first);
         fixture.sync(2, first, first, second.get().memberId()).get();
         GroupSettings smaller = ClassicGroupsFixture.settings(0, 1);
@@ -152,7 +152,7 @@ class ClassicGroupsTest {
     void commitsNeedAMemberOfTheGenerationOrAnEmptyGroup() {
         assertThat(mayCommit(GROUP, -1, "")).isEqualTo(Errors.NONE);
         assertThat(mayCommit(GROUP, 1, "who")).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
-        String member = fixture.joinAnew("range").get().memberId();
+        String member = fixture.joinAsNewMember("range").get().memberId();
         assertThat(mayCommit(GROUP, 1, member)).isEqualTo(Errors.REBALANCE_IN_PROGRESS);
         fixture.sync(1, member, member);
         assertThat(mayCommit(GROUP, 1, member)).isEqualTo(Errors.NONE);
@@ -160,7 +160,7 @@ class ClassicGroupsTest {
         assertThat(mayCommit(GROUP, 7, member)).isEqualTo(Errors.ILLEGAL_GENERATION);
         assertThat(mayCommit(GROUP, 1, "who")).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
         assertThat(mayCommit(GROUP, -1, "")).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
-        fixture.joinAnew("range");
+        fixture.joinAsNewMember("range");
         assertThat(mayCommit(GROUP, 1, member)).isEqualTo(Errors.NONE);
     }
 
@@ -183,7 +183,7 @@ class ClassicGroupsTest {
                 List.of(new GroupRecord.OffsetCommitted("offsets",
                         new TopicPartition("t", 0), new CommittedOffset(1, -1, "", 0, -1, Uuid.ZERO_UUID))));
         ClassicGroupsFixture next = new ClassicGroupsFixture(SETTINGS, offsets, 0);
-        next.joinAnew("range").get();
+        next.joinAsNewMember("range").get();
         List<ListedGroup> listed = next.ask(next.groups::list);
         assertThat(listed)
                 .extracting(ListedGroup::groupId, ListedGroup::groupState, ListedGroup::protocolType)

@@ -47,9 +47,9 @@ class JoinGroupsTest {
     @Test
     void eachNewMemberExtendsTheInitialDelay() {
         ClassicGroupsFixture slow = new ClassicGroupsFixture(delayed(3_000));
-        ResponseHolder<JoinGroupResponseData> one = slow.joinAnew("range");
+        ResponseHolder<JoinGroupResponseData> one = slow.joinAsNewMember("range");
         slow.machine.passMs(2_000);
-        ResponseHolder<JoinGroupResponseData> two = slow.joinAnew("range");
+        ResponseHolder<JoinGroupResponseData> two = slow.joinAsNewMember("range");
         slow.machine.passMs(3_900);
         assertThat(one.isPresent()).isFalse();
         slow.machine.passMs(100);
@@ -62,10 +62,10 @@ class JoinGroupsTest {
     @Test
     void initialDelayIsBoundedByTheRebalanceTimeout() {
         ClassicGroupsFixture slow = new ClassicGroupsFixture(ClassicGroupsFixture.settings(3_000, 1_000));
-        ResponseHolder<JoinGroupResponseData> one = slow.joinAnew("range");
+        ResponseHolder<JoinGroupResponseData> one = slow.joinAsNewMember("range");
         for (int ms = 0; ms < REBALANCE_MS; ms += 1_000) {
             assertThat(one.isPresent()).isFalse();
-            slow.joinAnew("range");
+            slow.joinAsNewMember("range");
             slow.machine.passMs(1_000);
         }
         assertThat(one.get().members()).hasSize(REBALANCE_MS / 1_000 + 1);
@@ -101,9 +101,9 @@ class JoinGroupsTest {
     @Test
     void protocolSupportedByAllAndPreferredByMostIsSelected() {
         ClassicGroupsFixture slow = new ClassicGroupsFixture(ClassicGroupsFixture.settings(3_000, 10));
-        ResponseHolder<JoinGroupResponseData> one = slow.joinAnew("range", "sticky");
-        slow.joinAnew("own", "sticky", "range");
-        slow.joinAnew("sticky", "range");
+        ResponseHolder<JoinGroupResponseData> one = slow.joinAsNewMember("range", "sticky");
+        slow.joinAsNewMember("own", "sticky", "range");
+        slow.joinAsNewMember("sticky", "range");
         slow.machine.passMs(60_000);
         assertThat(one.get().protocolName()).isEqualTo("sticky");
     }
@@ -119,7 +119,7 @@ class JoinGroupsTest {
     @Test
     void newMemberCausesARebalance() {
         JoinGroupResponseData first = fixture.stable();
-        ResponseHolder<JoinGroupResponseData> second = fixture.joinAnew("range");
+        ResponseHolder<JoinGroupResponseData> second = fixture.joinAsNewMember("range");
         assertThat(second.isPresent()).isFalse();
         assertThat(fixture.heartbeat(1, first.memberId())).isEqualTo(Errors.REBALANCE_IN_PROGRESS);
         JoinGroupResponseData again = fixture.joinAgain(first.memberId()).get();
@@ -131,7 +131,7 @@ class JoinGroupsTest {
     @Test
     void membersThatDoNotJoinAgainAreRemovedAfterTheRebalanceTimeout() {
         JoinGroupResponseData first = fixture.stable();
-        ResponseHolder<JoinGroupResponseData> second = fixture.joinAnew("range");
+        ResponseHolder<JoinGroupResponseData> second = fixture.joinAsNewMember("range");
         for (int ms = 0; ms < REBALANCE_MS; ms += 5_000) {
             assertThat(second.isPresent()).isFalse();
             assertThat(fixture.heartbeat(1, first.memberId())).isEqualTo(Errors.REBALANCE_IN_PROGRESS);
@@ -144,18 +144,18 @@ class JoinGroupsTest {
     @Test
     void secondJoinOfAMemberFailsTheFirstOne() {
         JoinGroupResponseData first = fixture.stable();
-        ResponseHolder<JoinGroupResponseData> second = fixture.joinAnew("range");
+        ResponseHolder<JoinGroupResponseData> second = fixture.joinAsNewMember("range");
         String memberId = fixture.describe().members().getLast().memberId();
-        ResponseHolder<JoinGroupResponseData> anew = fixture.joinAgain(memberId);
+        ResponseHolder<JoinGroupResponseData> again = fixture.joinAgain(memberId);
         assertThat(error(second)).isEqualTo(Errors.REBALANCE_IN_PROGRESS);
-        assertThat(anew.isPresent()).isFalse();
+        assertThat(again.isPresent()).isFalse();
         fixture.joinAgain(first.memberId());
-        assertThat(anew.get().generationId()).isEqualTo(2);
+        assertThat(again.get().generationId()).isEqualTo(2);
     }
 
     @Test
     void retriedJoinGetsTheSameGeneration() {
-        JoinGroupResponseData joined = fixture.joinAnew("range").get();
+        JoinGroupResponseData joined = fixture.joinAsNewMember("range").get();
         assertThat(fixture.joinAgain(joined.memberId()).get()).isEqualTo(joined);
         ResponseHolder<JoinGroupResponseData> changed = fixture
                 .join(joining(joined.memberId(), "sticky", "range"), 9);
@@ -166,7 +166,7 @@ class JoinGroupsTest {
     void fullGroupRefusesOnlyNewMembers() {
         ClassicGroupsFixture small = new ClassicGroupsFixture(delayed(0));
         JoinGroupResponseData first = small.stable();
-        ResponseHolder<JoinGroupResponseData> second = small.joinAnew("range");
+        ResponseHolder<JoinGroupResponseData> second = small.joinAsNewMember("range");
         assertThat(error(small.join(joining("", "range"), 0))).isEqualTo(Errors.GROUP_MAX_SIZE_REACHED);
         assertThat(small.joinAgain(first.memberId()).get().members()).hasSize(2);
         assertThat(second.get().generationId()).isEqualTo(2);

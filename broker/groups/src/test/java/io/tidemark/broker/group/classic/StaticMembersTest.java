@@ -32,37 +32,37 @@ class StaticMembersTest {
     @Test
     void restartedMemberGetsItsAssignmentWithoutARebalance() {
         String old = stableStatic();
-        JoinGroupResponseData anew = fixture.joinStatic("one").get();
-        assertThat(anew.memberId()).startsWith("one-").isNotEqualTo(old);
-        assertThat(anew.generationId()).isEqualTo(1);
-        assertThat(anew.leader()).isEqualTo(anew.memberId());
-        assertThat(anew.skipAssignment()).isTrue();
-        assertThat(anew.members()).hasSize(1);
-        assertThat(fixture.sync(1, anew.memberId()).get().assignment()).isEqualTo(share(old).toByteArray());
+        JoinGroupResponseData replacement = fixture.joinStatic("one").get();
+        assertThat(replacement.memberId()).startsWith("one-").isNotEqualTo(old);
+        assertThat(replacement.generationId()).isEqualTo(1);
+        assertThat(replacement.leader()).isEqualTo(replacement.memberId());
+        assertThat(replacement.skipAssignment()).isTrue();
+        assertThat(replacement.members()).hasSize(1);
+        assertThat(fixture.sync(1, replacement.memberId()).get().assignment()).isEqualTo(share(old).toByteArray());
         assertThat(fixture.heartbeat(1, old, "one")).isEqualTo(Errors.FENCED_INSTANCE_ID);
-        assertThat(fixture.heartbeat(1, anew.memberId(), "one")).isEqualTo(Errors.NONE);
+        assertThat(fixture.heartbeat(1, replacement.memberId(), "one")).isEqualTo(Errors.NONE);
         assertThat(Objects.requireNonNull(fixture.machine.committed().group(GROUP)).members())
-                .extracting(StoredMember::memberId).containsExactly(anew.memberId());
+                .extracting(StoredMember::memberId).containsExactly(replacement.memberId());
     }
 
     @Test
     void oldClientDoesNotBecomeTheLeader() {
         String old = stableStatic();
-        JoinGroupResponseData anew = fixture.join(joining("", "range").setGroupInstanceId("one"), 5).get();
-        assertThat(anew.leader()).isEqualTo(old);
-        assertThat(anew.members()).isEmpty();
-        assertThat(anew.skipAssignment()).isFalse();
+        JoinGroupResponseData replacement = fixture.join(joining("", "range").setGroupInstanceId("one"), 5).get();
+        assertThat(replacement.leader()).isEqualTo(old);
+        assertThat(replacement.members()).isEmpty();
+        assertThat(replacement.skipAssignment()).isFalse();
     }
 
     @Test
     void fencedMemberAndUnknownInstanceIdGetDifferentErrors() {
         String old = stableStatic();
-        JoinGroupResponseData anew = fixture.joinStatic("one").get();
+        JoinGroupResponseData replacement = fixture.joinStatic("one").get();
         JoinGroupResponseData fenced = fixture.join(joining(old, "range").setGroupInstanceId("one"), 9).get();
         assertThat(Errors.forCode(fenced.errorCode())).isEqualTo(Errors.FENCED_INSTANCE_ID);
         assertThat(fenced.memberId()).isEqualTo(old);
         JoinGroupResponseData other = fixture
-                .join(joining(anew.memberId(), "range").setGroupInstanceId("two"), 9)
+                .join(joining(replacement.memberId(), "range").setGroupInstanceId("two"), 9)
                 .get();
         assertThat(Errors.forCode(other.errorCode())).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
     }
@@ -70,13 +70,13 @@ class StaticMembersTest {
     @Test
     void pendingRequestsWithTheOldIdAreFenced() {
         String old = stableStatic();
-        ResponseHolder<JoinGroupResponseData> second = fixture.joinAnew("range");
+        ResponseHolder<JoinGroupResponseData> second = fixture.joinAsNewMember("range");
         fixture.join(joining(old, "range").setGroupInstanceId("one"), 9);
         ResponseHolder<SyncGroupResponseData> waits = fixture.sync(2, second.get().memberId());
-        ResponseHolder<JoinGroupResponseData> anew = fixture.joinStatic("one");
+        ResponseHolder<JoinGroupResponseData> replacement = fixture.joinStatic("one");
         assertThat(Errors.forCode(waits.get().errorCode())).isEqualTo(Errors.REBALANCE_IN_PROGRESS);
         ResponseHolder<JoinGroupResponseData> newest = fixture.joinStatic("one");
-        assertThat(Errors.forCode(anew.get().errorCode())).isEqualTo(Errors.FENCED_INSTANCE_ID);
+        assertThat(Errors.forCode(replacement.get().errorCode())).isEqualTo(Errors.FENCED_INSTANCE_ID);
         fixture.joinAgain(second.get().memberId());
         assertThat(newest.get().generationId()).isEqualTo(3);
         assertThat(newest.get().members()).hasSize(2);
@@ -86,10 +86,10 @@ class StaticMembersTest {
     void replacementGetsItsResponseOnceItIsStored() {
         stableStatic();
         fixture.machine.log(Log.WAITS);
-        ResponseHolder<JoinGroupResponseData> anew = fixture.joinStatic("one");
-        assertThat(anew.isPresent()).isFalse();
+        ResponseHolder<JoinGroupResponseData> replacement = fixture.joinStatic("one");
+        assertThat(replacement.isPresent()).isFalse();
         fixture.machine.timeOut();
-        assertThat(Errors.forCode(anew.get().errorCode())).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+        assertThat(Errors.forCode(replacement.get().errorCode())).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
         ResponseHolder<JoinGroupResponseData> again = fixture.joinStatic("one");
         fixture.machine.commit();
         assertThat(again.get().generationId()).isEqualTo(1);
@@ -99,9 +99,9 @@ class StaticMembersTest {
     void rebalanceDuringTheAppendIncludesTheReplacement() {
         stableStatic();
         fixture.machine.log(Log.WAITS);
-        ResponseHolder<JoinGroupResponseData> anew = fixture.joinStatic("one");
-        ResponseHolder<JoinGroupResponseData> second = fixture.joinAnew("range");
-        assertThat(anew.get().generationId()).isEqualTo(2);
+        ResponseHolder<JoinGroupResponseData> replacement = fixture.joinStatic("one");
+        ResponseHolder<JoinGroupResponseData> second = fixture.joinAsNewMember("range");
+        assertThat(replacement.get().generationId()).isEqualTo(2);
         assertThat(second.get().generationId()).isEqualTo(2);
         fixture.machine.commit();
         assertThat(fixture.describe().groupState()).isEqualTo("CompletingRebalance");

@@ -25,7 +25,7 @@ class SyncGroupsTest {
     /** Two members of generation 2 that have not sent SyncGroup. */
     private Pair joined() {
         String leader = fixture.stable().memberId();
-        ResponseHolder<JoinGroupResponseData> second = fixture.joinAnew("range");
+        ResponseHolder<JoinGroupResponseData> second = fixture.joinAsNewMember("range");
         fixture.joinAgain(leader);
         return new Pair(leader, second.get().memberId());
     }
@@ -139,7 +139,7 @@ class SyncGroupsTest {
 
     @Test
     void invalidRequestsGetKafkasErrors() {
-        JoinGroupResponseData joined = fixture.joinAnew("range").get();
+        JoinGroupResponseData joined = fixture.joinAsNewMember("range").get();
         String member = joined.memberId();
         assertThat(error(fixture.sync(9, member))).isEqualTo(Errors.ILLEGAL_GENERATION);
         assertThat(error(fixture.sync(1, "who"))).isEqualTo(Errors.UNKNOWN_MEMBER_ID);

@@ -67,7 +67,7 @@ class ProtocolChangeTest {
         return responses.getFirst();
     }
 
-    private String joinAnew() {
+    private String joinAsNewMember() {
         String memberId = join("").memberId();
         assertThat(join(memberId).errorCode()).isZero();
         return memberId;
@@ -95,7 +95,7 @@ class ProtocolChangeTest {
 
     /** Makes a stable classic group of one member in generation 1. */
     private String classicGroup() {
-        String memberId = joinAnew();
+        String memberId = joinAsNewMember();
         assertThat(sync(memberId, 1, 0, 1, 2, 3)).hasSize(4);
         return memberId;
     }
@@ -128,7 +128,7 @@ class ProtocolChangeTest {
     @Test
     void aGroupGoesBackWhenItsLastMemberOfTheNewerProtocolLeaves() {
         fixture.send(joining("new", "a"));
-        String old = joinAnew();
+        String old = joinAsNewMember();
         int generation = Objects.requireNonNull(fixture.machine.newest().consumerGroup(GROUP))
                 .assignment(old).epoch();
         fixture.send(staying("new", -1));

@@ -12,7 +12,7 @@
  *                                                     {@link io.tidemark.broker.share.deadletter.LetterAppends} --> its leader, here or elsewhere
  * </pre>
  *
- * <p><b>Nothing is lost</b> as long as this broker leads the source partition: a batch that fails is built anew and sent
+ * <p><b>Nothing is lost</b> as long as this broker leads the source partition: a batch that fails is rebuilt and sent
  * again, with a growing pause. Each time the group's config and the topic are looked up again, since both may change
  * meanwhile. Only letters that can never be written are dropped, with a warning that names the cause.
  *

@@ -169,7 +169,7 @@ final class SharePartition {
         return taken;
     }
 
-    /** Returns the error for a session that has waited in vain; null if there were only no records. */
+    /** Returns the error for a session whose wait has timed out; null if there were only no records. */
     @Nullable
     TakenRecords obstacle() {
         return loader.isStateMissing() && state instanceof State.Loading

@@ -209,7 +209,7 @@ public final class RunningShareFetch {
         if (isRegistered)
             parts.keySet()
                     .forEach(on -> on.shard().dispatch(() -> on.awaitNoMore(part(on, true), waker), () -> {
-                        // The shard is closed, or wakes it once more in vain.
+                        // The shard is closed, or wakes it once more to no effect.
                     }));
         whenDone.run();
     }

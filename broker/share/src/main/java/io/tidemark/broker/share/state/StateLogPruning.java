@@ -18,7 +18,7 @@ import org.apache.kafka.common.protocol.Errors;
  * </pre>
  *
  * <p>A share partition that is not used any more has an old snapshot, which would keep everything after it. So when most
- * of the log is obsolete, the snapshots in its older half are written anew: at most one for each record that becomes
+ * of the log is obsolete, the snapshots in its older half are rewritten: at most one for each record that becomes
  * obsolete. The states of topics that do not exist any more are deleted. Owned by the shard.
  */
 final class StateLogPruning {
@@ -36,7 +36,7 @@ final class StateLogPruning {
     private final long intervalMs;
     private final Predicate<SharePartitionId> exists;
 
-    /** Snapshots below this offset are written anew. */
+    /** Snapshots below this offset are rewritten. */
     private long renewBelow;
 
     /** The offset at which the next step continues; 0 before the first one. */

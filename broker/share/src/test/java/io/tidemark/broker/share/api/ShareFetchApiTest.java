@@ -362,8 +362,8 @@ class ShareFetchApiTest {
         assertThat(only(second).acknowledgeErrorCode()).isZero();
         assertThat(second.throttleTimeMs()).isPositive();
 
-        ShareFetchResponseData anew = broker.sendAndReceive(ApiKeys.SHARE_FETCH, VERSION, request("two", 0));
-        assertThat(acquired(anew)).as("on a new connection").isEmpty();
+        ShareFetchResponseData again = broker.sendAndReceive(ApiKeys.SHARE_FETCH, VERSION, request("two", 0));
+        assertThat(acquired(again)).as("on a new connection").isEmpty();
     }
 
     @Test

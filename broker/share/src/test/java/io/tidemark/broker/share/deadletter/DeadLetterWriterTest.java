@@ -228,7 +228,7 @@ class DeadLetterWriterTest {
                         + " records without a key.");
     }
 
-    /** The letter just fits into a batch, but the leader compresses that anew, which makes it larger here. */
+    /** The letter just fits into a batch, but the leader recompresses it, which makes it larger here. */
     @Test
     void aRefusedContentIsLeftOut() {
         open(Map.of());

@@ -16,7 +16,7 @@ import org.apache.kafka.common.errors.ApiException;
 
 /** Reads the log directories of brokers. */
 final class DirectoryReader {
-    /** Disks are a minor part of the picture, so a broker that hangs since its status was read delays it only shortly. */
+    /** Disks are a minor part of the status, so a broker that hangs since its status was read delays it only shortly. */
     private static final int TIMEOUT_MS = 5_000;
 
     private final Admin admin;

@@ -6,7 +6,7 @@ import org.apache.kafka.common.KafkaException;
 
 /** Runs one session after the other until the process is to end, whatever happens to them. Owned by its thread. */
 public final class ClientLoop implements Runnable {
-    /** Bounds how often a client begins anew while there is no cluster to serve it. */
+    /** Bounds how often a client restarts while there is no cluster to serve it. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final ProcessContext process;

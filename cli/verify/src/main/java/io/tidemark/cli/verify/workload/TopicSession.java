@@ -99,7 +99,7 @@ final class TopicSession implements ClientSession {
         }
     }
 
-    /** Gives a partition two or three replicas, on brokers chosen anew. */
+    /** Gives a partition two or three replicas, on brokers chosen again. */
     private void move(String topic, int partition) throws CommandException {
         List<Integer> brokers = new ArrayList<>();
         for (Node each : context.process().cluster().await(admin.describeCluster().nodes()))

@@ -158,7 +158,7 @@ final class SimulatedRun {
             history.end(written.operation, hasResponse ? OperationResult.OK : OperationResult.UNKNOWN, known);
         }
 
-        /** Ends with what is on its way, of which any may be written, and begins anew. */
+        /** Ends with what is on its way, of which any may be written, and restarts. */
         private void giveUp() {
             for (Sending each : sending) {
                 boolean hasFailed = !each.isWritten() && chance(30);

@@ -18,7 +18,7 @@ class RecordsPageTest {
         String page = RecordsPage.render(Files.readString(PROTO));
         if (Boolean.getBoolean("regenerate"))
             Files.writeString(PAGE, page);
-        assertThat(Files.readString(PAGE)).as("%s is out of date; write it anew with: "
+        assertThat(Files.readString(PAGE)).as("%s is out of date; regenerate it with: "
                 + "mvn -pl common/core -am test -Dtest=RecordsPageTest -Dsurefire.failIfNoSpecifiedTests=false -Dregenerate=true",
                 PAGE).isEqualTo(page);
     }

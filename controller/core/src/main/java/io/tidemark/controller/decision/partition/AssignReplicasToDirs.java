@@ -109,7 +109,7 @@ public final class AssignReplicasToDirs
                 return Errors.NONE;
             if (ReplicaDirectories.isMark(directory)
                     && was.directory(brokerId).equals(ReplicaDirectories.LOST))
-                return Errors.NONE; // The whole log is copied anew.
+                return Errors.NONE; // The whole log is copied again.
             Optional<MetadataRecord> event = directory.equals(ReplicaDirectories.LOST)
                     ? giveUp(topic, partition, was)
                     : new PartitionChangeBuilder(topicId, partition, was)

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Prepares a broker's shutdown: records first that it is shutting down, so that it gets no new leadership, and then
  * moves its leadership and removes it from the ISRs wherever another member of the ISR may lead. Elsewhere it goes on
  * leading until it stops. The sweep may be repeated after other replicas have caught up. It ends early when the broker
- * is unregistered, fenced, or registered anew.
+ * is unregistered, fenced, or re-registered.
  */
 public final class ControlledShutdownSweep extends BrokerSweep {
     private int stillLeading;

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Fences a broker: removes it from all ISRs, moves its leadership, and records the fencing last. From before the first
  * step until after the last one the broker has to be in {@link DecisionContext#leaving}. The sweep ends early, without
- * a record, when the broker is unregistered, fenced, or registered anew.
+ * a record, when the broker is unregistered, fenced, or re-registered.
  */
 public final class FenceBrokerSweep extends BrokerSweep {
     public FenceBrokerSweep(int brokerId, long brokerEpoch) {

@@ -43,7 +43,7 @@ final class ReplicaEligibility {
         return new ReplicaEligibility(image, context, BrokerChange.NONE, -1);
     }
 
-    /** Creates it with a broker that is being fenced, registered anew or unregistered. */
+    /** Creates it with a broker that is being fenced, re-registered or unregistered. */
     static ReplicaEligibility departing(ClusterImage image, DecisionContext context, int brokerId) {
         return new ReplicaEligibility(image, context, BrokerChange.DEPARTING, brokerId);
     }

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Unfences a broker: records that first, and then elects the broker wherever there is no leader and it may lead, as a
  * member of the ISR, as an eligible leader replica, as the last known leader, or uncleanly where that is allowed. It
- * ends early when the broker is unregistered, leaving, fenced again, or registered anew.
+ * ends early when the broker is unregistered, leaving, fenced again, or re-registered.
  */
 public final class UnfenceSweep extends BrokerSweep {
     private boolean started;

@@ -16,7 +16,7 @@ import org.apache.kafka.common.protocol.Errors;
  * Removes a broker from the cluster at an operator's request: removes it from all ISRs and from the eligible leader
  * replicas, and records the removal last. It stays a replica of its partitions, and their last known leader. From
  * before the first step until after the last one the broker has to be in {@link DecisionContext#leaving}. The sweep
- * ends early, without a record, when the broker is unregistered or registered anew. An unfenced broker is refused
+ * ends early, without a record, when the broker is unregistered or re-registered. An unfenced broker is refused
  * ({@link #refusal}), whereas Kafka unregisters it and leaves a process that serves no requests.
  */
 public final class UnregisterBrokerSweep extends BrokerSweep {

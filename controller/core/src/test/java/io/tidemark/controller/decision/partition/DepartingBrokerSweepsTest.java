@@ -16,7 +16,7 @@ import org.apache.kafka.common.message.UnregisterBrokerRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
-/** Sweeps that remove a broker from ISRs and leadership: fencing, registering anew, unregistering. */
+/** Sweeps that remove a broker from ISRs and leadership: fencing, re-registering, unregistering. */
 class DepartingBrokerSweepsTest {
     private static final long NEW_EPOCH = 50;
     private final TestCluster cluster = new TestCluster(5);
@@ -78,7 +78,7 @@ class DepartingBrokerSweepsTest {
     }
 
     @Test
-    void fencingEndsWhenTheBrokerRegisteredAnewOrIsFencedOrGone() {
+    void fencingEndsWhenTheBrokerReregisteredOrIsFencedOrGone() {
         cluster.topic("a");
         cluster.partition("a", 1, 2, 3);
         Sweep stale = new FenceBrokerSweep(1, 7);
@@ -180,7 +180,7 @@ class DepartingBrokerSweepsTest {
         assertThat(cluster.describe("a", 0)).isEqualTo("1 2 3 / isr 2 / leader 2");
     }
 
-    /** Registers broker 1 anew, with this directory alone. */
+    /** Re-registers broker 1, with this directory alone. */
     private void registerWith(Uuid directory) {
         BrokerRegistered registration = Events.registration(1, NEW_EPOCH)
                 .clearLogDirectories()

@@ -52,7 +52,7 @@ final class PartitionModel {
      *
      * @param caughtUp the replicas that had caught up with the leader that proposed the change
      * @param leaderActs whether the leader's process has the epoch that is in the image; a dead one can be elected, and
-     *     does nothing before it registers anew
+     *     does nothing before it re-registers
      */
     void changed(PartitionImage was, PartitionImage now, int minInsyncReplicas, boolean mayBeUnclean,
             BrokerIds caughtUp, boolean leaderActs) {

@@ -131,7 +131,7 @@ public final class FailoverPart implements Part {
         long end = System.nanoTime() + Duration.ofMillis(PATIENCE_MS).toNanos();
         while (probe.active().filter(now -> now.epoch() > before.epoch()).isEmpty()) {
             if (System.nanoTime() > end)
-                throw new AssertionError(before + " was not hit by the fault: nobody came after it");
+                throw new AssertionError(before + " was not affected by the fault: it has no successor");
             Pause.ms(10);
         }
     }

@@ -120,7 +120,7 @@ final class GroupFailover {
             member.assertRuns();
             if (System.nanoTime() > end)
                 throw new AssertionError(
-                        "waited in vain until " + what + "; it said:\n" + member.complaints());
+                        "Timed out waiting until " + what + "; it said:\n" + member.complaints());
             writeRound();
             Pause.ms(PAUSE_MS);
         }

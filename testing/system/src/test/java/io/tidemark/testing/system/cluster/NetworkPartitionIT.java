@@ -139,7 +139,7 @@ class NetworkPartitionIT {
     private static void await(String what, Condition condition) throws Exception {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS);
         while (!condition.holds()) {
-            assertThat(System.nanoTime()).as("waited in vain until %s", what).isLessThan(end);
+            assertThat(System.nanoTime()).as("Timed out waiting until %s", what).isLessThan(end);
             Pause.ms(20);
         }
     }

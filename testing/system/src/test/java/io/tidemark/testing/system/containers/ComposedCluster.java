@@ -132,7 +132,7 @@ final class ComposedCluster implements AutoCloseable {
         Polling polling = new Polling();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end)
-                throw new AssertionError("waited in vain until " + what);
+                throw new AssertionError("Timed out waiting until " + what);
             polling.pause();
         }
     }

@@ -102,7 +102,7 @@ final class GroupUnderLoad implements AutoCloseable {
             if (failure != null)
                 throw failure;
             if (System.nanoTime() > end)
-                throw new AssertionError("waited in vain until " + what);
+                throw new AssertionError("Timed out waiting until " + what);
             Pause.ms(POLL_MS);
         }
     }

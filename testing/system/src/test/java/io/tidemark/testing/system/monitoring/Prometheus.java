@@ -122,7 +122,7 @@ final class Prometheus implements AutoCloseable {
             }
             Pause.ms(POLL_MS);
         }
-        throw new AssertionError("waited in vain for another result of " + expression + " than " + found);
+        throw new AssertionError("Timed out waiting for " + expression + " to differ from " + found);
     }
 
     @Override

@@ -59,7 +59,7 @@ final class Copier implements AutoCloseable {
                     copy(consumer, producer);
             } catch (WakeupException stopped) {
                 return;
-            } catch (KafkaException begunAnew) {
+            } catch (KafkaException restarted) {
                 failed.incrementAndGet();
             }
         }
@@ -115,7 +115,7 @@ final class Copier implements AutoCloseable {
 
     /** Reports the number of transactions, and how often the copier started over. */
     String summary() {
-        return name + ": " + committed + " transactions, begun anew " + failed + " times";
+        return name + ": " + committed + " transactions, restarted " + failed + " times";
     }
 
     @Override

@@ -4,9 +4,9 @@ import io.tidemark.cli.health.ObservedQuorum.Led;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.common.status.NodeStatusResponse;
 
-/** Says with facts that something is well. */
-public final class WellFacts {
-    private WellFacts() {}
+/** States the facts that show that something is healthy. */
+public final class HealthyFacts {
+    private HealthyFacts() {}
 
     public static String cluster(ObservedCluster cluster) {
         return "The cluster is healthy: %s%s, and all replicas of %s are in sync.".formatted(

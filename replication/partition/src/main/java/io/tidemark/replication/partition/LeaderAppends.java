@@ -39,7 +39,7 @@ final class LeaderAppends {
         this.tiering = tiering;
         this.produces = produces;
         this.timer = timer;
-        this.refusedBatches = new RefusedFirstBatches(local.log());
+        this.refusedBatches = new RefusedFirstBatches(local);
     }
 
     /** Stages a batch whose leader epoch has been checked, or refuses it. */

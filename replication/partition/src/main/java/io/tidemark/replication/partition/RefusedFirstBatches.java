@@ -1,8 +1,8 @@
 package io.tidemark.replication.partition;
 
 import io.netty.util.collection.LongObjectHashMap;
-import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.replica.LocalReplica;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -34,17 +34,17 @@ final class RefusedFirstBatches {
         }
     }
 
-    private final PartitionLog log;
+    private final LocalReplica local;
     private @Nullable LongObjectHashMap<FirstBatch> byProducer;
 
-    RefusedFirstBatches(PartitionLog log) {
-        this.log = log;
+    RefusedFirstBatches(LocalReplica local) {
+        this.local = local;
     }
 
     /** Records a refused batch that will be retried. */
     void refused(ByteBuffer records) {
         RecordBatch batch = new RecordBatch().wrap(records, records.position());
-        if (!batch.hasProducerId() || log.hasProducer(batch.producerId()))
+        if (!batch.hasProducerId() || local.log().hasProducer(batch.producerId()))
             return;
         if (byProducer == null)
             byProducer = new LongObjectHashMap<>(2);
@@ -67,7 +67,7 @@ final class RefusedFirstBatches {
         FirstBatch known = refused.get(batch.producerId());
         if (known == null)
             return mayBeSecond(records) && !isFull() ? Errors.NOT_ENOUGH_REPLICAS : Errors.NONE;
-        if (known.isBefore(batch) && !log.hasProducer(batch.producerId()))
+        if (known.isBefore(batch) && !local.log().hasProducer(batch.producerId()))
             return Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
         refused.remove(batch.producerId());
         if (refused.isEmpty())
@@ -83,7 +83,7 @@ final class RefusedFirstBatches {
         if (RecordBatch.baseSequence(records) <= 0)
             return false;
         long producerId = RecordBatch.producerId(records);
-        return producerId > RecordBatch.NO_PRODUCER_ID && !log.hasProducer(producerId);
+        return producerId > RecordBatch.NO_PRODUCER_ID && !local.log().hasProducer(producerId);
     }
 
     private boolean isFull() {

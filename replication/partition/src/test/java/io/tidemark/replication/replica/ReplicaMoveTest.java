@@ -55,6 +55,20 @@ class ReplicaMoveTest {
     }
 
     @Test
+    void leaderKnowsAProducerThatBeginsAfterTheMove() {
+        it.leading().with(1);
+        it.moveTo(B);
+        it.untilMoved();
+
+        for (int sequence = 0; sequence < 3; sequence++) {
+            ProduceResults result = it.it.produce(ProduceRequest.ALL,
+                    Batches.idempotent(7, (short) 0, sequence, 1, new byte[1]));
+            it.it.passMs(0);
+            assertThat(result.error()).as("sequence %d", sequence).isEqualTo(Errors.NONE);
+        }
+    }
+
+    @Test
     void leaderMovesWhileItAppends() {
         it.leading().with(40);
         begin();

@@ -38,7 +38,8 @@ class StaticMembersTest {
         assertThat(replacement.leader()).isEqualTo(replacement.memberId());
         assertThat(replacement.skipAssignment()).isTrue();
         assertThat(replacement.members()).hasSize(1);
-        assertThat(fixture.sync(1, replacement.memberId()).get().assignment()).isEqualTo(share(old).toByteArray());
+        assertThat(fixture.sync(1, replacement.memberId()).get().assignment())
+                .isEqualTo(share(old).toByteArray());
         assertThat(fixture.heartbeat(1, old, "one")).isEqualTo(Errors.FENCED_INSTANCE_ID);
         assertThat(fixture.heartbeat(1, replacement.memberId(), "one")).isEqualTo(Errors.NONE);
         assertThat(Objects.requireNonNull(fixture.machine.committed().group(GROUP)).members())
@@ -48,7 +49,8 @@ class StaticMembersTest {
     @Test
     void oldClientDoesNotBecomeTheLeader() {
         String old = stableStatic();
-        JoinGroupResponseData replacement = fixture.join(joining("", "range").setGroupInstanceId("one"), 5).get();
+        JoinGroupResponseData replacement = fixture.join(joining("", "range").setGroupInstanceId("one"), 5)
+                .get();
         assertThat(replacement.leader()).isEqualTo(old);
         assertThat(replacement.members()).isEmpty();
         assertThat(replacement.skipAssignment()).isFalse();

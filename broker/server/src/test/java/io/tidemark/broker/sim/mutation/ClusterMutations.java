@@ -59,7 +59,7 @@ public final class ClusterMutations {
                     "return true;"),
             new Mutation("a leader appends an unknown producer's second batch before its first",
                     SeedRunner.class, 14, PARTITION + "RefusedFirstBatches",
-                    "if (RecordBatch.baseSequence(records) <= 0)", "if (log.logEndOffset() > 0)"),
+                    "if (RecordBatch.baseSequence(records) <= 0)", "if (local.log().logEndOffset() > 0)"),
             new Mutation("a retry is acknowledged before the first attempt is replicated", SeedRunner.class,
                     15, PARTITION + "LeaderAppends",
                     "case Duplicate(long first, long last, long timeMs) -> atEndOfTurn(request, first, last, timeMs);",

@@ -4,6 +4,7 @@ import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.partition.Partition;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,21 +93,13 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
         if (isEnded)
             return;
         long sinceMs = nowMs();
-        CoordinatorLoader<S, R> loader = new CoordinatorLoader<>(kind, partition, shard, io,
-                new CoordinatorLoader.Listener<>() {
-                    @Override
-                    public void loaded(S loaded) {
-                        LOG.debug("Loaded the coordinator of {} in {} ms", partition.id(),
-                                nowMs() - sinceMs);
-                        serve(loaded);
-                    }
-
-                    @Override
-                    public void failed(String why) {
-                        LOG.error("Failed to load the coordinator of {}: {}", partition.id(), why);
-                        state = new State.Refusing(Errors.COORDINATOR_NOT_AVAILABLE);
-                    }
-                });
+        CoordinatorLoader<S, R> loader = new CoordinatorLoader<>(kind, partition, shard, io, loaded -> {
+            LOG.debug("Loaded the coordinator of {} in {} ms", partition.id(), nowMs() - sinceMs);
+            serve(loaded);
+        }, why -> {
+            LOG.error("Failed to load the coordinator of {}: {}", partition.id(), why);
+            state = new State.Refusing(Errors.COORDINATOR_NOT_AVAILABLE);
+        });
         state = new State.Loading(loader);
         loader.begin();
     }
@@ -191,8 +185,7 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
      * Runs a step and returns whether it succeeded. Its effects are dropped if the state machine has ended meanwhile.
      */
     private boolean step(State.Serving<M, S, R> serving, Consumer<CoordinatorStep<S, R>> work) {
-        BufferedStep<S, R> step = new BufferedStep<>(clock, serving.log().newest(), serving.log().committed(),
-                new Effects(serving));
+        BufferedStep step = new BufferedStep(serving);
         return runGuarded(serving, () -> {
             run(step, work);
             if (isCurrent(serving))
@@ -229,42 +222,90 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
         return state == serving;
     }
 
-    /** Applies the effects of a step to the log and the timers. */
-    private final class Effects implements BufferedStep.EffectHandler<S, R> {
+    /** A step that collects its effects on the log and the timers, to be applied after it. */
+    private final class BufferedStep implements CoordinatorStep<S, R> {
         private final State.Serving<M, S, R> serving;
+        private final S newest;
+        private final S committed;
+        /** Null without effects, as in most steps: heartbeats. */
+        private @Nullable List<Runnable> effects;
 
-        Effects(State.Serving<M, S, R> serving) {
+        BufferedStep(State.Serving<M, S, R> serving) {
             this.serving = serving;
+            newest = serving.log().newest();
+            committed = serving.log().committed();
+        }
+
+        /** Applies the collected effects. */
+        void carryOut() {
+            if (effects != null)
+                effects.forEach(Runnable::run);
+        }
+
+        private void defer(Runnable effect) {
+            if (effects == null)
+                effects = new ArrayList<>();
+            effects.add(effect);
         }
 
         @Override
-        public void append(List<R> records, boolean inParts, AppendCallback<S, R> callback) {
-            if (inParts)
-                serving.log().appendInParts(records, inNewStep(serving, callback));
-            else
-                serving.log().append(records, inNewStep(serving, callback));
+        public long nowMs() {
+            return Coordinator.this.nowMs();
+        }
+
+        @Override
+        public long wallMs() {
+            return clock.wallMs();
+        }
+
+        @Override
+        public long agreedMs() {
+            return clock.agreedMs();
+        }
+
+        @Override
+        public S newest() {
+            return newest;
+        }
+
+        @Override
+        public S committed() {
+            return committed;
+        }
+
+        @Override
+        public void append(List<R> records, AppendCallback<S, R> callback) {
+            List<R> copy = List.copyOf(records);
+            defer(() -> serving.log().append(copy, inNewStep(serving, callback)));
+        }
+
+        @Override
+        public void appendInParts(List<R> records, AppendCallback<S, R> callback) {
+            List<R> copy = List.copyOf(records);
+            defer(() -> serving.log().appendInParts(copy, inNewStep(serving, callback)));
         }
 
         @Override
         public void appendInTransaction(long producerId, short producerEpoch, List<R> records,
                 AppendCallback<S, R> callback) {
-            serving.log().appendInTransaction(producerId, producerEpoch, records,
-                    inNewStep(serving, callback));
+            List<R> copy = List.copyOf(records);
+            defer(() -> serving.log().appendInTransaction(producerId, producerEpoch, copy,
+                    inNewStep(serving, callback)));
         }
 
         @Override
         public void deleteRecords(long beforeOffset) {
-            serving.log().deleteRecords(beforeOffset);
+            defer(() -> serving.log().deleteRecords(beforeOffset));
         }
 
         @Override
         public void setTimer(Object name, long delayMs) {
-            Coordinator.this.setTimer(serving, name, delayMs);
+            defer(() -> Coordinator.this.setTimer(serving, name, delayMs));
         }
 
         @Override
         public void cancelTimer(Object name) {
-            Coordinator.this.cancelTimer(name);
+            defer(() -> Coordinator.this.cancelTimer(name));
         }
     }
 

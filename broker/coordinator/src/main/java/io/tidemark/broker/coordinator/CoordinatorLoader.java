@@ -10,6 +10,7 @@ import io.tidemark.replication.request.PendingFetch;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,15 +32,6 @@ final class CoordinatorLoader<S, R> {
 
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorLoader.class);
 
-    /** Called with the result, on the shard, unless the loading was cancelled. */
-    interface Listener<S> {
-        /** The whole log is replayed and committed. */
-        void loaded(S state);
-
-        /** The log cannot be read. */
-        void failed(String why);
-    }
-
     /**
      * The position of the loading.
      *
@@ -52,18 +44,24 @@ final class CoordinatorLoader<S, R> {
     private final Partition partition;
     private final Shard shard;
     private final Executor io;
-    private final Listener<S> listener;
+    private final Consumer<S> onLoaded;
+    private final Consumer<String> onFailed;
     private long endOffset;
     private boolean isDone;
     private boolean isWaitLogged;
 
+    /**
+     * @param onLoaded called on the shard when the whole log is replayed and committed
+     * @param onFailed called on the shard with the reason if the log cannot be read
+     */
     CoordinatorLoader(CoordinatorKind<?, S, R> kind, Partition partition, Shard shard, Executor io,
-            Listener<S> listener) {
+            Consumer<S> onLoaded, Consumer<String> onFailed) {
         this.kind = kind;
         this.partition = partition;
         this.shard = shard;
         this.io = io;
-        this.listener = listener;
+        this.onLoaded = onLoaded;
+        this.onFailed = onFailed;
     }
 
     void begin() {
@@ -71,7 +69,7 @@ final class CoordinatorLoader<S, R> {
         readNext(new Progress<>(partition.log().logStartOffset(), kind.format().empty()));
     }
 
-    /** Cancels the loading: the listener is not called any more. */
+    /** Cancels the loading: neither callback is called any more. */
     void cancel() {
         isDone = true;
     }
@@ -93,12 +91,12 @@ final class CoordinatorLoader<S, R> {
                 case LogRead.Damaged(Damage damage) -> repair(damage, progress);
             }
         } catch (LogOfflineException e) {
-            listener.failed(String.valueOf(e.getMessage()));
+            onFailed.accept(String.valueOf(e.getMessage()));
         }
     }
 
     private void missing(long offset) {
-        listener.failed("no record at offset " + offset);
+        onFailed.accept("no record at offset " + offset);
     }
 
     private void onIo(Runnable work) {
@@ -135,7 +133,7 @@ final class CoordinatorLoader<S, R> {
 
     private void failed(long offset, Exception cause) {
         if (!isDone)
-            listener.failed("failed to read the records from offset " + offset + ": " + cause);
+            onFailed.accept("failed to read the records from offset " + offset + ": " + cause);
     }
 
     private void repair(Damage damage, Progress<S> progress) {
@@ -150,7 +148,7 @@ final class CoordinatorLoader<S, R> {
                 case HEALED -> readNext(progress);
                 case UNAVAILABLE -> shard.schedule(REPAIR_RETRY_MS, () -> readNext(progress));
                 // Intact records that cannot be read are those of a newer version.
-                case INTACT, NO_COPY -> listener.failed(damage.toString());
+                case INTACT, NO_COPY -> onFailed.accept(damage.toString());
             }
         });
     }
@@ -163,7 +161,7 @@ final class CoordinatorLoader<S, R> {
             }
         };
         if (isCommitted())
-            listener.loaded(state);
+            onLoaded.accept(state);
         else if (!partition.addPendingFetch(fetch))
             shard.schedule(RETRY_MS, () -> readNext(new Progress<>(endOffset, state)));
     }
@@ -173,7 +171,7 @@ final class CoordinatorLoader<S, R> {
             return;
         partition.removePendingFetch(fetch);
         if (!isDone) {
-            listener.loaded(state);
+            onLoaded.accept(state);
             isDone = true;
         }
     }

@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -53,9 +52,6 @@ final class CoordinatorLog<S, R> {
             this.shard = shard;
             this.callback = callback;
         }
-
-        @Override
-        public void recordsDone() {}
 
         @Override
         public void answered(ProduceResult produceResult) {
@@ -113,12 +109,9 @@ final class CoordinatorLog<S, R> {
      * Appends a batch.
      *
      * @param callback called once with the result, in a task of its own
+     * @return false if it is refused at once
      */
-    void append(List<R> records, Consumer<Errors> callback) {
-        appendBatch(records, callback);
-    }
-
-    private boolean appendBatch(List<R> records, Consumer<Errors> callback) {
+    boolean append(List<R> records, Consumer<Errors> callback) {
         return append(AppendOrigin.COORDINATOR, () -> batches.batch(records, clock.wallMs()),
                 state -> replay(state, records), callback);
     }
@@ -137,9 +130,7 @@ final class CoordinatorLog<S, R> {
             Consumer<Errors> callback) {
         append(AppendOrigin.COORDINATOR,
                 () -> batches.batch(records, clock.wallMs(), producerId, producerEpoch),
-                state -> replay(state, records,
-                        (before, record) -> kind.format().replayInTransaction(before, producerId, record)),
-                callback);
+                state -> replayInTransaction(state, producerId, records), callback);
     }
 
     /** Appends the marker that ends a producer's transaction; reports the result as {@link #append} does. */
@@ -148,10 +139,10 @@ final class CoordinatorLog<S, R> {
                 state -> kind.format().endTransaction(state, end.producerId(), end.isCommit()), callback);
     }
 
-    private static <S, R> S replay(S before, List<R> records, BiFunction<S, R, S> one) {
+    private S replayInTransaction(S before, long producerId, List<R> records) {
         S state = before;
         for (R record : records)
-            state = one.apply(state, record);
+            state = kind.format().replayInTransaction(state, producerId, record);
         return state;
     }
 
@@ -203,7 +194,7 @@ final class CoordinatorLog<S, R> {
             if (isRefused)
                 each.accept(Errors.NONE);
             else
-                isRefused = !appendBatch(part, each);
+                isRefused = !append(part, each);
         }
     }
 

@@ -35,8 +35,6 @@ import org.apache.kafka.common.protocol.Errors;
 public final class AddPartitionsToTxnApi
         implements
             ApiHandler<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> {
-    private static final short FIRST_OF_BROKERS = 4;
-
     private final TransactionCoordinators transactions;
     private final Supplier<ClusterImage> images;
 
@@ -63,7 +61,7 @@ public final class AddPartitionsToTxnApi
     @Override
     public void handle(ApiRequest<AddPartitionsToTxnRequestData> request,
             Responder<AddPartitionsToTxnResponseData> responder) {
-        if (request.version() < FIRST_OF_BROKERS)
+        if (request.version() < AddPartitionsToTxnRule.FIRST_OF_BROKERS)
             handleOne(request.body(), request.version(), responder);
         else
             handleAll(request.body(), request.version(), responder);
@@ -113,7 +111,8 @@ public final class AddPartitionsToTxnApi
             transactions.verify(producer, partitions, callback);
         else
             transactions.add(producer, partitions,
-                    version < FIRST_OF_BROKERS ? 0 : TransactionEnd.FIRST_WITH_NEW_EPOCH,
+                    version < AddPartitionsToTxnRule.FIRST_OF_BROKERS ? 0
+                            : TransactionEnd.FIRST_WITH_NEW_EPOCH,
                     error -> callback.accept(partitions.stream().map(_ -> error).toList()));
     }
 

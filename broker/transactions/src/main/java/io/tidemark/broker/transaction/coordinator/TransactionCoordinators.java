@@ -2,7 +2,6 @@ package io.tidemark.broker.transaction.coordinator;
 
 import io.tidemark.broker.coordinator.CoordinatorKind;
 import io.tidemark.broker.coordinator.CoordinatorRuntime;
-import io.tidemark.broker.coordinator.CoordinatorRuntime.Request;
 import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
@@ -23,7 +22,6 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
@@ -100,7 +98,7 @@ public final class TransactionCoordinators {
 
     /** Assigns the request's transactional id to a producer. */
     public void init(InitProducerIdRequestData request, Consumer<InitProducerIdResponseData> callback) {
-        withId((freshId, then) -> submit(request.transactionalId(),
+        withId((freshId, then) -> runtime.submit(request.transactionalId(),
                 (machine, step, result) -> machine.initProducerIdRequests().init(request, freshId,
                         step, result),
                 error -> Optional.of(InitProducerIdRequests.refusal(error)), then),
@@ -109,7 +107,7 @@ public final class TransactionCoordinators {
 
     /** Commits or aborts a transaction. */
     public void end(EndTxnRequestData request, short version, Consumer<EndTxnResponseData> callback) {
-        withId((freshId, then) -> submit(request.transactionalId(),
+        withId((freshId, then) -> runtime.submit(request.transactionalId(),
                 (machine, step, result) -> machine.endTxnRequests().end(request,
                         version >= FIRST_WITH_EPOCH_BUMP, freshId, step, result),
                 error -> Optional.of(new EndTxnResponseData().setErrorCode(error.code())), then),
@@ -132,7 +130,7 @@ public final class TransactionCoordinators {
     /** Adds partitions to a producer's transaction. */
     public void add(TransactionalProducer producer, Collection<TopicPartition> partitions, short version,
             Consumer<Errors> callback) {
-        submit(producer.transactionalId(),
+        runtime.submit(producer.transactionalId(),
                 (machine, step, result) -> machine.partitions().add(producer, partitions, version,
                         step, result),
                 error -> error, callback);
@@ -141,16 +139,10 @@ public final class TransactionCoordinators {
     /** Verifies for each partition whether it is part of a producer's transaction. */
     public void verify(TransactionalProducer producer, List<TopicPartition> partitions,
             Consumer<List<Errors>> callback) {
-        this.<List<Errors>>submit(producer.transactionalId(),
+        runtime.<List<Errors>>submit(producer.transactionalId(),
                 (machine, step, result) -> result.accept(partitions.stream()
                         .map(each -> machine.partitions().verify(producer, each, step)).toList()),
                 error -> partitions.stream().map(_ -> error).toList(), callback);
-    }
-
-    private <T> void submit(String transactionalId,
-            Request<TransactionStateMachine, TransactionsState, TransactionRecord, T> request,
-            Function<Errors, T> refusal, Consumer<T> callback) {
-        runtime.submit(transactionalId, request, refusal, callback);
     }
 
     // ---- requests of operators
@@ -158,7 +150,7 @@ public final class TransactionCoordinators {
     /** Describes the transaction of a transactional id. */
     public void describe(String transactionalId,
             Consumer<DescribeTransactionsResponseData.TransactionState> callback) {
-        submit(transactionalId,
+        runtime.submit(transactionalId,
                 (_, step, result) -> result
                         .accept(TransactionViews.describe(transactionalId, step.committed())),
                 error -> TransactionViews.refusal(transactionalId, error), callback);

@@ -1,15 +1,13 @@
 package io.tidemark.broker.transaction.partition;
 
+import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.transactional.TransactionEnd;
-import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.replication.partition.Partition;
-import io.tidemark.replication.request.ProduceListener;
 import io.tidemark.replication.request.ProduceRequest;
-import io.tidemark.replication.request.ProduceResult;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -50,13 +48,12 @@ public final class MarkerAppends {
             callback.accept(Errors.INVALID_REQUEST);
             return;
         }
-        TopicImage topic = images.get().topics().topic(partition.topic());
-        if (topic == null || partition.partition() < 0
-                || partition.partition() >= topic.partitions().size()) {
+        TopicIdPartition target = RequestedPartitions.find(images.get(), partition.topic(),
+                partition.partition());
+        if (target == null) {
             callback.accept(Errors.UNKNOWN_TOPIC_OR_PARTITION);
             return;
         }
-        TopicIdPartition target = new TopicIdPartition(topic.id(), partition);
         ShardReplicas replica = replicas.of(partition);
         replica.shard().dispatch(() -> append(replica, target, end, callback),
                 () -> callback.accept(Errors.REQUEST_TIMED_OUT));
@@ -72,19 +69,8 @@ public final class MarkerAppends {
         switch (replica.find(target)) {
             case ShardReplicas.PartitionLookup.Hosted(Partition partition) -> partition
                     .append(new ProduceRequest(end.marker(clock.wallMs()), end.origin(), ProduceRequest.ALL,
-                            TIMEOUT_MS, ProduceRequest.ANY_EPOCH, new AppendListener(callback)));
+                            TIMEOUT_MS, ProduceRequest.ANY_EPOCH, result -> callback.accept(result.error())));
             case ShardReplicas.PartitionLookup.Unavailable(Errors error) -> callback.accept(error);
-        }
-    }
-
-    /** Passes the result of an append to the caller. */
-    private record AppendListener(Consumer<Errors> callback) implements ProduceListener {
-        @Override
-        public void recordsDone() {}
-
-        @Override
-        public void answered(ProduceResult produceResult) {
-            callback.accept(produceResult.error());
         }
     }
 }

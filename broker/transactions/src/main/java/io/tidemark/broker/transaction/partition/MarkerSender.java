@@ -1,7 +1,6 @@
 package io.tidemark.broker.transaction.partition;
 
 import io.tidemark.broker.peer.Peers;
-import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.transaction.MarkerWriter;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -45,11 +44,7 @@ public final class MarkerSender implements MarkerWriter {
      * @param peers not those of {@link TransactionVerifier}, whose requests would queue behind markers that wait for
      *             replicas
      */
-    public MarkerSender(MetadataCache images, Peers peers) {
-        this((Supplier<ClusterImage>) images, peers);
-    }
-
-    MarkerSender(Supplier<ClusterImage> images, Peers peers) {
+    public MarkerSender(Supplier<ClusterImage> images, Peers peers) {
         this.images = images;
         this.peers = peers;
     }

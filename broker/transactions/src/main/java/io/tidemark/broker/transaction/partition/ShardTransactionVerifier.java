@@ -1,5 +1,6 @@
 package io.tidemark.broker.transaction.partition;
 
+import io.tidemark.broker.coordinator.AwaitedResponse;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.transactional.TransactionalProducer;
@@ -15,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -102,40 +102,6 @@ final class ShardTransactionVerifier {
     private final Peers peers;
     private final RetryBackoff retryBackoff;
     private final Map<Key, PendingWrites> pendingByKey = new HashMap<>();
-
-    /** A request and the queues that wait for its response. The first response or the timeout completes it. */
-    private final class Verification {
-        private final AddPartitionsToTxnCall call;
-        private final List<PendingWrites> writes;
-        private final Shard.Timer timer = shard.schedule(2 * RESPONSE_TIMEOUT_MS, () -> complete(null));
-        private boolean isComplete;
-
-        Verification(Transaction transaction, List<PendingWrites> writes) {
-            this.writes = writes;
-            call = new AddPartitionsToTxnCall(transaction.producer(),
-                    writes.stream().map(pending -> pending.key.partition()).toList());
-        }
-
-        void complete(@Nullable ApiMessage response) {
-            if (isComplete)
-                return;
-            isComplete = true;
-            timer.cancel();
-            Map<TopicPartition, Errors> result = call.read(response);
-            for (PendingWrites pending : writes)
-                ShardTransactionVerifier.this.complete(pending,
-                        result.getOrDefault(pending.key.partition(), Errors.COORDINATOR_NOT_AVAILABLE));
-        }
-
-        /** Called on any thread. */
-        void onResponse(@Nullable ApiMessage response) {
-            try {
-                shard.execute(() -> complete(response));
-            } catch (RejectedExecutionException full) {
-                // The timeout completes the request.
-            }
-        }
-    }
 
     /** The requests that are sent at the end of this turn of the shard. */
     private Map<Transaction, List<PendingWrites>> unsent = new LinkedHashMap<>();
@@ -245,16 +211,25 @@ final class ShardTransactionVerifier {
     private void send() {
         Map<Transaction, List<PendingWrites>> now = unsent;
         unsent = new LinkedHashMap<>();
-        now.forEach((transaction, writes) -> {
-            Verification verification = new Verification(transaction, writes);
-            int coordinator = coordinators.applyAsInt(transaction.producer().transactionalId());
-            if (coordinator == PartitionImage.NO_LEADER)
-                verification.complete(null);
-            else
-                peers.send(coordinator, AddPartitionsToTxnCall.VERSION,
-                        verification.call.request(transaction.isAdded()), RESPONSE_TIMEOUT_MS,
-                        verification::onResponse);
-        });
+        now.forEach(this::send);
+    }
+
+    private void send(Transaction transaction, List<PendingWrites> writes) {
+        AddPartitionsToTxnCall call = new AddPartitionsToTxnCall(transaction.producer(),
+                writes.stream().map(pending -> pending.key.partition()).toList());
+        AwaitedResponse<ApiMessage> response = new AwaitedResponse<>(shard, 2 * RESPONSE_TIMEOUT_MS,
+                message -> {
+                    Map<TopicPartition, Errors> result = call.read(message);
+                    for (PendingWrites pending : writes)
+                        complete(pending, result.getOrDefault(pending.key.partition(),
+                                Errors.COORDINATOR_NOT_AVAILABLE));
+                });
+        int coordinator = coordinators.applyAsInt(transaction.producer().transactionalId());
+        if (coordinator == PartitionImage.NO_LEADER)
+            response.complete(null);
+        else
+            peers.send(coordinator, AddPartitionsToTxnCall.VERSION, call.request(transaction.isAdded()),
+                    RESPONSE_TIMEOUT_MS, response::arrived);
     }
 
     // ---- responses

@@ -22,11 +22,6 @@ public enum DeliveryState {
         return id;
     }
 
-    /** Whether the record is never delivered again. */
-    public boolean isFinal() {
-        return this == ACKNOWLEDGED || this == ARCHIVED;
-    }
-
     /** Returns the state with a number. */
     public static DeliveryState of(byte id) {
         for (DeliveryState each : values()) {

@@ -1,12 +1,10 @@
 package io.tidemark.broker.share.api;
 
-import io.tidemark.broker.access.InterBrokerApi;
-import io.tidemark.broker.api.ApiRequest;
-import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareStateStore.SummaryResult;
 import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.broker.share.state.StateRequest;
+import java.util.List;
 import org.apache.kafka.common.message.ReadShareGroupStateSummaryRequestData;
 import org.apache.kafka.common.message.ReadShareGroupStateSummaryRequestData.PartitionData;
 import org.apache.kafka.common.message.ReadShareGroupStateSummaryRequestData.ReadStateSummaryData;
@@ -21,45 +19,31 @@ import org.apache.kafka.common.protocol.Errors;
  * share group sends it to describe the group. The leader epoch in the request has no effect, as in Kafka.
  */
 final class ReadShareGroupStateSummaryApi
-        implements
-            InterBrokerApi<ReadShareGroupStateSummaryRequestData, ReadShareGroupStateSummaryResponseData> {
-    private final ShareCoordinators coordinators;
-
+        extends
+            ShareStateApi<ReadShareGroupStateSummaryRequestData, ReadShareGroupStateSummaryResponseData, SummaryResult> {
     ReadShareGroupStateSummaryApi(ShareCoordinators coordinators) {
-        this.coordinators = coordinators;
+        super(ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY, coordinators);
     }
 
     @Override
-    public ApiKeys key() {
-        return ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY;
-    }
-
-    @Override
-    public void handle(ApiRequest<ReadShareGroupStateSummaryRequestData> request,
-            Responder<ReadShareGroupStateSummaryResponseData> responder) {
+    ReadShareGroupStateSummaryResponseData read(ReadShareGroupStateSummaryRequestData request,
+            List<Part<SummaryResult>> parts) {
         ReadShareGroupStateSummaryResponseData response = new ReadShareGroupStateSummaryResponseData();
-        StateRequests<SummaryResult> parts = new StateRequests<>();
-        String groupId = request.body().groupId();
-        if (ShareCoordinators.isPossible(groupId))
-            request.body().topics().forEach(topic -> response.results().add(read(groupId, topic, parts)));
-        parts.serve(coordinators, request.body(), () -> responder.respond(response));
-    }
-
-    private static ReadStateSummaryResult read(String groupId, ReadStateSummaryData topic,
-            StateRequests<SummaryResult> parts) {
-        ReadStateSummaryResult results = new ReadStateSummaryResult().setTopicId(topic.topicId());
-        for (PartitionData each : topic.partitions()) {
-            PartitionResult result = new PartitionResult().setPartition(each.partition());
-            results.partitions().add(result);
-            String mistake = StateRequests.mistake(each.partition(), 0);
-            if (mistake == null)
-                parts.add(new StateRequest.Summarize(
-                        new SharePartitionId(groupId, topic.topicId(), each.partition())),
-                        summary -> fill(result, summary));
-            else
-                result.setErrorCode(Errors.INVALID_REQUEST.code()).setErrorMessage(mistake);
+        for (ReadStateSummaryData topic : servedTopics(request.groupId(), request.topics())) {
+            ReadStateSummaryResult results = new ReadStateSummaryResult().setTopicId(topic.topicId());
+            response.results().add(results);
+            for (PartitionData each : topic.partitions()) {
+                PartitionResult result = new PartitionResult().setPartition(each.partition());
+                results.partitions().add(result);
+                var id = new SharePartitionId(request.groupId(), topic.topicId(), each.partition());
+                String problem = problem(each.partition(), 0);
+                if (problem == null)
+                    parts.add(new Part<>(new StateRequest.Summarize(id), summary -> fill(result, summary)));
+                else
+                    result.setErrorCode(Errors.INVALID_REQUEST.code()).setErrorMessage(problem);
+            }
         }
-        return results;
+        return response;
     }
 
     private static void fill(PartitionResult result, SummaryResult summary) {

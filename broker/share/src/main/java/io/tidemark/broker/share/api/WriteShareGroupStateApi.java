@@ -1,8 +1,5 @@
 package io.tidemark.broker.share.api;
 
-import io.tidemark.broker.access.InterBrokerApi;
-import io.tidemark.broker.api.ApiRequest;
-import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.share.DeliveryState;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.StateBatch;
@@ -26,46 +23,33 @@ import org.jspecify.annotations.Nullable;
  * send it. A write with another state epoch than the stored one is refused; Kafka accepts a greater one.
  */
 final class WriteShareGroupStateApi
-        implements
-            InterBrokerApi<WriteShareGroupStateRequestData, WriteShareGroupStateResponseData> {
+        extends
+            ShareStateApi<WriteShareGroupStateRequestData, WriteShareGroupStateResponseData, Errors> {
     private static final List<DeliveryState> STATES = List.of(DeliveryState.values());
 
-    private final ShareCoordinators coordinators;
-
     WriteShareGroupStateApi(ShareCoordinators coordinators) {
-        this.coordinators = coordinators;
+        super(ApiKeys.WRITE_SHARE_GROUP_STATE, coordinators);
     }
 
     @Override
-    public ApiKeys key() {
-        return ApiKeys.WRITE_SHARE_GROUP_STATE;
-    }
-
-    @Override
-    public void handle(ApiRequest<WriteShareGroupStateRequestData> request,
-            Responder<WriteShareGroupStateResponseData> responder) {
+    WriteShareGroupStateResponseData read(WriteShareGroupStateRequestData request, List<Part<Errors>> parts) {
         WriteShareGroupStateResponseData response = new WriteShareGroupStateResponseData();
-        StateRequests<Errors> parts = new StateRequests<>();
-        String groupId = request.body().groupId();
-        if (ShareCoordinators.isPossible(groupId))
-            request.body().topics().forEach(topic -> response.results().add(read(groupId, topic, parts)));
-        parts.serve(coordinators, request.body(), () -> responder.respond(response));
-    }
-
-    private static WriteStateResult read(String groupId, WriteStateData topic, StateRequests<Errors> parts) {
-        WriteStateResult results = new WriteStateResult().setTopicId(topic.topicId());
-        for (PartitionData each : topic.partitions()) {
-            PartitionResult result = new PartitionResult().setPartition(each.partition());
-            results.partitions().add(result);
-            String mistake = mistake(each);
-            if (mistake == null)
-                parts.add(new StateRequest.Write(
-                        new SharePartitionId(groupId, topic.topicId(), each.partition()), update(each)),
-                        error -> fill(result, error, StateRequests.message(error)));
-            else
-                fill(result, Errors.INVALID_REQUEST, mistake);
+        for (WriteStateData topic : servedTopics(request.groupId(), request.topics())) {
+            WriteStateResult results = new WriteStateResult().setTopicId(topic.topicId());
+            response.results().add(results);
+            for (PartitionData each : topic.partitions()) {
+                PartitionResult result = new PartitionResult().setPartition(each.partition());
+                results.partitions().add(result);
+                var id = new SharePartitionId(request.groupId(), topic.topicId(), each.partition());
+                String problem = problem(each);
+                if (problem == null)
+                    parts.add(new Part<>(new StateRequest.Write(id, update(each)),
+                            error -> result.setErrorCode(error.code()).setErrorMessage(message(error))));
+                else
+                    result.setErrorCode(Errors.INVALID_REQUEST.code()).setErrorMessage(problem);
+            }
         }
-        return results;
+        return response;
     }
 
     private static StateUpdate update(PartitionData data) {
@@ -78,23 +62,17 @@ final class WriteShareGroupStateApi
                 StartRewind.read(data));
     }
 
-    private static @Nullable String mistake(PartitionData data) {
-        String mistake = StateRequests.mistake(data.partition(),
-                Math.min(data.stateEpoch(), data.leaderEpoch()));
-        if (mistake == null)
-            mistake = StateRequests.mistake(data.startOffset());
-        return mistake == null && !data.stateBatches().stream().allMatch(WriteShareGroupStateApi::isValid)
+    private static @Nullable String problem(PartitionData data) {
+        String problem = problem(data.partition(), Math.min(data.stateEpoch(), data.leaderEpoch()),
+                data.startOffset());
+        return problem == null && !data.stateBatches().stream().allMatch(WriteShareGroupStateApi::isValid)
                 ? "A batch has no valid offsets, delivery state or delivery count."
-                : mistake;
+                : problem;
     }
 
     private static boolean isValid(WriteShareGroupStateRequestData.StateBatch batch) {
         return batch.firstOffset() >= 0 && batch.firstOffset() <= batch.lastOffset()
                 && batch.lastOffset() < Long.MAX_VALUE && batch.deliveryCount() >= 0
                 && STATES.stream().anyMatch(each -> each.id() == batch.deliveryState());
-    }
-
-    private static void fill(PartitionResult result, Errors error, @Nullable String message) {
-        result.setErrorCode(error.code()).setErrorMessage(message);
     }
 }

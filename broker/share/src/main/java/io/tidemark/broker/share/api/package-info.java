@@ -5,7 +5,7 @@
  * and {@code broker.share.partition}.
  *
  * <p>The state of share partitions: brokers send these requests to the coordinators on other brokers, which are in
- * {@code broker.share.state}. {@link io.tidemark.broker.share.api.StateRequests} has what their handlers have in common.
+ * {@code broker.share.state}. {@link io.tidemark.broker.share.api.ShareStateApi} has what their handlers have in common.
  *
  * <p>{@link io.tidemark.broker.share.api.ShareService} joins the module to the node, and lists the handlers.
  *

@@ -5,6 +5,7 @@ import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.share.DeadLetters;
+import io.tidemark.broker.share.DeadLetters.GivenUp;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metrics.MetricSource;
@@ -49,17 +50,7 @@ public final class DeadLetterWriter implements DeadLetters {
                 new CopyBudget(), new LetterAppends(images, replicas, peers, clock),
                 new DeadLetterCounts(shard, topics::hasTopic),
                 new LogLimiter<>(clock, WARNING_MS, MAX_WARNINGS));
-        missing = new MissingTopics(shard, creator, new MissingTopics.Listener() {
-            @Override
-            public void retry(PendingLetters letters) {
-                route(letters);
-            }
-
-            @Override
-            public void refused(PendingLetters letters, String why) {
-                drop(letters, why);
-            }
-        });
+        missing = new MissingTopics(shard, creator, this::route, this::drop);
     }
 
     /** Returns the counts of letters by group. */
@@ -96,17 +87,7 @@ public final class DeadLetterWriter implements DeadLetters {
     }
 
     private LetterQueue queue(TopicIdPartition partition) {
-        return new LetterQueue(partition, services, new LetterQueue.Listener() {
-            @Override
-            public void redirect(PendingLetters letters) {
-                route(letters);
-            }
-
-            @Override
-            public void idle(TopicIdPartition idle) {
-                queues.remove(idle);
-            }
-        });
+        return new LetterQueue(partition, services, this::route, () -> queues.remove(partition));
     }
 
     private void drop(PendingLetters letters, String why) {

@@ -11,9 +11,7 @@ import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.AppendOrigin;
-import io.tidemark.replication.request.ProduceListener;
 import io.tidemark.replication.request.ProduceRequest;
-import io.tidemark.replication.request.ProduceResult;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
@@ -85,20 +83,10 @@ final class LetterAppends {
         switch (RecordChecks.check(batch, partition.log().config(), clock.wallMs())) {
             case BatchValidation.Valid(ByteBuffer valid) ->
                 partition.append(new ProduceRequest(valid, AppendOrigin.CLIENT, ProduceRequest.ALL,
-                        TIMEOUT_MS, ProduceRequest.ANY_EPOCH, new AppendListener(callback)));
+                        TIMEOUT_MS, ProduceRequest.ANY_EPOCH,
+                        result -> callback.accept(new AppendResult(result.error(), result.message()))));
             case BatchValidation.Invalid(Errors error, String why, List<BatchValidation.InvalidRecord> bad) ->
                 callback.accept(new AppendResult(error, bad.isEmpty() ? why : bad.getFirst().why()));
-        }
-    }
-
-    /** Passes the result of an append to the caller. */
-    private record AppendListener(Consumer<AppendResult> callback) implements ProduceListener {
-        @Override
-        public void recordsDone() {}
-
-        @Override
-        public void answered(ProduceResult result) {
-            callback.accept(new AppendResult(result.error(), result.message()));
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
@@ -46,18 +47,10 @@ final class LetterQueue {
         }
     }
 
-    /** Called on the shard. */
-    interface Listener {
-        /** These letters do not belong here, or not any more. */
-        void redirect(PendingLetters letters);
-
-        /** The queue has no letters. */
-        void idle(TopicIdPartition partition);
-    }
-
     private final TopicIdPartition partition;
     private final Services services;
-    private final Listener listener;
+    private final Consumer<PendingLetters> redirect;
+    private final Runnable onIdle;
     private final Deque<PendingLetters> waiting = new ArrayDeque<>();
     private boolean isActive;
     private int maxLetters = MAX_LETTERS;
@@ -66,10 +59,16 @@ final class LetterQueue {
     /** What the batch that is being built has of the budget. */
     private long reservedBytes;
 
-    LetterQueue(TopicIdPartition partition, Services services, Listener listener) {
+    /**
+     * @param redirect called on the shard with letters that do not belong here, or not any more
+     * @param onIdle called on the shard when the queue has no letters
+     */
+    LetterQueue(TopicIdPartition partition, Services services, Consumer<PendingLetters> redirect,
+            Runnable onIdle) {
         this.partition = partition;
         this.services = services;
-        this.listener = listener;
+        this.redirect = redirect;
+        this.onIdle = onIdle;
     }
 
     void add(PendingLetters letters) {
@@ -94,7 +93,7 @@ final class LetterQueue {
             }
             if (!(services.topics().of(next.records()) instanceof Destination.Found found)
                     || !found.partition().equals(partition)) {
-                listener.redirect(next);
+                redirect.accept(next);
                 continue;
             }
             batch.begin(next, found.maxBytes());
@@ -148,7 +147,7 @@ final class LetterQueue {
             case SourceRecords.Result.Unavailable _ -> {
                 PendingLetters unreadable = batch.removeEmptyPart();
                 if (unreadable != null)
-                    services.shard().schedule(UNREADABLE_PAUSE_MS, () -> listener.redirect(unreadable));
+                    services.shard().schedule(UNREADABLE_PAUSE_MS, () -> redirect.accept(unreadable));
                 fill(batch);
             }
         }
@@ -166,7 +165,7 @@ final class LetterQueue {
             return;
         }
         isActive = false;
-        listener.idle(partition);
+        onIdle.run();
         // Last, since it may run another queue, whose callers may give up more.
         release();
     }

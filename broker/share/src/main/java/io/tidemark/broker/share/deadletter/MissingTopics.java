@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Creates missing dead-letter topics with the cluster's defaults, while their letters wait. Owned by the shard. */
 final class MissingTopics {
@@ -18,24 +20,22 @@ final class MissingTopics {
             TopicKeys.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.name(), "true",
             TopicKeys.MESSAGE_TIMESTAMP_TYPE.name(), "CreateTime");
 
-    /** Receives letters that no longer wait. Called on the shard. */
-    interface Listener {
-        /** The topic may exist now. */
-        void retry(PendingLetters letters);
-
-        /** The controllers refuse the topic. */
-        void refused(PendingLetters letters, String why);
-    }
-
     private final Shard shard;
     private final TopicCreator creator;
-    private final Listener listener;
+    private final Consumer<PendingLetters> retry;
+    private final BiConsumer<PendingLetters, String> refused;
     private final Map<String, List<PendingLetters>> waiting = new HashMap<>();
 
-    MissingTopics(Shard shard, TopicCreator creator, Listener listener) {
+    /**
+     * @param retry called on the shard when the topic may exist
+     * @param refused called on the shard with the reason if the controllers refuse the topic
+     */
+    MissingTopics(Shard shard, TopicCreator creator, Consumer<PendingLetters> retry,
+            BiConsumer<PendingLetters, String> refused) {
         this.shard = shard;
         this.creator = creator;
-        this.listener = listener;
+        this.retry = retry;
+        this.refused = refused;
     }
 
     void add(String topic, PendingLetters letters) {
@@ -53,9 +53,9 @@ final class MissingTopics {
     private void end(String topic, TopicCreator.Result result) {
         for (PendingLetters each : Objects.requireNonNull(waiting.remove(topic))) {
             if (result.isRefused())
-                listener.refused(each, result.problem());
+                refused.accept(each, result.problem());
             else
-                listener.retry(each);
+                retry.accept(each);
         }
     }
 

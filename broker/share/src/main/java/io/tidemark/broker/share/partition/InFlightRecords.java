@@ -52,11 +52,6 @@ final class InFlightRecords {
         advanceStart();
     }
 
-    /** The first record that may still be delivered. */
-    long startOffset() {
-        return startOffset;
-    }
-
     /** The offset after the last record that was read. */
     long endOffset() {
         return endOffset;

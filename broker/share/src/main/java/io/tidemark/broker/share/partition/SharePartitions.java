@@ -1,6 +1,7 @@
 package io.tidemark.broker.share.partition;
 
 import io.tidemark.broker.api.FanOut;
+import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
@@ -42,13 +43,7 @@ public final class SharePartitions {
 
     /** Returns a partition with its topic's name; null if this broker does not know it. */
     public @Nullable TopicIdPartition find(SharePartitionId id) {
-        TopicImage topic = images.get().topics().topic(id.topicId());
-        return topic == null || !hasPartition(topic, id) ? null
-                : new TopicIdPartition(id.topicId(), id.partition(), topic.name());
-    }
-
-    private static boolean hasPartition(TopicImage topic, SharePartitionId id) {
-        return id.partition() >= 0 && id.partition() < topic.partitions().size();
+        return RequestedPartitions.find(images.get().topics().topic(id.topicId()), id.partition());
     }
 
     /** Returns the name of a topic; null if this broker does not know it. */
@@ -65,8 +60,7 @@ public final class SharePartitions {
 
     /** Returns the metadata of a partition; null if this broker does not know it. */
     public @Nullable PartitionImage image(SharePartitionId id) {
-        TopicImage topic = images.get().topics().topic(id.topicId());
-        return topic == null || !hasPartition(topic, id) ? null : topic.partitions().get(id.partition());
+        return images.get().topics().partition(id.topicId(), id.partition());
     }
 
     /** Returns the share partitions of the shard that owns a partition. */

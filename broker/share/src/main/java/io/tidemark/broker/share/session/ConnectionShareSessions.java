@@ -6,6 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ShareRequestMetadata;
 import org.jspecify.annotations.Nullable;
@@ -22,13 +24,19 @@ public final class ConnectionShareSessions {
     }
 
     private final SharePartitions partitions;
-    private final ShareSessionSlots slots;
+    private final Semaphore slots;
+    private final LongSupplier ids;
     private final Map<SessionKey, ShareSession> sessions = new HashMap<>();
     private final Set<RunningShareFetch> running = new HashSet<>();
 
-    ConnectionShareSessions(SharePartitions partitions, ShareSessionSlots slots) {
+    /**
+     * @param slots has a permit for each further session on this broker; never waited for
+     * @param ids returns a number that no session had before; never 0
+     */
+    ConnectionShareSessions(SharePartitions partitions, Semaphore slots, LongSupplier ids) {
         this.partitions = partitions;
         this.slots = slots;
+        this.ids = ids;
     }
 
     // ---- sessions
@@ -38,7 +46,7 @@ public final class ConnectionShareSessions {
         end(groupId, memberId);
         if (!slots.tryAcquire())
             return SessionLookup.refused(Errors.SHARE_SESSION_LIMIT_REACHED);
-        ShareSession begun = new ShareSession(slots.nextId(), groupId);
+        ShareSession begun = new ShareSession(ids.getAsLong(), groupId);
         sessions.put(new SessionKey(groupId, memberId), begun);
         return new SessionLookup(Errors.NONE, begun);
     }
@@ -80,7 +88,7 @@ public final class ConnectionShareSessions {
 
     /** Ends all sessions, because the connection is closed. */
     void close() {
-        List.copyOf(running).forEach(RunningShareFetch::abandon);
+        List.copyOf(running).forEach(RunningShareFetch::end);
         running.clear();
         for (SessionKey each : List.copyOf(sessions.keySet()))
             end(each.groupId(), each.memberId());

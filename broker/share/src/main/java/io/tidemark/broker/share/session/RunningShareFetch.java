@@ -198,12 +198,8 @@ public final class RunningShareFetch {
             state = State.WAITING;
     }
 
-    /** Ends it without an answer, since the connection is closed. What it takes meanwhile is released by the session. */
-    void abandon() {
-        end();
-    }
-
-    private void end() {
+    /** Ends it; without a response if the connection is closed. What it takes meanwhile is released by the session. */
+    void end() {
         state = State.DONE;
         timer.cancel();
         if (isRegistered)

@@ -4,6 +4,8 @@ import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.share.partition.SharePartitions;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The share sessions of all connections. Safe on any thread; each entry is owned by its connection's shard.
@@ -11,17 +13,19 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ShareSessions {
     private final Map<ClientConnection, ConnectionShareSessions> byConnection = new ConcurrentHashMap<>();
     private final SharePartitions partitions;
-    private final ShareSessionSlots slots;
+    private final Semaphore slots;
+    private final AtomicLong lastId = new AtomicLong();
 
     /** @param max {@code group.share.max.share.sessions} */
     public ShareSessions(SharePartitions partitions, int max) {
         this.partitions = partitions;
-        slots = new ShareSessionSlots(max);
+        slots = new Semaphore(max);
     }
 
     /** Returns the sessions of an open connection. Called on its shard. */
     public ConnectionShareSessions of(ClientConnection connection) {
-        return byConnection.computeIfAbsent(connection, _ -> new ConnectionShareSessions(partitions, slots));
+        return byConnection.computeIfAbsent(connection,
+                _ -> new ConnectionShareSessions(partitions, slots, lastId::incrementAndGet));
     }
 
     /** Ends the wait of all fetches, so that none acquires later records which a revoked right keeps from its client. */

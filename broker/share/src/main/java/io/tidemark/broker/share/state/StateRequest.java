@@ -20,6 +20,14 @@ public sealed interface StateRequest<T> {
     /** Decides by the newest state what to append, and what the result is once that is committed. */
     StateDecision<T> decide(StateView view);
 
+    /** A request whose only result is an error, or NONE. */
+    sealed interface Change extends StateRequest<Errors> {
+        @Override
+        default Errors failed(Errors error) {
+            return error;
+        }
+    }
+
     /**
      * Begins the state of a share partition, or replaces it. A request with the current state epoch is a repetition: once
      * a leader has read the state, it has no effect.
@@ -28,12 +36,7 @@ public sealed interface StateRequest<T> {
      * @param groupEpoch see {@link GroupLeadership}
      */
     record Initialize(SharePartitionId partition, int stateEpoch, long startOffset,
-            int groupEpoch) implements StateRequest<Errors> {
-        @Override
-        public Errors failed(Errors error) {
-            return error;
-        }
-
+            int groupEpoch) implements Change {
         @Override
         public StateDecision<Errors> decide(StateView view) {
             Errors refused = view.check(groupEpoch);
@@ -72,12 +75,7 @@ public sealed interface StateRequest<T> {
     }
 
     /** Changes the state. */
-    record Write(SharePartitionId partition, StateUpdate update) implements StateRequest<Errors> {
-        @Override
-        public Errors failed(Errors error) {
-            return error;
-        }
-
+    record Write(SharePartitionId partition, StateUpdate update) implements Change {
         @Override
         public StateDecision<Errors> decide(StateView view) {
             ShareSnapshot known = view.newest();
@@ -115,12 +113,7 @@ public sealed interface StateRequest<T> {
      *
      * @param groupEpoch see {@link GroupLeadership}
      */
-    record Delete(SharePartitionId partition, int groupEpoch) implements StateRequest<Errors> {
-        @Override
-        public Errors failed(Errors error) {
-            return error;
-        }
-
+    record Delete(SharePartitionId partition, int groupEpoch) implements Change {
         @Override
         public StateDecision<Errors> decide(StateView view) {
             Errors refused = view.check(groupEpoch);

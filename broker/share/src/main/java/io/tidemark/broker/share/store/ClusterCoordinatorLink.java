@@ -1,5 +1,6 @@
 package io.tidemark.broker.share.store;
 
+import io.tidemark.broker.coordinator.AwaitedResponse;
 import io.tidemark.broker.coordinator.CoordinatorRuntime;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.replica.MetadataCache;
@@ -13,7 +14,6 @@ import io.tidemark.common.port.Shard;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -71,7 +71,11 @@ final class ClusterCoordinatorLink implements CoordinatorLink {
     public <T> void send(int broker, StateMessages<T> messages, String groupId,
             List<StateRequest<T>> requests,
             Consumer<@Nullable List<T>> callback) {
-        Response<T> response = new Response<>(broker, callback);
+        AwaitedResponse<List<T>> response = new AwaitedResponse<>(shard, 2L * responseTimeoutMs, results -> {
+            if (results == null)
+                rounds.merge(broker, 1L, Long::sum);
+            callback.accept(results);
+        });
         if (broker == images.brokerId()) {
             here.serve(requests, null, response::arrived);
             return;
@@ -109,37 +113,5 @@ final class ClusterCoordinatorLink implements CoordinatorLink {
             T result = found.get(each.partition());
             return result == null ? each.failed(Errors.UNKNOWN_SERVER_ERROR) : result;
         }).toList();
-    }
-
-    /** The response to one request; the first one counts, or its timeout. */
-    private final class Response<T> {
-        private final int broker;
-        private final Consumer<@Nullable List<T>> callback;
-        private final Shard.Timer timer = shard.schedule(2L * responseTimeoutMs, () -> complete(null));
-        private boolean isComplete;
-
-        Response(int broker, Consumer<@Nullable List<T>> callback) {
-            this.broker = broker;
-            this.callback = callback;
-        }
-
-        /** Called on any thread. */
-        void arrived(@Nullable List<T> results) {
-            try {
-                shard.execute(() -> complete(results));
-            } catch (RejectedExecutionException full) {
-                // The timeout completes the request.
-            }
-        }
-
-        private void complete(@Nullable List<T> results) {
-            if (isComplete)
-                return;
-            isComplete = true;
-            timer.cancel();
-            if (results == null)
-                rounds.merge(broker, 1L, Long::sum);
-            callback.accept(results);
-        }
     }
 }

@@ -4,6 +4,8 @@ import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareStateStore;
+import io.tidemark.broker.share.ShareStateStore.ReadResult;
+import io.tidemark.broker.share.ShareStateStore.SummaryResult;
 import io.tidemark.broker.share.StateUpdate;
 import io.tidemark.broker.share.state.GroupLeadership;
 import io.tidemark.broker.share.state.ShareCoordinatorKeys;
@@ -43,14 +45,14 @@ public final class CoordinatedStateStore implements ShareStateStore {
         this.images = images;
         CoordinatorLink link = new ClusterCoordinatorLink(shard, images, here, peers, topicCreation,
                 config.get(ShareCoordinatorKeys.SHARE_COORDINATOR_WRITE_TIMEOUT_MS) + RESPONSE_MARGIN_MS);
-        initializations = new CoordinatorCalls<>(shard, clock, link, new InitializeMessages(),
+        initializations = new CoordinatorCalls<>(shard, clock, link, StateMessages.INITIALIZE,
                 (request, error) -> error == Errors.UNKNOWN_TOPIC_OR_PARTITION
                         && exists(request.partition()));
-        reads = new CoordinatorCalls<>(shard, clock, link, new ReadMessages(), (_, _) -> false);
+        reads = new CoordinatorCalls<>(shard, clock, link, StateMessages.READ, (_, _) -> false);
         writes = new OrderedWrites(
-                new CoordinatorCalls<>(shard, clock, link, new WriteMessages(), (_, _) -> false));
-        summaries = new CoordinatorCalls<>(shard, clock, link, new SummaryMessages(), (_, _) -> false);
-        deletions = new CoordinatorCalls<>(shard, clock, link, new DeleteMessages(), (_, _) -> false);
+                new CoordinatorCalls<>(shard, clock, link, StateMessages.WRITE, (_, _) -> false));
+        summaries = new CoordinatorCalls<>(shard, clock, link, StateMessages.SUMMARIZE, (_, _) -> false);
+        deletions = new CoordinatorCalls<>(shard, clock, link, StateMessages.DELETE, (_, _) -> false);
     }
 
     /** Whether this broker has metadata of the partition, which the coordinator may get a moment later. */
@@ -70,19 +72,19 @@ public final class CoordinatedStateStore implements ShareStateStore {
 
     @Override
     public void read(SharePartitionId partition, int leaderEpoch, Consumer<ReadResult> callback) {
-        run(() -> reads.submit(new StateRequest.Read(partition, leaderEpoch), callback),
+        shard.dispatch(() -> reads.submit(new StateRequest.Read(partition, leaderEpoch), callback),
                 () -> callback.accept(new ReadResult.Failed(Errors.COORDINATOR_NOT_AVAILABLE)));
     }
 
     @Override
     public void write(SharePartitionId partition, StateUpdate update, Consumer<Errors> callback) {
-        run(() -> writes.write(partition, update, callback),
+        shard.dispatch(() -> writes.write(partition, update, callback),
                 () -> callback.accept(Errors.COORDINATOR_NOT_AVAILABLE));
     }
 
     @Override
     public void summarize(SharePartitionId partition, Consumer<SummaryResult> callback) {
-        run(() -> summaries.submit(new StateRequest.Summarize(partition), callback),
+        shard.dispatch(() -> summaries.submit(new StateRequest.Summarize(partition), callback),
                 () -> callback.accept(new SummaryResult.Failed(Errors.COORDINATOR_NOT_AVAILABLE)));
     }
 
@@ -102,13 +104,9 @@ public final class CoordinatedStateStore implements ShareStateStore {
     private void submit(String groupId, IntConsumer request, Consumer<Errors> callback) {
         ClusterImage image = images.get();
         if (GroupLeadership.mayCoordinate(image, groupId, images.brokerId()))
-            run(() -> request.accept(GroupLeadership.epochOf(image, groupId)),
+            shard.dispatch(() -> request.accept(GroupLeadership.epochOf(image, groupId)),
                     () -> callback.accept(Errors.COORDINATOR_NOT_AVAILABLE));
         else
             callback.accept(Errors.NOT_COORDINATOR);
-    }
-
-    private void run(Runnable task, Runnable rejected) {
-        shard.dispatch(task, rejected);
     }
 }

@@ -48,17 +48,13 @@ final class CoordinatorCalls<T> {
     /** The coordinators on one broker, for one group. */
     private record Target(int broker, String groupId) {}
 
-    /** The calls to a target; a message is on its way as long as it exists. */
-    private static final class CallQueue<T> {
-        private final Queue<Call<T>> waiting = new ArrayDeque<>();
-    }
-
     private final Shard shard;
     private final Clock clock;
     private final CoordinatorLink link;
     private final StateMessages<T> messages;
     private final BiPredicate<StateRequest<T>, Errors> isRepeated;
-    private final Map<Target, CallQueue<T>> queues = new HashMap<>();
+    /** The calls that wait for each target; a message is on its way as long as it has a queue. */
+    private final Map<Target, Queue<Call<T>>> queues = new HashMap<>();
     private List<Call<T>> repeated = new ArrayList<>();
     private int pending;
 
@@ -90,25 +86,25 @@ final class CoordinatorCalls<T> {
             return;
         }
         Target target = new Target(broker, call.request().partition().groupId());
-        CallQueue<T> queue = queues.get(target);
+        Queue<Call<T>> queue = queues.get(target);
         if (queue == null) {
-            queue = new CallQueue<>();
+            queue = new ArrayDeque<>();
             queues.put(target, queue);
             // Later in this turn, so that calls which come together go together.
             shard.execute(() -> sendNext(target));
         }
-        queue.waiting.add(call);
+        queue.add(call);
     }
 
     private void sendNext(Target target) {
-        CallQueue<T> queue = queues.get(target);
+        Queue<Call<T>> queue = queues.get(target);
         if (queue == null)
             return;
-        if (queue.waiting.isEmpty()) {
+        if (queue.isEmpty()) {
             queues.remove(target);
             return;
         }
-        List<Call<T>> calls = nextMessage(queue.waiting);
+        List<Call<T>> calls = nextMessage(queue);
         link.send(target.broker(), messages, target.groupId(), calls.stream().map(Call::request).toList(),
                 results -> {
                     complete(calls, results);
@@ -135,9 +131,9 @@ final class CoordinatorCalls<T> {
 
     /** The broker does not respond, and may not be the coordinator much longer. */
     private void repeatAll(Target target) {
-        CallQueue<T> queue = queues.remove(target);
+        Queue<Call<T>> queue = queues.remove(target);
         if (queue != null)
-            complete(List.copyOf(queue.waiting), null);
+            complete(List.copyOf(queue), null);
     }
 
     private void complete(List<Call<T>> calls, @Nullable List<T> results) {

@@ -90,7 +90,8 @@ final class ModelStateStore implements ShareStateStore {
                 byOffset.put(offset, new StateBatch(offset, offset, each.state(), each.deliveryCount()));
         }
         byOffset.headMap(startOffset, false).clear();
-        long complete = byOffset.values().stream().map(StateBatch::state).filter(DeliveryState::isFinal)
+        long complete = byOffset.values().stream().map(StateBatch::state)
+                .filter(each -> each == DeliveryState.ACKNOWLEDGED || each == DeliveryState.ARCHIVED)
                 .count();
         if (complete != update.deliveryCompleteCount())
             throw new AssertionError(complete + " records are complete, not " + update);

@@ -21,7 +21,7 @@ class CoordinatorCallsTest {
     private final PlayedCoordinators coordinators = new PlayedCoordinators();
     private final CoordinatorCalls<Errors> calls = new CoordinatorCalls<>(shard, scheduler.clock(),
             coordinators,
-            new DeleteMessages(), (_, error) -> error == Errors.UNKNOWN_TOPIC_OR_PARTITION);
+            StateMessages.DELETE, (_, error) -> error == Errors.UNKNOWN_TOPIC_OR_PARTITION);
     private final List<String> results = new ArrayList<>();
 
     private void submit(String groupId, int partition) {

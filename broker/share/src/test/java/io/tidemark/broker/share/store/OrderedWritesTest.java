@@ -23,7 +23,7 @@ class OrderedWritesTest {
     private final SimulatedShard shard = scheduler.shard("writes");
     private final PlayedCoordinators coordinators = new PlayedCoordinators();
     private final OrderedWrites writes = new OrderedWrites(new CoordinatorCalls<>(shard, scheduler.clock(),
-            coordinators, new WriteMessages(), (_, _) -> false));
+            coordinators, StateMessages.WRITE, (_, _) -> false));
     private final List<String> results = new ArrayList<>();
 
     private static StateUpdate update(int leaderEpoch, long start, int count, StateBatch... batches) {

@@ -104,9 +104,8 @@ public final class GroupCoordinators {
             TopicImage deleted = topic.after() == null ? topic.before() : null;
             hasDeleted |= deleted != null;
             if (deleted != null)
-                runtime.submitToAll(
-                        (machine, step) -> machine.offsets().topicDeleted(deleted.name(), deleted.id(),
-                                step));
+                runtime.submitToAll((machine, step) -> machine.offsets().deletions()
+                        .topicDeleted(deleted.name(), deleted.id(), step));
         }
         if (hasDeleted)
             runtime.submitToAll((machine, step) -> machine.shares().cleanUp(step));

@@ -88,7 +88,7 @@ public final class GroupStateMachine implements StateMachine<GroupsState, GroupR
         if (step.newest().kind(groupId) == GroupKind.SHARE)
             shares.delete(groupId, callback, step);
         else
-            offsets.deleteGroup(groupId, callback, step);
+            offsets.deletions().deleteGroup(groupId, callback, step);
     }
 
     // ---- requests of the classic protocol, whose members may also be in a consumer group
@@ -179,6 +179,5 @@ public final class GroupStateMachine implements StateMachine<GroupsState, GroupR
         classic.end(why);
         consumers.end(why);
         shares.end(why);
-        offsets.end(why);
     }
 }

@@ -50,7 +50,7 @@ public record SteppedGroups(GroupStateMachine groups, SteppedMachine<GroupsState
                 .setGenerationIdOrMemberEpoch(epoch)
                 .setTopics(List.of(new OffsetCommitRequestTopic().setName("a")
                         .setPartitions(List.of(new OffsetCommitRequestPartition()))));
-        machine.step(step -> groups.offsets().commit(request, _ -> {}, step));
+        machine.step(step -> groups.offsets().commits().commit(request, _ -> {}, step));
         assertThat(machine.committed().offsets(groupId)).hasSize(1);
     }
 }

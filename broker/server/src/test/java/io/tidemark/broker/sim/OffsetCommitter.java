@@ -115,7 +115,7 @@ final class OffsetCommitter {
         send((broker, incarnation) -> {
             int ofAttempt = attempt;
             all.of(incarnation).<Errors>submit(group,
-                    (machine, step, callback) -> machine.offsets().commit(request,
+                    (machine, step, callback) -> machine.offsets().commits().commit(request,
                             response -> callback.accept(error(response)), step),
                     error -> error, error -> complete(broker, ofAttempt, () -> committed(offset, error)));
         });

@@ -20,6 +20,7 @@ import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResp
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.OffsetCommitRequest;
 
 /**
  * OffsetCommit (key 8), versions 2 to 10: commits a group's offsets. Partitions that do not exist get an error each;
@@ -68,11 +69,11 @@ public final class OffsetCommitApi implements ApiHandler<OffsetCommitRequestData
                         if (request.version() < FIRST_WITH_MEMBER_EPOCHS
                                 && step.newest().hasMemberEpoch(known.groupId(), known.memberId()))
                             callback.accept(
-                                    OffsetCommitResponseBuilder.refusal(known, Errors.UNSUPPORTED_VERSION));
+                                    OffsetCommitRequest.getErrorResponse(known, Errors.UNSUPPORTED_VERSION));
                         else
-                            machine.offsets().commit(known, callback, step);
+                            machine.offsets().commits().commit(known, callback, step);
                     },
-                    error -> OffsetCommitResponseBuilder.refusal(known, error),
+                    error -> OffsetCommitRequest.getErrorResponse(known, error),
                     coordinated -> responder.respond(results.complete(coordinated)));
     }
 

@@ -97,17 +97,4 @@ final class OffsetCommitResponseBuilder {
         }
         return response;
     }
-
-    /** Returns a coordinator's response that gives each partition of a request the same error. */
-    static OffsetCommitResponseData refusal(OffsetCommitRequestData request, Errors error) {
-        OffsetCommitResponseData refusal = new OffsetCommitResponseData();
-        for (OffsetCommitRequestTopic topic : request.topics()) {
-            OffsetCommitResponseTopic topicResponse = new OffsetCommitResponseTopic().setName(topic.name());
-            refusal.topics().add(topicResponse);
-            for (OffsetCommitRequestPartition each : topic.partitions())
-                topicResponse.partitions().add(new OffsetCommitResponsePartition()
-                        .setPartitionIndex(each.partitionIndex()).setErrorCode(error.code()));
-        }
-        return refusal;
-    }
 }

@@ -68,7 +68,7 @@ public final class OffsetDeleteApi implements ApiHandler<OffsetDeleteRequestData
         for (OffsetDeleteRequestTopic topic : request.body().topics())
             sort(image, topic, known, unknown);
         groups.<OffsetDeleteResponseData>submit(known.groupId(),
-                (machine, step, callback) -> machine.offsets().delete(known, callback, step),
+                (machine, step, callback) -> machine.offsets().deletions().delete(known, callback, step),
                 error -> new OffsetDeleteResponseData().setErrorCode(error.code()),
                 response -> responder
                         .respond(response.errorCode() == Errors.NONE.code() ? joined(response, unknown)

@@ -17,7 +17,6 @@ import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequest
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
-import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -123,21 +122,9 @@ public final class OffsetFetchApi implements ApiHandler<OffsetFetchRequestData, 
         if (requested.topics() != null && response.errorCode() == Errors.NONE.code()) {
             for (OffsetFetchRequestTopics topic : requested.topics()) {
                 if (image.topics().topic(topic.topicId()) == null)
-                    topics.add(unknown(topic));
+                    topics.add(OffsetFetchRule.refused(topic, Errors.UNKNOWN_TOPIC_ID));
             }
         }
         return response.setTopics(topics);
-    }
-
-    private static OffsetFetchResponseTopics unknown(OffsetFetchRequestTopics topic) {
-        return new OffsetFetchResponseTopics().setTopicId(topic.topicId())
-                .setPartitions(topic.partitionIndexes().stream().map(OffsetFetchApi::unknown).toList());
-    }
-
-    private static OffsetFetchResponsePartitions unknown(int partition) {
-        return new OffsetFetchResponsePartitions().setPartitionIndex(partition)
-                .setErrorCode(Errors.UNKNOWN_TOPIC_ID.code())
-                .setCommittedOffset(OffsetFetchResponse.INVALID_OFFSET)
-                .setMetadata(OffsetFetchResponse.NO_METADATA);
     }
 }

@@ -84,7 +84,7 @@ final class OffsetFetchRule implements AccessRule<OffsetFetchRequestData, Offset
                         .toList());
     }
 
-    private static OffsetFetchResponseTopics refused(OffsetFetchRequestTopics topic, Errors error) {
+    static OffsetFetchResponseTopics refused(OffsetFetchRequestTopics topic, Errors error) {
         return new OffsetFetchResponseTopics().setName(topic.name()).setTopicId(topic.topicId())
                 .setPartitions(topic.partitionIndexes().stream()
                         .map(each -> new OffsetFetchResponsePartitions().setPartitionIndex(each)

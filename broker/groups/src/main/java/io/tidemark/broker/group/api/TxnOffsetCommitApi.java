@@ -31,6 +31,7 @@ import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetComm
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.OffsetCommitRequest;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
@@ -102,7 +103,7 @@ public final class TxnOffsetCommitApi
                 : producer.id() < 0 || producer.epoch() < 0 ? Errors.INVALID_PRODUCER_ID_MAPPING
                         : Errors.NONE;
         if (refused != Errors.NONE || partition == null) {
-            callback.accept(OffsetCommitResponseBuilder.refusal(known,
+            callback.accept(OffsetCommitRequest.getErrorResponse(known,
                     refused != Errors.NONE ? refused : Errors.NOT_COORDINATOR));
             return;
         }
@@ -110,11 +111,11 @@ public final class TxnOffsetCommitApi
             if (error == Errors.NONE)
                 // This runs on the coordinator's thread, so the offsets are written before the transaction can end.
                 groups.<OffsetCommitResponseData>submit(known.groupId(),
-                        (machine, step, to) -> machine.offsets().commit(known, producer, to, step),
-                        refusal -> OffsetCommitResponseBuilder.refusal(known, refusal),
+                        (machine, step, to) -> machine.offsets().commits().commit(known, producer, to, step),
+                        refusal -> OffsetCommitRequest.getErrorResponse(known, refusal),
                         callback);
             else
-                callback.accept(OffsetCommitResponseBuilder.refusal(known, ofVerification(error, version)));
+                callback.accept(OffsetCommitRequest.getErrorResponse(known, ofVerification(error, version)));
         });
     }
 

@@ -205,8 +205,4 @@ public final class ConsumerGroups implements GroupMembers {
     public OptionalLong emptySinceMs(String groupId, GroupsState state) {
         return Objects.requireNonNull(state.consumerGroup(groupId)).emptySinceMs();
     }
-
-    /** Nothing to do: all that is left of a group is in the log. */
-    @Override
-    public void removeGroup(String groupId) {}
 }

@@ -27,9 +27,6 @@ public record ConsumerHeartbeat(GroupClient client, ConsumerGroupHeartbeatReques
         Predicate<String> isVisible, Consumer<ConsumerGroupHeartbeatResponseData> callback)
         implements
             MemberRequest<ConsumerGroupHeartbeatResponseData> {
-    /** The epoch of a member that leaves for good. */
-    static final int LEAVING = -1;
-
     boolean isJoining() {
         return body.memberEpoch() == SenderIdentity.JOINING;
     }

@@ -19,13 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The sessions of members, and what is known of groups that have some. */
 final class ConsumerSessions extends MemberSessions<StoredConsumerGroup> {
-    private final GroupConfigs configs;
     private final ClassicGroups classic;
     private final Map<String, LiveGroup> groups = new HashMap<>();
 
     ConsumerSessions(GroupConfigs configs, ClassicGroups classic) {
-        super(GroupKind.CONSUMER, GroupsState::consumerGroup, StoredConsumerGroup::members);
-        this.configs = configs;
+        super(GroupKind.CONSUMER, GroupsState::consumerGroup, configs);
         this.classic = classic;
     }
 
@@ -38,8 +36,10 @@ final class ConsumerSessions extends MemberSessions<StoredConsumerGroup> {
     /** Renews a member's session. */
     LiveGroup renew(String groupId, String memberId, ConsumerMember member,
             CoordinatorStep<GroupsState, GroupRecord> step) {
-        extend(groupId, memberId, member.classic() == null ? configs.sessionTimeoutMs(groupId)
-                : member.classic().sessionTimeoutMs(), step);
+        if (member.classic() == null)
+            renew(groupId, memberId, step);
+        else
+            extend(groupId, memberId, member.classic().sessionTimeoutMs(), step);
         return groups.computeIfAbsent(groupId, _ -> new LiveGroup());
     }
 

@@ -6,7 +6,6 @@ import io.tidemark.broker.group.state.ConsumerGroupRecord.ExpressionChanged;
 import io.tidemark.broker.group.state.ConsumerGroupRecord.MemberChanged;
 import io.tidemark.broker.group.state.ConsumerGroupRecord.TargetChanged;
 import io.tidemark.broker.group.state.GroupRecord;
-import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.PreparedChange;
 import io.tidemark.broker.group.state.StoredConsumerGroup;
 import io.tidemark.broker.group.state.StoredGroup;
@@ -16,13 +15,6 @@ import java.util.List;
 final class GroupChange extends PreparedChange<StoredConsumerGroup, ConsumerGroupRecord> {
     GroupChange(String groupId, StoredConsumerGroup group) {
         super(groupId, group, StoredConsumerGroup::with);
-    }
-
-    /** Begins a change that also deletes a classic group with the same id, which must have no members. */
-    static GroupChange begin(String groupId, StoredConsumerGroup group, GroupsState newest) {
-        GroupChange change = new GroupChange(groupId, group);
-        change.replaceClassicGroup(newest);
-        return change;
     }
 
     /** Turns the group into a classic one. */

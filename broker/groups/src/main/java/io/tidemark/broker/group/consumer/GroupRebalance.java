@@ -54,16 +54,8 @@ final class GroupRebalance {
             int epoch = (isNew ? FIRST_EPOCH : group.epoch()) + (hasChanged || !isNew ? 1 : 0);
             change.add(new EpochChanged(change.groupId(), new GroupEpoch(epoch, hash)));
         }
-        if (change.group().targetEpoch() < change.group().epoch() && isDue(change, wallMs))
+        if (change.group().isDistributionDue(wallMs, configs.assignmentIntervalMs(change.groupId())))
             distribute(change, partitions, wallMs);
-    }
-
-    /** A group without members has nothing to distribute, so it need not wait. */
-    private boolean isDue(GroupChange change, long wallMs) {
-        int intervalMs = configs.assignmentIntervalMs(change.groupId());
-        return change.group().members().isEmpty()
-                || wallMs - change.group().targetTimestampMs() >= intervalMs
-                || wallMs < change.group().targetTimestampMs();
     }
 
     private void distribute(GroupChange change, SubscribedPartitions partitions, long wallMs) {

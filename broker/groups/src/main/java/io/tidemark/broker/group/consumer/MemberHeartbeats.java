@@ -61,7 +61,8 @@ final class MemberHeartbeats {
             searches.search(search, heartbeat, step);
             return;
         }
-        GroupChange change = GroupChange.begin(groupId, group, step.newest());
+        GroupChange change = new GroupChange(groupId, group);
+        change.replaceClassicGroup(step.newest());
         MemberAssignment assignment = updates.add(change,
                 new MemberUpdate(memberId, sender.replaced(), after, found, owned), step);
         Objects.requireNonNull(sessions.group(groupId)).reports().confirm(memberId,

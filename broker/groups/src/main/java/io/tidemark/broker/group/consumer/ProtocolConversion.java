@@ -40,7 +40,8 @@ final class ProtocolConversion {
     static GroupChange toConsumers(String groupId, ConvertedGroup classic, GroupsState newest,
             ClusterImage image) {
         int epoch = Math.max(1, classic.stored().generation());
-        GroupChange change = GroupChange.begin(groupId, StoredConsumerGroup.NOTHING, newest);
+        GroupChange change = new GroupChange(groupId, StoredConsumerGroup.NOTHING);
+        change.replaceClassicGroup(newest);
         for (StoredMember each : classic.stored().members()) {
             Subscribed subscribed = Objects
                     .requireNonNull(EmbeddedProtocol.subscription(each.subscription(), image.topics()));

@@ -2,10 +2,9 @@ package io.tidemark.broker.group.lag;
 
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.image.PartitionImage;
-import io.tidemark.common.port.Countdown;
 import io.tidemark.common.port.Shard;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -38,21 +37,12 @@ public final class EndOffsets {
     }
 
     private void ask(Map<TopicIdPartition, Long> offsets, Consumer<Map<TopicIdPartition, Long>> callback) {
-        ClusterImage image = images.get();
-        Map<Integer, Map<TopicIdPartition, NavigableSet<Long>>> byLeader = new HashMap<>();
-        offsets.forEach((each, offset) -> {
-            PartitionImage partition = image.topics().partition(each.topicId(), each.partition());
-            if (partition != null && partition.hasLeader())
-                byLeader.computeIfAbsent(partition.leader(), _ -> new HashMap<>()).put(each,
-                        new TreeSet<>(List.of(offset)));
+        Map<TopicIdPartition, NavigableSet<Long>> wanted = new LinkedHashMap<>();
+        offsets.forEach((each, offset) -> wanted.put(each, new TreeSet<>(List.of(offset))));
+        LeaderQueries.run(shard, peers, images.get(), wanted, _ -> Map.of(), false, results -> {
+            Map<TopicIdPartition, Long> found = new HashMap<>();
+            results.forEach((each, ends) -> found.put(each, ends.highWatermark()));
+            callback.accept(found);
         });
-        Map<TopicIdPartition, Long> found = new HashMap<>();
-        Countdown running = new Countdown(byLeader.size() + 1, () -> callback.accept(found));
-        byLeader.forEach((leader, partitions) -> new LeaderQueries(shard, peers, leader, partitions, Map.of(),
-                false, results -> {
-                    results.forEach((each, ends) -> found.put(each, ends.highWatermark()));
-                    running.countDown();
-                }).next());
-        running.countDown();
     }
 }

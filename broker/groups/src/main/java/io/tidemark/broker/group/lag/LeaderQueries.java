@@ -3,6 +3,9 @@ package io.tidemark.broker.group.lag;
 import io.tidemark.broker.group.lag.EndsRequest.Position;
 import io.tidemark.broker.group.lag.EndsRequest.Told;
 import io.tidemark.broker.peer.Peers;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.port.Countdown;
 import io.tidemark.common.port.Shard;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,7 +16,9 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.common.TopicIdPartition;
 
 /**
@@ -59,15 +64,8 @@ final class LeaderQueries {
     private final Map<TopicIdPartition, PartitionEnds> results;
     private Step step = Step.ENDS;
 
-    /**
-     * Creates the queries.
-     *
-     * @param committed the offsets of groups in the leader's partitions
-     * @param before earlier results, which are kept where the leader tells nothing
-     * @param withTimes whether to ask for the times of records, too
-     * @param callback called once, on the shard
-     */
-    LeaderQueries(Shard shard, Peers peers, int leader, Map<TopicIdPartition, NavigableSet<Long>> committed,
+    private LeaderQueries(Shard shard, Peers peers, int leader,
+            Map<TopicIdPartition, NavigableSet<Long>> committed,
             Map<TopicIdPartition, PartitionEnds> before, boolean withTimes,
             Consumer<Map<TopicIdPartition, PartitionEnds>> callback) {
         this.shard = shard;
@@ -81,6 +79,34 @@ final class LeaderQueries {
                 .toList());
     }
 
+    /**
+     * Runs the queries to the leaders of all partitions that have one.
+     *
+     * @param committed the offsets of groups in the partitions
+     * @param before returns earlier results for some partitions, which are kept where their leader tells nothing
+     * @param withTimes whether to ask for the times of records, too
+     * @param callback called once, on the shard
+     */
+    static void run(Shard shard, Peers peers, ClusterImage image,
+            Map<TopicIdPartition, NavigableSet<Long>> committed,
+            Function<Set<TopicIdPartition>, Map<TopicIdPartition, PartitionEnds>> before, boolean withTimes,
+            Consumer<Map<TopicIdPartition, PartitionEnds>> callback) {
+        Map<Integer, Map<TopicIdPartition, NavigableSet<Long>>> byLeader = new HashMap<>();
+        committed.forEach((each, offsets) -> {
+            PartitionImage partition = image.topics().partition(each.topicId(), each.partition());
+            if (partition != null && partition.hasLeader())
+                byLeader.computeIfAbsent(partition.leader(), _ -> new HashMap<>()).put(each, offsets);
+        });
+        Map<TopicIdPartition, PartitionEnds> found = new HashMap<>();
+        Countdown running = new Countdown(byLeader.size() + 1, () -> callback.accept(found));
+        byLeader.forEach((leader, led) -> new LeaderQueries(shard, peers, leader, led,
+                before.apply(led.keySet()), withTimes, results -> {
+                    found.putAll(results);
+                    running.countDown();
+                }).next());
+        running.countDown();
+    }
+
     private void add(List<Position> positions) {
         for (int from = 0; from < positions.size(); from += MAX_PARTITIONS)
             requests.add(new EndsRequest(
@@ -88,7 +114,7 @@ final class LeaderQueries {
     }
 
     /** Sends the next request, or ends. */
-    void next() {
+    private void next() {
         while (requests.isEmpty() && step != Step.DONE)
             begin(step.next());
         EndsRequest request = requests.poll();

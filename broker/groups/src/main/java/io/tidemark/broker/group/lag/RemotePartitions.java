@@ -2,9 +2,7 @@ package io.tidemark.broker.group.lag;
 
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.port.Countdown;
 import io.tidemark.common.port.Shard;
 import java.util.HashMap;
 import java.util.Map;
@@ -74,29 +72,10 @@ public final class RemotePartitions {
             newest = Map.of();
             return;
         }
-        Map<Integer, Map<TopicIdPartition, NavigableSet<Long>>> byLeader = byLeader();
-        Map<TopicIdPartition, PartitionEnds> found = new HashMap<>();
-        Countdown running = new Countdown(byLeader.size() + 1, () -> {
+        LeaderQueries.run(shard, peers, images.get(), wanted, this::known, true, found -> {
             newest = found;
             shard.schedule(REFRESH_MS, this::ask);
         });
-        byLeader.forEach((leader, partitions) -> new LeaderQueries(shard, peers, leader, partitions,
-                known(partitions.keySet()), true, results -> {
-                    found.putAll(results);
-                    running.countDown();
-                }).next());
-        running.countDown();
-    }
-
-    private Map<Integer, Map<TopicIdPartition, NavigableSet<Long>>> byLeader() {
-        ClusterImage image = images.get();
-        Map<Integer, Map<TopicIdPartition, NavigableSet<Long>>> byLeader = new HashMap<>();
-        wanted.forEach((each, committed) -> {
-            PartitionImage partition = image.topics().partition(each.topicId(), each.partition());
-            if (partition != null && partition.hasLeader())
-                byLeader.computeIfAbsent(partition.leader(), _ -> new HashMap<>()).put(each, committed);
-        });
-        return byLeader;
     }
 
     /** Returns what the last round has found about these partitions. */

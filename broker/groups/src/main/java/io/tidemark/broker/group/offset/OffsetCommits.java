@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
@@ -27,7 +28,7 @@ import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResp
 import org.apache.kafka.common.protocol.Errors;
 
 /** Handles OffsetCommit and TxnOffsetCommit. */
-final class OffsetCommits {
+public final class OffsetCommits {
     /** The {@code retentionTimeMs} of a request that uses the broker's retention. */
     private static final long DEFAULT_RETENTION = -1;
 
@@ -40,13 +41,24 @@ final class OffsetCommits {
         this.members = members;
     }
 
-    void commit(OffsetCommitRequestData request, Consumer<OffsetCommitResponseData> callback,
+    /**
+     * Stores offsets, all of them or none, except those whose metadata is too long. The caller translates
+     * GROUP_ID_NOT_FOUND, which is new in version 9 of OffsetCommit, to ILLEGAL_GENERATION for older clients.
+     *
+     * @param callback called once they are committed
+     */
+    public void commit(OffsetCommitRequestData request, Consumer<OffsetCommitResponseData> callback,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         commit(request, mayCommit(request, step), step::append, callback, step);
     }
 
-    /** Commits within a producer's transaction. */
-    void commit(OffsetCommitRequestData request, TransactionalProducer producer,
+    /**
+     * As {@link #commit}, within a producer's transaction: the offsets take effect once it commits. A member of the
+     * group may commit until the next generation begins; a request without member information is always accepted.
+     *
+     * @param producer whose transaction is open and includes this partition
+     */
+    public void commit(OffsetCommitRequestData request, TransactionalProducer producer,
             Consumer<OffsetCommitResponseData> callback, CoordinatorStep<GroupsState, GroupRecord> step) {
         Errors error = isOfMember(request) ? mayCommit(request, step) : checkGroupId(request, step);
         // A member that has not sent SyncGroup yet has read nothing of its new assignment: these offsets are of its
@@ -134,13 +146,8 @@ final class OffsetCommits {
         return isMetadataTooLarge(partition) ? Errors.OFFSET_METADATA_TOO_LARGE : ofRecords;
     }
 
-    /** The error code of each partition. */
-    private interface PartitionErrors {
-        Errors of(OffsetCommitRequestPartition partition);
-    }
-
     private static OffsetCommitResponseData response(OffsetCommitRequestData request,
-            PartitionErrors partitionError) {
+            Function<OffsetCommitRequestPartition, Errors> partitionError) {
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         for (OffsetCommitRequestTopic topic : request.topics()) {
             OffsetCommitResponseTopic topicResponse = new OffsetCommitResponseTopic().setName(topic.name())
@@ -148,7 +155,7 @@ final class OffsetCommits {
             for (OffsetCommitRequestPartition partition : topic.partitions())
                 topicResponse.partitions().add(new OffsetCommitResponsePartition()
                         .setPartitionIndex(partition.partitionIndex())
-                        .setErrorCode(partitionError.of(partition).code()));
+                        .setErrorCode(partitionError.apply(partition).code()));
             response.topics().add(topicResponse);
         }
         return response;

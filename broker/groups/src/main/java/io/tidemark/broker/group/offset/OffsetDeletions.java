@@ -27,7 +27,7 @@ import org.apache.kafka.common.protocol.Errors;
 /**
  * Handles OffsetDelete and DeleteGroups, and deleted topics. Pending transactional offsets are deleted, too.
  */
-final class OffsetDeletions {
+public final class OffsetDeletions {
     /** The protocol type of consumers, whose subscriptions are readable. */
     private static final String CONSUMERS = "consumer";
 
@@ -37,7 +37,8 @@ final class OffsetDeletions {
         this.members = members;
     }
 
-    void delete(OffsetDeleteRequestData request, Consumer<OffsetDeleteResponseData> callback,
+    /** Deletes offsets of topics that no member subscribes to (KIP-496). */
+    public void delete(OffsetDeleteRequestData request, Consumer<OffsetDeleteResponseData> callback,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         Errors error = mayDelete(request.groupId(), step.newest());
         if (error != Errors.NONE) {
@@ -108,7 +109,8 @@ final class OffsetDeletions {
         return response;
     }
 
-    void deleteGroup(String groupId, Consumer<Errors> callback,
+    /** Deletes a group without members, with its offsets. */
+    public void deleteGroup(String groupId, Consumer<Errors> callback,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         GroupsState state = step.newest();
         if (members.isInUse(groupId)) {
@@ -140,7 +142,8 @@ final class OffsetDeletions {
         return records;
     }
 
-    void topicDeleted(String topic, Uuid topicId, CoordinatorStep<GroupsState, GroupRecord> step) {
+    /** Deletes the offsets of a deleted topic, so that a new topic with the same name starts without any. */
+    public void topicDeleted(String topic, Uuid topicId, CoordinatorStep<GroupsState, GroupRecord> step) {
         GroupsState state = step.newest();
         List<GroupRecord> records = new ArrayList<>();
         TopicPartition first = new TopicPartition(topic, 0);

@@ -6,6 +6,7 @@ import io.tidemark.broker.group.classic.RebalanceReason;
 import io.tidemark.broker.group.session.MemberSessions.Revoking;
 import io.tidemark.broker.group.session.MemberTimer.Revocation;
 import io.tidemark.broker.group.session.MemberTimer.Session;
+import io.tidemark.broker.group.state.AssignedGroup;
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param <G> a group as it is stored
  */
-public abstract class Departures<G> {
+public abstract class Departures<G extends AssignedGroup> {
     /** The pause before a failed append is repeated. */
     private static final int RETRY_MS = 5_000;
     private static final Logger LOG = LoggerFactory.getLogger(Departures.class);

@@ -2,9 +2,11 @@ package io.tidemark.broker.group.session;
 
 import io.tidemark.broker.coordinator.AppendCallback;
 import io.tidemark.broker.coordinator.CoordinatorStep;
+import io.tidemark.broker.coordinator.config.GroupConfigs;
 import io.tidemark.broker.group.member.MemberRequest;
 import io.tidemark.broker.group.session.MemberTimer.Revocation;
 import io.tidemark.broker.group.session.MemberTimer.Session;
+import io.tidemark.broker.group.state.AssignedGroup;
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
@@ -22,26 +24,28 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <G> a group as it is stored
  */
-public abstract class MemberSessions<G> {
+public class MemberSessions<G extends AssignedGroup> {
     /** A member has to give up a part of its assignment of an epoch, within the time that it has itself allowed. */
     public record Revoking(int epoch, int timeoutMs) {}
 
     private final GroupKind kind;
     private final BiFunction<GroupsState, String, @Nullable G> stored;
-    private final Function<G, Map<String, ?>> members;
+    private final GroupConfigs configs;
     private final Map<String, Map<String, Long>> untilMs = new HashMap<>();
 
     /** @param stored finds a group of this kind by its id */
-    protected MemberSessions(GroupKind kind, BiFunction<GroupsState, String, @Nullable G> stored,
-            Function<G, Map<String, ?>> members) {
+    public MemberSessions(GroupKind kind, BiFunction<GroupsState, String, @Nullable G> stored,
+            GroupConfigs configs) {
         this.kind = kind;
         this.stored = stored;
-        this.members = members;
+        this.configs = configs;
     }
 
     /** Begins the session of a stored member. */
-    protected abstract void resume(String groupId, G group, String memberId,
-            CoordinatorStep<GroupsState, GroupRecord> step);
+    protected void resume(String groupId, G group, String memberId,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        renew(groupId, memberId, step);
+    }
 
     /** Returns what a member has to give up; null if nothing. */
     protected @Nullable Revoking revoking(G group, String memberId) {
@@ -54,7 +58,7 @@ public abstract class MemberSessions<G> {
             G group = stored.apply(step.newest(), groupId);
             if (group == null)
                 continue;
-            for (String memberId : members.apply(group).keySet()) {
+            for (String memberId : group.members().keySet()) {
                 resume(groupId, group, memberId, step);
                 Revoking revoking = revoking(group, memberId);
                 if (revoking != null)
@@ -66,6 +70,11 @@ public abstract class MemberSessions<G> {
     /** Returns the number of members of a group that have sessions. */
     public final int count(String groupId) {
         return untilMs.getOrDefault(groupId, Map.of()).size();
+    }
+
+    /** Begins or renews a member's session, with the timeout of its group. */
+    public final void renew(String groupId, String memberId, CoordinatorStep<?, ?> step) {
+        extend(groupId, memberId, configs.sessionTimeoutMs(groupId), step);
     }
 
     protected final void extend(String groupId, String memberId, int timeoutMs, CoordinatorStep<?, ?> step) {
@@ -109,7 +118,7 @@ public abstract class MemberSessions<G> {
 
     /** After a failed change, members that were to be removed may still be in the group, and get sessions again. */
     protected void restore(String groupId, G group, CoordinatorStep<GroupsState, GroupRecord> step) {
-        for (String memberId : members.apply(group).keySet()) {
+        for (String memberId : group.members().keySet()) {
             if (!untilMs.getOrDefault(groupId, Map.of()).containsKey(memberId))
                 resume(groupId, group, memberId, step);
         }
@@ -123,7 +132,7 @@ public abstract class MemberSessions<G> {
     final @Nullable G groupWith(String groupId, String memberId,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         G group = stored.apply(step.newest(), groupId);
-        return group != null && members.apply(group).containsKey(memberId) ? group : null;
+        return group != null && group.members().containsKey(memberId) ? group : null;
     }
 
     /** Returns whether a session has expired when its timer runs; otherwise sets the timer again. */

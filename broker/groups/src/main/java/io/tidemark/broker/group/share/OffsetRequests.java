@@ -1,5 +1,6 @@
 package io.tidemark.broker.group.share;
 
+import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.state.GroupRecord;
@@ -70,8 +71,7 @@ final class OffsetRequests {
 
     private static Errors check(@Nullable TopicImage topic,
             AlterShareGroupOffsetsRequestPartition partition) {
-        if (topic == null || partition.partitionIndex() < 0
-                || partition.partitionIndex() >= topic.partitions().size())
+        if (RequestedPartitions.find(topic, partition.partitionIndex()) == null)
             return Errors.UNKNOWN_TOPIC_OR_PARTITION;
         return partition.startOffset() < ShareState.UNDECIDED ? Errors.INVALID_REQUEST : Errors.NONE;
     }

@@ -3,6 +3,7 @@ package io.tidemark.broker.group.share;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.session.Departures;
+import io.tidemark.broker.group.session.MemberSessions;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredShareGroup;
@@ -11,10 +12,10 @@ import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 /** Handles members that leave or fall silent. */
 final class ShareDepartures extends Departures<StoredShareGroup> {
 
-    private final ShareMemberSessions sessions;
+    private final MemberSessions<StoredShareGroup> sessions;
     private final ShareRebalance rebalance;
 
-    ShareDepartures(ShareMemberSessions sessions, ShareRebalance rebalance) {
+    ShareDepartures(MemberSessions<StoredShareGroup> sessions, ShareRebalance rebalance) {
         super(sessions);
         this.sessions = sessions;
         this.rebalance = rebalance;

@@ -5,6 +5,7 @@ import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.broker.coordinator.config.GroupConfigs;
 import io.tidemark.broker.group.classic.ClassicGroups;
 import io.tidemark.broker.group.member.GroupRefusal;
+import io.tidemark.broker.group.session.MemberSessions;
 import io.tidemark.broker.group.session.MemberTimer;
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupRecord;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** The share groups of one partition of {@code __consumer_offsets}; see the package. */
 public final class ShareGroups {
     private final ClassicGroups classic;
-    private final ShareMemberSessions sessions;
+    private final MemberSessions<StoredShareGroup> sessions;
     private final ShareHeartbeats heartbeats;
     private final ShareDepartures departures;
     private final PartitionStates states;
@@ -48,7 +49,7 @@ public final class ShareGroups {
         this.classic = classic;
         GroupConfigs configs = new GroupConfigs(metadata, ShareKeys.SHARE_SESSION_TIMEOUT_MS,
                 ShareKeys.SHARE_HEARTBEAT_INTERVAL_MS, ShareKeys.SHARE_ASSIGNMENT_INTERVAL_MS);
-        sessions = new ShareMemberSessions(configs);
+        sessions = new MemberSessions<>(GroupKind.SHARE, GroupsState::shareGroup, configs);
         jobs = new StateJobs(store);
         states = new PartitionStates(metadata, jobs);
         ShareRebalance rebalance = new ShareRebalance(metadata, configs);
@@ -84,7 +85,7 @@ public final class ShareGroups {
     }
 
     private void forgetIfEmpty(String groupId) {
-        if (!sessions.areIn(groupId))
+        if (sessions.count(groupId) == 0)
             heartbeats.forget(groupId);
     }
 

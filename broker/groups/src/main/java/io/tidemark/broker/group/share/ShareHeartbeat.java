@@ -4,6 +4,7 @@ import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.broker.group.classic.GroupClient;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.member.MemberRequest;
+import io.tidemark.broker.group.member.SenderIdentity;
 import java.util.function.Consumer;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
@@ -19,14 +20,11 @@ public record ShareHeartbeat(GroupClient client, ShareGroupHeartbeatRequestData 
         Consumer<ShareGroupHeartbeatResponseData> callback)
         implements
             MemberRequest<ShareGroupHeartbeatResponseData> {
-    /** The epoch of a member that joins. */
-    private static final int JOINING = 0;
-
     /** The epoch of a member that leaves. */
     private static final int LEAVING = -1;
 
     boolean isJoining() {
-        return body.memberEpoch() == JOINING;
+        return body.memberEpoch() == SenderIdentity.JOINING;
     }
 
     boolean isLeaving() {

@@ -3,6 +3,7 @@ package io.tidemark.broker.group.share;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.coordinator.config.GroupConfigs;
 import io.tidemark.broker.group.member.GroupRefusal;
+import io.tidemark.broker.group.session.MemberSessions;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.PartitionSet;
@@ -37,7 +38,7 @@ final class ShareHeartbeats {
 
     private final MetadataCache metadata;
     private final GroupConfigs configs;
-    private final ShareMemberSessions sessions;
+    private final MemberSessions<StoredShareGroup> sessions;
     private final ShareRebalance rebalance;
     private final PartitionStates states;
     private final StateJobs jobs;
@@ -45,7 +46,7 @@ final class ShareHeartbeats {
     private final Map<String, Checked> checked = new HashMap<>();
 
     /** @param maxSize the most members of a group */
-    ShareHeartbeats(MetadataCache metadata, GroupConfigs configs, ShareMemberSessions sessions,
+    ShareHeartbeats(MetadataCache metadata, GroupConfigs configs, MemberSessions<StoredShareGroup> sessions,
             ShareRebalance rebalance, PartitionStates states, StateJobs jobs, int maxSize) {
         this.metadata = metadata;
         this.configs = configs;
@@ -171,18 +172,14 @@ final class ShareHeartbeats {
     private void respond(ShareGroupChange change, @Nullable ShareStateRequest request,
             ShareHeartbeat heartbeat,
             ShareGroupHeartbeatResponseData response, CoordinatorStep<GroupsState, GroupRecord> step) {
-        if (!change.records().isEmpty()) {
+        if (request == null)
+            sessions.respond(change, heartbeat, response,
+                    each -> each.assignment(heartbeat.body().memberId()), step);
+        else
             sessions.append(change, step, (error, later) -> {
-                if (request != null)
-                    jobs.send(request, error);
+                jobs.send(request, error);
                 heartbeat.<GroupsState, GroupRecord>respondingWith(response).onCompletion(error, later);
             });
-            return;
-        }
-        String memberId = heartbeat.body().memberId();
-        StoredShareGroup committed = step.committed().shareGroup(change.groupId());
-        heartbeat.respond(response, committed != null
-                && committed.assignment(memberId).equals(change.group().assignment(memberId)));
     }
 
     /** Forgets a group that has no members. */

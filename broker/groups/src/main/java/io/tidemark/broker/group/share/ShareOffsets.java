@@ -2,6 +2,7 @@ package io.tidemark.broker.group.share;
 
 import io.tidemark.broker.coordinator.AppendErrors;
 import io.tidemark.broker.coordinator.CoordinatorStep;
+import io.tidemark.broker.group.session.MemberSessions;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.PartitionSet;
@@ -38,12 +39,12 @@ final class ShareOffsets {
         }
     }
 
-    private final ShareMemberSessions sessions;
+    private final MemberSessions<StoredShareGroup> sessions;
     private final ShareRebalance rebalance;
     private final PartitionStates states;
     private final StateJobs jobs;
 
-    ShareOffsets(ShareMemberSessions sessions, ShareRebalance rebalance, PartitionStates states,
+    ShareOffsets(MemberSessions<StoredShareGroup> sessions, ShareRebalance rebalance, PartitionStates states,
             StateJobs jobs) {
         this.sessions = sessions;
         this.rebalance = rebalance;
@@ -53,7 +54,7 @@ final class ShareOffsets {
 
     /** Returns why the offsets of a group cannot be changed now; NONE if they can. */
     private Errors check(String groupId, StoredShareGroup group) {
-        if (!group.members().isEmpty() || sessions.areIn(groupId))
+        if (!group.members().isEmpty() || sessions.count(groupId) > 0)
             return Errors.NON_EMPTY_GROUP;
         // Clients repeat the request after a pause.
         return jobs.isRunning(groupId) ? Errors.COORDINATOR_LOAD_IN_PROGRESS : Errors.NONE;

@@ -50,7 +50,7 @@ final class ShareRebalance {
             int epoch = (isNew ? FIRST_EPOCH : group.epoch()) + (mustBegin || !isNew ? 1 : 0);
             change.add(new EpochChanged(change.groupId(), new GroupEpoch(epoch, 0)));
         }
-        if (change.group().targetEpoch() < change.group().epoch() && isDue(change, wallMs))
+        if (change.group().isDistributionDue(wallMs, configs.assignmentIntervalMs(change.groupId())))
             distribute(change, available, wallMs);
     }
 
@@ -75,14 +75,6 @@ final class ShareRebalance {
                 ids.add(topic.id());
         }
         return ids;
-    }
-
-    /** A group without members has nothing to distribute, so it need not wait. */
-    private boolean isDue(ShareGroupChange change, long wallMs) {
-        StoredShareGroup group = change.group();
-        return group.members().isEmpty()
-                || wallMs - group.targetTimestampMs() >= configs.assignmentIntervalMs(change.groupId())
-                || wallMs < group.targetTimestampMs();
     }
 
     private void distribute(ShareGroupChange change, PartitionSet available, long wallMs) {

@@ -5,6 +5,7 @@ import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareStateStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.protocol.Errors;
@@ -52,11 +53,9 @@ public final class ShareStateRequest {
         return groupId;
     }
 
-    List<SharePartitionId> partitions() {
-        return partitions;
-    }
-
-    void run(ShareStateStore store, SharePartitionId partition, Consumer<Errors> callback) {
-        operation.run(store, partition, callback);
+    /** Calls the store for all partitions, and then the callback, on any thread, with the result of each. */
+    void run(ShareStateStore store, Consumer<Map<SharePartitionId, Errors>> callback) {
+        new PartitionCalls<Errors>(partitions, (each, done) -> operation.run(store, each, done), callback)
+                .run();
     }
 }

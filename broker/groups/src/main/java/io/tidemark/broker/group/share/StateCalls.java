@@ -20,11 +20,10 @@ public record StateCalls(ShareStateStore store,
             Consumer<ShareStateRequest> {
     @Override
     public void accept(ShareStateRequest request) {
-        new PartitionCalls<Errors>(request.partitions(),
-                (partition, callback) -> request.run(store, partition, callback), results -> {
-                    Map<SharePartitionId, Errors> failed = new HashMap<>(results);
-                    failed.values().removeIf(each -> each == Errors.NONE);
-                    onResult.accept(request, failed);
-                }).run();
+        request.run(store, results -> {
+            Map<SharePartitionId, Errors> failed = new HashMap<>(results);
+            failed.values().removeIf(each -> each == Errors.NONE);
+            onResult.accept(request, failed);
+        });
     }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.broker.group.state;
 
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** A record of a consumer group (KIP-848). A value of null deletes what the key names. */
@@ -43,10 +42,5 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
      *
      * @param timestampMs the wall-clock time at which it was made; 0 if unknown
      */
-    record TargetEpoch(int epoch, long timestampMs) {
-        /** The wall-clock time at which it was made, if known. */
-        public OptionalLong timestamp() {
-            return timestampMs > 0 ? OptionalLong.of(timestampMs) : OptionalLong.empty();
-        }
-    }
+    record TargetEpoch(int epoch, long timestampMs) {}
 }

@@ -37,12 +37,8 @@ record GroupEntry(@Nullable StoredGroup group, StoredConsumerGroup consumers, St
                 && offsets.isEmpty() && pendingOffsets.isEmpty();
     }
 
-    GroupEntry with(StoredGroup stored) {
+    GroupEntry withGroup(@Nullable StoredGroup stored) {
         return new GroupEntry(stored, consumers, streams, shares, offsets, pendingOffsets);
-    }
-
-    GroupEntry withoutGroup() {
-        return new GroupEntry(null, consumers, streams, shares, offsets, pendingOffsets);
     }
 
     GroupEntry with(ConsumerGroupRecord record) {

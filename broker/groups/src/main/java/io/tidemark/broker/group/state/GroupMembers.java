@@ -45,6 +45,6 @@ public interface GroupMembers {
     /** The wall-clock time since which the group has no members; empty if it has some, or never had any. */
     OptionalLong emptySinceMs(String groupId, GroupsState state);
 
-    /** Removes what is left of a deleted group, which has no members. */
-    void removeGroup(String groupId);
+    /** Removes what is left in memory of a deleted group, which has no members. */
+    default void removeGroup(String groupId) {}
 }

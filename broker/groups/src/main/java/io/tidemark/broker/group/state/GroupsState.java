@@ -148,8 +148,8 @@ public final class GroupsState {
             case GroupRecord.OffsetCommitted committed ->
                 before.committed(committed.partition(), committed.offset());
             case GroupRecord.OffsetDeleted deleted -> before.withoutOffset(deleted.partition());
-            case GroupRecord.GroupStored stored -> before.with(stored.group());
-            case GroupRecord.GroupDeleted _ -> before.withoutGroup();
+            case GroupRecord.GroupStored stored -> before.withGroup(stored.group());
+            case GroupRecord.GroupDeleted _ -> before.withGroup(null);
             case ConsumerGroupRecord ofConsumers -> before.with(ofConsumers);
             case StreamsGroupRecord ofStreams -> before.with(ofStreams);
             case ShareGroupRecord ofShares -> before.with(ofShares);

@@ -42,7 +42,7 @@ public abstract class PreparedChange<G, R extends GroupRecord> {
     }
 
     /** Also deletes a classic group with the same id, which must have no members. */
-    protected final void replaceClassicGroup(GroupsState newest) {
+    public final void replaceClassicGroup(GroupsState newest) {
         if (newest.group(groupId) != null)
             records.add(new GroupRecord.GroupDeleted(groupId));
     }

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
@@ -32,7 +31,7 @@ import org.pcollections.TreePMap;
 public record StoredConsumerGroup(GroupEpoch groupEpoch, TargetEpoch target,
         PSortedMap<String, ConsumerMember> members, PMap<String, PartitionSet> targets,
         PMap<String, MemberAssignment> assignments, PSortedMap<String, ResolvedExpression> expressions,
-        PMap<Partition, String> holders) implements Roster {
+        PMap<Partition, String> holders) implements AssignedGroup, Roster {
     /** A group without any record; it does not exist. */
     public static final StoredConsumerGroup NOTHING = new StoredConsumerGroup(new GroupEpoch(0, 0),
             new TargetEpoch(0, 0), TreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(),
@@ -40,7 +39,7 @@ public record StoredConsumerGroup(GroupEpoch groupEpoch, TargetEpoch target,
 
     private record Partition(Uuid topicId, int number) {}
 
-    /** The group's epoch; 0 if the group does not exist. */
+    @Override
     public int epoch() {
         return groupEpoch.epoch();
     }
@@ -48,21 +47,6 @@ public record StoredConsumerGroup(GroupEpoch groupEpoch, TargetEpoch target,
     /** The hash over the subscribed topics at that epoch. */
     public long topicsHash() {
         return groupEpoch.topicsHash();
-    }
-
-    /** The group's epoch for which the partitions have been distributed. */
-    public int targetEpoch() {
-        return target.epoch();
-    }
-
-    /** The wall-clock time of that distribution. */
-    public long targetTimestampMs() {
-        return target.timestampMs();
-    }
-
-    /** The wall-clock time at which the last member left, which always completes a distribution; empty with members. */
-    public OptionalLong emptySinceMs() {
-        return members.isEmpty() ? target.timestamp() : OptionalLong.empty();
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.tidemark.broker.group.state.ShareGroupRecord.MemberChanged;
 import io.tidemark.broker.group.state.ShareGroupRecord.StatesChanged;
 import io.tidemark.broker.group.state.ShareGroupRecord.TargetChanged;
 import io.tidemark.broker.group.state.ShareGroupRecord.TargetCompleted;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -23,30 +22,15 @@ import org.pcollections.TreePMap;
  */
 public record StoredShareGroup(GroupEpoch groupEpoch, TargetEpoch target,
         PSortedMap<String, ShareMember> members, PMap<String, PartitionSet> targets,
-        PMap<String, ShareMemberAssignment> assignments, StoredStates states) {
+        PMap<String, ShareMemberAssignment> assignments, StoredStates states) implements AssignedGroup {
     /** A group without any record; it does not exist. */
     public static final StoredShareGroup NOTHING = new StoredShareGroup(new GroupEpoch(0, 0),
             new TargetEpoch(0, 0), TreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(),
             StoredStates.NONE);
 
-    /** The group's epoch; 0 if it never had one. */
+    @Override
     public int epoch() {
         return groupEpoch.epoch();
-    }
-
-    /** The hash over the partitions that members could have at that epoch. */
-    public long topicsHash() {
-        return groupEpoch.topicsHash();
-    }
-
-    /** The group's epoch for which the partitions have been distributed. */
-    public int targetEpoch() {
-        return target.epoch();
-    }
-
-    /** The wall-clock time of that distribution; 0 if nothing was distributed. */
-    public long targetTimestampMs() {
-        return target.timestampMs();
     }
 
     /** The partitions that a member should have. */
@@ -61,11 +45,8 @@ public record StoredShareGroup(GroupEpoch groupEpoch, TargetEpoch target,
 
     /** Returns the records that delete the group, which must have no members. */
     public List<GroupRecord> tombstones(String groupId) {
-        List<GroupRecord> records = new ArrayList<>();
-        records.add(new TargetCompleted(groupId, null));
-        records.add(new StatesChanged(groupId, null));
-        records.add(new EpochChanged(groupId, null));
-        return records;
+        return List.of(new TargetCompleted(groupId, null), new StatesChanged(groupId, null),
+                new EpochChanged(groupId, null));
     }
 
     // ---- replay

@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -41,25 +40,16 @@ public record StoredStreamsGroup(StreamsEpoch groupEpoch, TargetEpoch target,
         @Nullable StreamsTopology topology, PSortedMap<String, StreamsMember> members,
         PMap<String, Tasks> targets, PMap<String, MemberTasks> tasks, PMap<TaskId, PSet<String>> holders)
         implements
+            AssignedGroup,
             Roster {
     /** A group without any record; it does not exist. */
     public static final StoredStreamsGroup NOTHING = new StoredStreamsGroup(
             new StreamsEpoch(0, 0, -1, Collections.emptySortedMap()), new TargetEpoch(0, 0), null,
             TreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty());
 
-    /** The group's epoch; 0 if the group does not exist. */
+    @Override
     public int epoch() {
         return groupEpoch.epoch();
-    }
-
-    /** The group's epoch for which the tasks have been distributed. */
-    public int targetEpoch() {
-        return target.epoch();
-    }
-
-    /** The wall-clock time at which the last member left, which always completes a distribution; empty with members. */
-    public OptionalLong emptySinceMs() {
-        return members.isEmpty() ? target.timestamp() : OptionalLong.empty();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.tidemark.broker.group.streams;
 
-import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.PreparedChange;
 import io.tidemark.broker.group.state.StoredStreamsGroup;
 import io.tidemark.broker.group.state.StreamsGroupRecord;
@@ -12,13 +11,6 @@ import io.tidemark.broker.group.state.StreamsGroupRecord.TargetTasksChanged;
 final class StreamsChange extends PreparedChange<StoredStreamsGroup, StreamsGroupRecord> {
     StreamsChange(String groupId, StoredStreamsGroup group) {
         super(groupId, group, StoredStreamsGroup::with);
-    }
-
-    /** Begins a change that also deletes a classic group with the same id, which must have no members. */
-    static StreamsChange begin(String groupId, StoredStreamsGroup group, GroupsState newest) {
-        StreamsChange change = new StreamsChange(groupId, group);
-        change.replaceClassicGroup(newest);
-        return change;
     }
 
     /** Removes a member, and sets its tasks free. */

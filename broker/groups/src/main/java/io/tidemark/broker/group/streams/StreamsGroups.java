@@ -118,8 +118,4 @@ public final class StreamsGroups implements GroupMembers {
     public OptionalLong emptySinceMs(String groupId, GroupsState state) {
         return Objects.requireNonNull(state.streamsGroup(groupId)).emptySinceMs();
     }
-
-    /** Nothing to do: all that is left of a group is in the log. */
-    @Override
-    public void removeGroup(String groupId) {}
 }

@@ -81,7 +81,7 @@ final class StreamsMemberHeartbeats {
             heartbeat.refuse(GroupRefusal.invalid(unknown));
             return;
         }
-        StreamsChange change = StreamsChange.begin(groupId, group, step.newest());
+        StreamsChange change = new StreamsChange(groupId, group);
         update(change, new Update(memberId, sender.replaced(), before, merged(before, heartbeat), topology,
                 owned), heartbeat, planned, step);
         sessions.respond(change, heartbeat, responses.of(change.group(), heartbeat, planned, step.nowMs()),
@@ -160,6 +160,7 @@ final class StreamsMemberHeartbeats {
         String groupId = change.groupId();
         String memberId = update.memberId();
         boolean isFirst = change.group().members().isEmpty();
+        change.replaceClassicGroup(step.newest());
         if (update.replaced() != null)
             replace(change, update.replaced(), memberId, step);
         if (!update.after().equals(change.group().members().get(memberId)))

@@ -4,7 +4,6 @@ import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.group.session.MemberSessions;
 import io.tidemark.broker.group.session.MemberSessions.Revoking;
 import io.tidemark.broker.group.state.GroupKind;
-import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.MemberAssignment.Phase;
 import io.tidemark.broker.group.state.MemberTasks;
@@ -16,27 +15,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The sessions of members, and what is known of groups that have some. */
 final class StreamsSessions extends MemberSessions<StoredStreamsGroup> {
-    private final StreamsConfigs configs;
     private final Map<String, LiveApplication> groups = new HashMap<>();
 
     StreamsSessions(StreamsConfigs configs) {
-        super(GroupKind.STREAMS, GroupsState::streamsGroup, StoredStreamsGroup::members);
-        this.configs = configs;
+        super(GroupKind.STREAMS, GroupsState::streamsGroup, configs.common());
     }
 
     /** What is known of a group. It is forgotten when the group has no sessions. */
     LiveApplication group(String groupId) {
         return groups.computeIfAbsent(groupId, _ -> new LiveApplication());
-    }
-
-    void renew(String groupId, String memberId, CoordinatorStep<GroupsState, GroupRecord> step) {
-        extend(groupId, memberId, configs.common().sessionTimeoutMs(groupId), step);
-    }
-
-    @Override
-    protected void resume(String groupId, StoredStreamsGroup group, String memberId,
-            CoordinatorStep<GroupsState, GroupRecord> step) {
-        renew(groupId, memberId, step);
     }
 
     @Override

@@ -138,7 +138,7 @@ class OffsetDeletionsTest {
         offsets.committed("by name", "t", 0, 1);
         offsets.committed("other", "t2", 0, 1);
 
-        offsets.runtime.step(step -> offsets.offsets.topicDeleted("t", deleted, step));
+        offsets.runtime.step(step -> offsets.offsets.deletions().topicDeleted("t", deleted, step));
         assertThat(offsets.runtime.committed().groupIds()).containsExactly("later", "other");
     }
 

@@ -48,9 +48,7 @@ final class OffsetsFixture {
             }
 
             @Override
-            public void end(Errors why) {
-                offsets.end(why);
-            }
+            public void end(Errors why) {}
         }, state, nowMs);
     }
 
@@ -79,14 +77,14 @@ final class OffsetsFixture {
     /** The returned list gets the response, now or later. */
     List<OffsetCommitResponseData> commit(OffsetCommitRequestData request) {
         List<OffsetCommitResponseData> responses = new ArrayList<>();
-        runtime.step(step -> offsets.commit(request, responses::add, step));
+        runtime.step(step -> offsets.commits().commit(request, responses::add, step));
         return responses;
     }
 
     /** As above, within a producer's transaction. */
     List<OffsetCommitResponseData> commit(OffsetCommitRequestData request, long producerId) {
         List<OffsetCommitResponseData> responses = new ArrayList<>();
-        runtime.step(step -> offsets.commit(request,
+        runtime.step(step -> offsets.commits().commit(request,
                 new TransactionalProducer("tx", producerId, (short) 0),
                 responses::add, step));
         return responses;
@@ -140,13 +138,13 @@ final class OffsetsFixture {
         OffsetDeleteRequestData request = new OffsetDeleteRequestData().setGroupId(group);
         request.topics().add(deleted);
         List<OffsetDeleteResponseData> responses = new ArrayList<>();
-        runtime.step(step -> offsets.delete(request, responses::add, step));
+        runtime.step(step -> offsets.deletions().delete(request, responses::add, step));
         return responses;
     }
 
     List<Errors> deleteGroup(String group) {
         List<Errors> responses = new ArrayList<>();
-        runtime.step(step -> offsets.deleteGroup(group, responses::add, step));
+        runtime.step(step -> offsets.deletions().deleteGroup(group, responses::add, step));
         return responses;
     }
 }

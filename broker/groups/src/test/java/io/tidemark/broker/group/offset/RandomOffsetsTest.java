@@ -82,7 +82,7 @@ class RandomOffsetsTest {
                     partition.partition(), committed.offset());
             if (offsets.members.isInUse(group))
                 request.setMemberId(FakeMembers.MEMBER);
-            offsets.runtime.step(step -> offsets.offsets.commit(request,
+            offsets.runtime.step(step -> offsets.offsets.commits().commit(request,
                     response -> onCommitted(new Key(group, partition), committed, response),
                     step));
         }
@@ -97,7 +97,7 @@ class RandomOffsetsTest {
         }
 
         private void deleteGroup(String group) {
-            offsets.runtime.step(step -> offsets.offsets.deleteGroup(group, error -> {
+            offsets.runtime.step(step -> offsets.offsets.deletions().deleteGroup(group, error -> {
                 happened.merge("delete group " + error, 1, Integer::sum);
                 if (error == Errors.NONE)
                     acknowledged.keySet().removeIf(key -> key.group().equals(group));

@@ -89,7 +89,7 @@ class TransactionalOffsetsTest {
         commit("old", before, 1);
         commit("both", before, 1);
         commit("both", now, 2);
-        offsets.runtime.step(step -> offsets.offsets.topicDeleted("t", before, step));
+        offsets.runtime.step(step -> offsets.offsets.deletions().topicDeleted("t", before, step));
         offsets.runtime.endTransaction(2, true);
         offsets.runtime.endTransaction(1, true);
         assertThat(offsets.runtime.newest().groupIds()).containsExactly("both");

@@ -1,15 +1,13 @@
 package io.tidemark.cli;
 
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Lets a command finish its work when Ctrl-C or SIGTERM ends its process. A shutdown hook asks the command to stop and
  * delays the process's end until the command closes this object or a timeout passes.
  */
 public final class GracefulShutdown implements AutoCloseable {
-    private final CountDownLatch isDone = new CountDownLatch(1);
+    private final StopSignal done = new StopSignal();
     private final Thread hook;
 
     /**
@@ -21,27 +19,18 @@ public final class GracefulShutdown implements AutoCloseable {
     public GracefulShutdown(Runnable stop, Duration timeout) {
         this.hook = new Thread(() -> {
             stop.run();
-            await(timeout);
+            done.await(timeout);
         }, "orderly end");
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    private void await(Duration timeout) {
-        try {
-            if (!isDone.await(timeout.toMillis(), TimeUnit.MILLISECONDS))
-                return;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     @Override
     public void close() {
-        isDone.countDown();
+        done.request();
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException shuttingDown) {
-            // The hook is running already, and has been released by the latch.
+            // The hook is running already, and has been released by the signal.
         }
     }
 }

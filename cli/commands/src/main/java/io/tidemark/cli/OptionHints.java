@@ -2,7 +2,7 @@ package io.tidemark.cli;
 
 import java.util.Map;
 
-/** A command that knows what to use instead of options that it does not have, such as those of similar tools. */
+/** A command or mixin that knows what to use instead of options that it lacks, such as those of similar tools. */
 public interface OptionHints {
     /**
      * Returns the hint for each option, such as {@code "--zookeeper"} to {@code "use --bootstrap-server"}; the message

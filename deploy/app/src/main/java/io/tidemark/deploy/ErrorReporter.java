@@ -3,11 +3,14 @@ package io.tidemark.deploy;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.show.ConsoleText;
 import java.io.PrintWriter;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -65,13 +68,19 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
 
     private static String hint(UnmatchedArgumentException error, String first) {
         String option = first.contains("=") ? first.substring(0, first.indexOf('=')) : first;
-        if (error.getCommandLine().getCommand() instanceof OptionHints hints) {
-            String hint = hints.optionHints().get(option);
-            if (hint != null)
-                return " (" + hint + ")";
-        }
+        String hint = hints(error.getCommandLine().getCommandSpec()).get(option);
+        if (hint != null)
+            return " (" + hint + ")";
         List<String> nearest = error.getSuggestions();
         return nearest.isEmpty() ? "" : " (did you mean '" + nearest.getFirst() + "'?)";
+    }
+
+    private static Map<String, String> hints(CommandSpec command) {
+        if (command.userObject() instanceof OptionHints own)
+            return own.optionHints();
+        Map<String, String> ofMixins = new HashMap<>();
+        command.mixins().values().forEach(each -> ofMixins.putAll(hints(each)));
+        return ofMixins;
     }
 
     /**

@@ -4,7 +4,6 @@ import io.tidemark.common.access.AclNames;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -24,16 +23,6 @@ import picocli.CommandLine.Spec;
 
 /** The options that name the ACLs to add or to remove. */
 final class AclSelection {
-    /** Hints for the options of {@code kafka-acls.sh}. */
-    static final Map<String, String> HINTS = Map.ofEntries(
-            Map.entry("--allow-principal", "use --user NAME"), Map.entry("--principal", "use --user NAME"),
-            Map.entry("--deny-principal", "use --user NAME --deny"), Map.entry("--allow-host", "use --host"),
-            Map.entry("--deny-host", "use --host"), Map.entry("--resource-pattern-type", "use --prefixed"),
-            Map.entry("--idempotent", "producers no longer need this permission"),
-            Map.entry("--add", "use 'tidemark acls add'"),
-            Map.entry("--remove", "use 'tidemark acls remove'"),
-            Map.entry("--list", "use 'tidemark acls list'"));
-
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 

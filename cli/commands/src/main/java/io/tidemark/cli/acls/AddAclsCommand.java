@@ -1,16 +1,13 @@
 package io.tidemark.cli.acls;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,7 +17,7 @@ import picocli.CommandLine.Option;
     "  tidemark acls add --user ann --producer --topic orders",
     "  tidemark acls add --user ann --consumer --topic orders --group billing",
     "  tidemark acls add --user bob --operation Read --topic team1. --prefixed --dry-run"})
-final class AddAclsCommand extends ConnectingCommand implements OptionHints {
+final class AddAclsCommand extends ConnectingCommand {
     @Mixin
     private AclSelection selection;
 
@@ -32,7 +29,7 @@ final class AddAclsCommand extends ConnectingCommand implements OptionHints {
         List<AclBinding> wanted = selection.toAdd();
         AclList added;
         try (ClusterClient clusterClient = options.connect()) {
-            Set<AclBinding> existing = new HashSet<>(read(clusterClient));
+            Set<AclBinding> existing = new HashSet<>(clusterClient.acls(ResourcePatternFilter.ANY));
             added = AclList.of(wanted.stream().filter(each -> !existing.contains(each)).toList());
             if (!isDryRun && !added.acls().isEmpty())
                 clusterClient.await(clusterClient.admin().createAcls(added.acls()).all());
@@ -44,14 +41,5 @@ final class AddAclsCommand extends ConnectingCommand implements OptionHints {
         out().println((isDryRun ? "This would add " : "Added ") + added.count() + ":");
         added.print(out(), "  ");
         return 0;
-    }
-
-    private static Collection<AclBinding> read(ClusterClient clusterClient) throws CommandException {
-        return clusterClient.await(clusterClient.admin().describeAcls(AclBindingFilter.ANY).values());
-    }
-
-    @Override
-    public Map<String, String> optionHints() {
-        return AclSelection.HINTS;
     }
 }

@@ -1,18 +1,14 @@
 package io.tidemark.cli.acls;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.JsonLines;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
@@ -25,7 +21,7 @@ import picocli.CommandLine.Option;
 @Command(name = "list", aliases = "ls", description = "Lists all ACLs, or those that apply to a user or a resource, including prefixed ones.", footer = {
     "", "Examples:", "  tidemark acls list", "  tidemark acls list --topic orders",
     "  tidemark acls list --user ann --json"})
-final class ListAclsCommand extends ConnectingCommand implements OptionHints {
+final class ListAclsCommand extends ConnectingCommand {
     @Mixin
     private ResourceSelection resources;
 
@@ -52,22 +48,16 @@ final class ListAclsCommand extends ConnectingCommand implements OptionHints {
     private Collection<AclBinding> read(ClusterClient clusterClient) throws CommandException {
         List<ResourcePattern> patterns = resources.patterns(PatternType.LITERAL);
         if (patterns.isEmpty())
-            return clusterClient.await(clusterClient.admin().describeAcls(AclBindingFilter.ANY).values());
+            return clusterClient.acls(ResourcePatternFilter.ANY);
         Set<AclBinding> all = new LinkedHashSet<>();
         for (ResourcePattern each : patterns)
-            all.addAll(clusterClient.await(clusterClient.admin().describeAcls(new AclBindingFilter(
-                    new ResourcePatternFilter(each.resourceType(), each.name(), PatternType.MATCH),
-                    AccessControlEntryFilter.ANY)).values()));
+            all.addAll(clusterClient
+                    .acls(new ResourcePatternFilter(each.resourceType(), each.name(), PatternType.MATCH)));
         return all;
     }
 
     private boolean countsForUser(AclBinding acl) {
         return user == null || List.of(AclSelection.principal(user), AclSelection.principal("*"))
                 .contains(acl.entry().principal());
-    }
-
-    @Override
-    public Map<String, String> optionHints() {
-        return AclSelection.HINTS;
     }
 }

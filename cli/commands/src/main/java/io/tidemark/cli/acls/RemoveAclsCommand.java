@@ -1,13 +1,13 @@
 package io.tidemark.cli.acls;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Gatherers;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
     "delete"}, description = "Removes the ACLs that match all given options.", footer = {"",
         "Examples:", "  tidemark acls remove --user ann --topic orders --operation Write",
         "  tidemark acls remove --user ann --dry-run"})
-final class RemoveAclsCommand extends ConnectingCommand implements OptionHints {
+final class RemoveAclsCommand extends ConnectingCommand {
     /** The most ACLs that are removed with one request. */
     private static final int BATCH = 500;
 
@@ -32,8 +32,7 @@ final class RemoveAclsCommand extends ConnectingCommand implements OptionHints {
         selection.checkToRemove();
         AclList removed;
         try (ClusterClient clusterClient = options.connect()) {
-            removed = AclList.of(clusterClient
-                    .await(clusterClient.admin().describeAcls(AclBindingFilter.ANY).values()).stream()
+            removed = AclList.of(clusterClient.acls(ResourcePatternFilter.ANY).stream()
                     .filter(selection::isToRemove).toList());
             if (removed.acls().isEmpty())
                 throw new CommandException("There is no such ACL; 'tidemark acls list' shows what there is");
@@ -46,15 +45,8 @@ final class RemoveAclsCommand extends ConnectingCommand implements OptionHints {
     }
 
     private static void remove(ClusterClient clusterClient, List<AclBinding> acls) throws CommandException {
-        for (int from = 0; from < acls.size(); from += BATCH)
-            clusterClient.await(clusterClient.admin()
-                    .deleteAcls(acls.subList(from, Math.min(from + BATCH, acls.size())).stream()
-                            .map(AclBinding::toFilter).toList())
-                    .all());
-    }
-
-    @Override
-    public Map<String, String> optionHints() {
-        return AclSelection.HINTS;
+        for (List<AclBindingFilter> batch : acls.stream().map(AclBinding::toFilter)
+                .gather(Gatherers.windowFixed(BATCH)).toList())
+            clusterClient.await(clusterClient.admin().deleteAcls(batch).all());
     }
 }

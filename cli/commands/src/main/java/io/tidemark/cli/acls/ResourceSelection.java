@@ -1,7 +1,9 @@
 package io.tidemark.cli.acls;
 
+import io.tidemark.cli.OptionHints;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourcePattern;
@@ -9,7 +11,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import picocli.CommandLine.Option;
 
 /** The options that say which resources ACLs are for. */
-final class ResourceSelection {
+final class ResourceSelection implements OptionHints {
     @Option(names = {"-t",
         "--topic"}, paramLabel = "NAME", description = "A topic; '*' for all. Repeatable, like the other resources.")
     private List<String> topics = List.of();
@@ -33,5 +35,21 @@ final class ResourceSelection {
         if (isCluster)
             all.add(new ResourcePattern(ResourceType.CLUSTER, Resource.CLUSTER_NAME, PatternType.LITERAL));
         return all;
+    }
+
+    /** Returns hints for the options of {@code kafka-acls.sh}. */
+    @Override
+    public Map<String, String> optionHints() {
+        return Map.ofEntries(
+                Map.entry("--allow-principal", "use --user NAME"),
+                Map.entry("--principal", "use --user NAME"),
+                Map.entry("--deny-principal", "use --user NAME --deny"),
+                Map.entry("--allow-host", "use --host"),
+                Map.entry("--deny-host", "use --host"),
+                Map.entry("--resource-pattern-type", "use --prefixed"),
+                Map.entry("--idempotent", "producers no longer need this permission"),
+                Map.entry("--add", "use 'tidemark acls add'"),
+                Map.entry("--remove", "use 'tidemark acls remove'"),
+                Map.entry("--list", "use 'tidemark acls list'"));
     }
 }

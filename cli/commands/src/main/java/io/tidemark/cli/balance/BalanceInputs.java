@@ -1,6 +1,7 @@
 package io.tidemark.cli.balance;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.layout.BrokerStorage;
 import io.tidemark.cli.layout.LayoutBroker;
 import io.tidemark.cli.layout.LayoutPartition;
@@ -18,9 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.LogDirDescription;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.TopicPartitionInfo;
 import org.jspecify.annotations.Nullable;
 
 /** Converts an observed cluster for the planner, and its plan to a reassignment. */
@@ -49,7 +48,7 @@ final class BalanceInputs {
             brokers.add(new BalanceBroker(id, broker == null ? null : broker.rack(), role,
                     room(sample.storage().get(id))));
         }
-        Map<TopicPartition, Long> sizes = sample.sizes();
+        Map<TopicPartition, Long> sizes = ObservedLayout.largest(sample.storage());
         Set<TopicPartition> unmovable = unmovable(observed, fixed);
         List<BalancePartition> partitions = new ArrayList<>();
         for (LayoutPartition each : observed.layout().partitions())
@@ -62,12 +61,10 @@ final class BalanceInputs {
 
     private static Set<TopicPartition> unmovable(ObservedLayout observed, Set<String> fixed) {
         Set<TopicPartition> unmovable = new HashSet<>(observed.reassignments().keySet());
-        for (TopicDescription topic : observed.topics()) {
-            for (TopicPartitionInfo each : topic.partitions()) {
-                if (fixed.contains(topic.name()) || each.leader() == null || each.leader().isEmpty())
-                    unmovable.add(new TopicPartition(topic.name(), each.partition()));
-            }
-        }
+        TopicPartitions.byId(observed.topics()).forEach((id, info) -> {
+            if (fixed.contains(id.topic()) || !TopicPartitions.hasLeader(info))
+                unmovable.add(id);
+        });
         return unmovable;
     }
 

@@ -3,13 +3,13 @@ package io.tidemark.cli.balance;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.PollingPause;
 import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.layout.BrokerStorage;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.common.port.Clock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 
@@ -28,7 +28,7 @@ record LoadSample(Map<Integer, BrokerStorage> storage, Map<TopicPartition, Long>
     /** Measures latencies, and how much replicas grow from the storage of a layout to the one afterwards. */
     static LoadSample take(ClusterClient client, Clock clock, BrokerLatency probe, ObservedLayout observed)
             throws CommandException {
-        Map<TopicPartition, TopicPartitionInfo> partitions = partitions(observed);
+        Map<TopicPartition, TopicPartitionInfo> partitions = TopicPartitions.byId(observed.topics());
         Latencies latencies = new Latencies();
         long started = clock.monotonicNanos();
         while (clock.monotonicNanos() - started < DURATION_NANOS) {
@@ -38,14 +38,6 @@ record LoadSample(Map<Integer, BrokerStorage> storage, Map<TopicPartition, Long>
         Map<Integer, BrokerStorage> storage = BrokerStorage.read(client, observed.storage().keySet());
         long nanos = clock.monotonicNanos() - started;
         return new LoadSample(storage, growth(observed, storage, nanos), latencies.median());
-    }
-
-    private static Map<TopicPartition, TopicPartitionInfo> partitions(ObservedLayout observed) {
-        Map<TopicPartition, TopicPartitionInfo> partitions = new HashMap<>();
-        for (TopicDescription topic : observed.topics())
-            topic.partitions().forEach(
-                    each -> partitions.put(new TopicPartition(topic.name(), each.partition()), each));
-        return partitions;
     }
 
     /** The replica that has grown the most counts: others may have deleted old records meanwhile. */
@@ -62,13 +54,5 @@ record LoadSample(Map<Integer, BrokerStorage> storage, Map<TopicPartition, Long>
             });
         });
         return growth;
-    }
-
-    /** The sizes of the largest replicas at the end. */
-    Map<TopicPartition, Long> sizes() {
-        Map<TopicPartition, Long> sizes = new HashMap<>();
-        storage.values()
-                .forEach(each -> each.sizes().forEach((id, size) -> sizes.merge(id, size, Math::max)));
-        return sizes;
     }
 }

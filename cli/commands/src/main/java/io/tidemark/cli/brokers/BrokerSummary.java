@@ -2,6 +2,7 @@ package io.tidemark.cli.brokers;
 
 import io.tidemark.cli.layout.BrokerStorage;
 import io.tidemark.cli.layout.ObservedLayout;
+import io.tidemark.cli.show.BrokerIdList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +49,7 @@ record BrokerSummary(int id, @Nullable Node node, int leaders, int replicas, Lis
             for (TopicPartitionInfo partition : topic.partitions()) {
                 if (partition.leader() != null && !partition.leader().isEmpty())
                     leaders.merge(partition.leader().id(), 1, Integer::sum);
-                List<Integer> inSync = partition.isr().stream().map(Node::id).toList();
+                List<Integer> inSync = BrokerIdList.of(partition.isr());
                 for (Node replica : partition.replicas()) {
                     replicas.merge(replica.id(), 1, Integer::sum);
                     if (!inSync.contains(replica.id()))

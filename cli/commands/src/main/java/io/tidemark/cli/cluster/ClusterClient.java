@@ -8,12 +8,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -23,10 +26,16 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.acl.AccessControlEntryFilter;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
@@ -233,6 +242,30 @@ public final class ClusterClient implements AutoCloseable {
                         e.getCause());
             throw e;
         }
+    }
+
+    /** Returns the running brokers. */
+    public Collection<Node> brokers() throws CommandException {
+        return await(admin().describeCluster().nodes());
+    }
+
+    public Set<String> topicNames(boolean withInternal) throws CommandException {
+        return await(admin().listTopics(new ListTopicsOptions().listInternal(withInternal)).names());
+    }
+
+    /** Describes topics, all of which must exist. */
+    public Collection<TopicDescription> topics(Collection<String> names) throws CommandException {
+        return await(admin().describeTopics(names).allTopicNames()).values();
+    }
+
+    public Config config(ConfigResource.Type type, String name) throws CommandException {
+        return await(admin().describeConfigs(List.of(new ConfigResource(type, name))).all()).values()
+                .iterator().next();
+    }
+
+    public Collection<AclBinding> acls(ResourcePatternFilter resources) throws CommandException {
+        return await(admin().describeAcls(new AclBindingFilter(resources, AccessControlEntryFilter.ANY))
+                .values());
     }
 
     @Override

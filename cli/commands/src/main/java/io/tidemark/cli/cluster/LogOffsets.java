@@ -33,6 +33,11 @@ public final class LogOffsets {
     private final PartitionLeaders leaders;
     private final IsolationLevel isolation;
 
+    /** Counts the records of open transactions, too. */
+    public LogOffsets(ClusterClient clusterClient) {
+        this(clusterClient, IsolationLevel.READ_UNCOMMITTED);
+    }
+
     /**
      * Creates the lookup; the end of a log is the first offset that a consumer with this isolation level cannot read
      * yet.

@@ -9,7 +9,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 
@@ -49,22 +48,14 @@ final class PartitionLeaders {
     Map<TopicPartition, String> missing(Collection<TopicPartition> partitions) throws CommandException {
         Set<String> topics = partitions.stream().filter(each -> !led.contains(each))
                 .map(TopicPartition::topic).collect(Collectors.toSet());
-        Set<TopicPartition> existing = new HashSet<>();
-        if (!topics.isEmpty())
-            clusterClient.existingTopics(topics, null).values().forEach(each -> add(each, existing));
+        Map<TopicPartition, TopicPartitionInfo> existing = topics.isEmpty() ? Map.of()
+                : TopicPartitions.byId(clusterClient.existingTopics(topics, null).values());
+        existing.keySet().stream().filter(each -> TopicPartitions.hasLeader(existing.get(each)))
+                .forEach(led::add);
         Map<TopicPartition, String> missing = new HashMap<>();
         partitions.stream().filter(each -> !led.contains(each))
                 .forEach(each -> missing.put(each,
-                        existing.contains(each) ? "no leader" : "no such partition"));
+                        existing.containsKey(each) ? "no leader" : "no such partition"));
         return missing;
-    }
-
-    private void add(TopicDescription topic, Set<TopicPartition> existing) {
-        for (TopicPartitionInfo each : topic.partitions()) {
-            TopicPartition partition = new TopicPartition(topic.name(), each.partition());
-            existing.add(partition);
-            if (each.leader() != null && !each.leader().isEmpty())
-                led.add(partition);
-        }
     }
 }

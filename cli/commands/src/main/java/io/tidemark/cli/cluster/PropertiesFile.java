@@ -2,6 +2,10 @@ package io.tidemark.cli.cluster;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.config.ConfigException;
+import io.tidemark.common.config.ConfigLoader;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.text.PropertiesDecoder;
 import java.io.IOException;
 import java.io.StringReader;
@@ -29,5 +33,15 @@ public final class PropertiesFile {
         Map<String, String> values = new TreeMap<>();
         properties.stringPropertyNames().forEach(key -> values.put(key, properties.getProperty(key)));
         return values;
+    }
+
+    /** Reads the {@code server.properties} of a node of this installation, as the node does. */
+    public static NodeConfig readNode(Path file) throws CommandException {
+        Path installation = Path.of(System.getProperty("tidemark.home", "")).toAbsolutePath();
+        try {
+            return new ConfigLoader(OsDisk.INSTANCE, installation).load(file).config();
+        } catch (ConfigException e) {
+            throw new CommandException(String.valueOf(e.getMessage()), e);
+        }
     }
 }

@@ -2,7 +2,6 @@ package io.tidemark.cli.cluster;
 
 import io.tidemark.cli.CommandException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
@@ -14,14 +13,10 @@ public record ResourceSettings(Map<String, String> values) {
     public static ResourceSettings read(ClusterClient clusterClient, ConfigResource.Type type, String name)
             throws CommandException {
         Map<String, String> values = new HashMap<>();
-        clusterClient
-                .await(clusterClient.admin().describeConfigs(List.of(new ConfigResource(type, name))).all())
-                .values().forEach(config -> {
-                    for (ConfigEntry each : config.entries()) {
-                        if (each.value() != null)
-                            values.put(each.name(), each.value());
-                    }
-                });
+        for (ConfigEntry each : clusterClient.config(type, name).entries()) {
+            if (each.value() != null)
+                values.put(each.name(), each.value());
+        }
         return new ResourceSettings(values);
     }
 

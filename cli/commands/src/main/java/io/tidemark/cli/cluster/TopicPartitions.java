@@ -3,12 +3,17 @@ package io.tidemark.cli.cluster;
 import io.tidemark.cli.CommandException;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.acl.AclOperation;
+import org.jspecify.annotations.Nullable;
 
-/** Reads the partitions of a topic that an operator chose. */
+/** Selects, lists and orders the partitions of topics. */
 public final class TopicPartitions {
     /** Orders by topic, then by number. */
     public static final Comparator<TopicPartition> BY_NAME = Comparator.comparing(TopicPartition::topic)
@@ -34,5 +39,23 @@ public final class TopicPartitions {
         return IntStream.range(0, count)
                 .filter(partition -> chosen.isEmpty() || chosen.contains(partition))
                 .mapToObj(partition -> new TopicPartition(topic, partition)).toList();
+    }
+
+    public static List<TopicPartition> of(TopicDescription topic) {
+        return topic.partitions().stream().map(each -> new TopicPartition(topic.name(), each.partition()))
+                .toList();
+    }
+
+    public static Map<TopicPartition, TopicPartitionInfo> byId(Collection<TopicDescription> topics) {
+        Map<TopicPartition, TopicPartitionInfo> partitions = new HashMap<>();
+        for (TopicDescription topic : topics) {
+ for (TopicPartitionInfo each : topic.partitions())
+ partitions.put(new TopicPartition(topic.name(), each.partition()), each);
+}
+        return partitions;
+    }
+
+    public static boolean hasLeader(@Nullable TopicPartitionInfo partition) {
+        return partition != null && partition.leader() != null && !partition.leader().isEmpty();
     }
 }

@@ -42,8 +42,7 @@ public final class NamesCommand extends ConnectingCommand {
             case TOPICS -> clusterClient.await(clusterClient.admin().listTopics().names()).stream();
             case GROUPS -> clusterClient.await(clusterClient.admin().listGroups().all()).stream()
                     .map(GroupListing::groupId);
-            case BROKERS -> clusterClient.await(clusterClient.admin().describeCluster().nodes()).stream()
-                    .map(Node::idString);
+            case BROKERS -> clusterClient.brokers().stream().map(Node::idString);
         };
     }
 

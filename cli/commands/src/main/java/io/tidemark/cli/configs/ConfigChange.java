@@ -2,8 +2,11 @@ package io.tidemark.cli.configs;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.ClusterOptions;
+import io.tidemark.cli.show.Table;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -100,7 +103,7 @@ public final class ConfigChange {
     }
 
     /** The source of values that are set for a resource itself. */
-    static ConfigSource ownSource(ConfigResource resource) {
+    public static ConfigSource ownSource(ConfigResource resource) {
         return switch (resource.type()) {
             case TOPIC -> ConfigSource.DYNAMIC_TOPIC_CONFIG;
             case BROKER -> resource.isDefault() ? ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG
@@ -140,5 +143,16 @@ public final class ConfigChange {
                 safe = safe.replace(value, HIDDEN);
         }
         return safe.equals(message) ? refusal : new CommandException(safe);
+    }
+
+    /** Makes the change, and prints the settings before and after it. */
+    void run(ClusterOptions options, boolean dryRun, PrintWriter out) throws CommandException {
+        Table table = new Table("CONFIG", "BEFORE", "AFTER");
+        try (ClusterClient clusterClient = options.connect()) {
+            preview(clusterClient).forEach(each -> table.row(each.name(), each.before(), each.after()));
+            apply(clusterClient, dryRun);
+        }
+        out.println((dryRun ? "This would change " : "Changed ") + ResourceConfigs.describe(resource) + ":");
+        table.print(out, "  ");
     }
 }

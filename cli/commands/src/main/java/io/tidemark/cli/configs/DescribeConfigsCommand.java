@@ -1,7 +1,6 @@
 package io.tidemark.cli.configs;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
@@ -25,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  tidemark configs describe --broker 1",
             "  tidemark configs describe --topic orders retention.ms"})
-final class DescribeConfigsCommand extends ConnectingCommand implements OptionHints {
+final class DescribeConfigsCommand extends ConnectingCommand {
     @Mixin
     private ResourceOptions resource;
 
@@ -82,10 +81,5 @@ final class DescribeConfigsCommand extends ConnectingCommand implements OptionHi
             if (each.documentation() != null && !each.documentation().isBlank())
                 out.println(ConsoleText.sanitize(each.name() + ": " + each.documentation()));
         }
-    }
-
-    @Override
-    public Map<String, String> optionHints() {
-        return ResourceOptions.HINTS;
     }
 }

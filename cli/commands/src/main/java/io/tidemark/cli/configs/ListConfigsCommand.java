@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Gatherers;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
 import org.apache.kafka.common.config.ConfigResource;
@@ -36,11 +37,9 @@ final class ListConfigsCommand extends ConnectingCommand {
     public Integer call() throws CommandException {
         List<Setting> settings = new ArrayList<>();
         try (ClusterClient clusterClient = options.connect()) {
-            List<ConfigResource> resources = resources(clusterClient);
-            for (int from = 0; from < resources.size(); from += BATCH)
-                ResourceConfigs
-                        .read(clusterClient,
-                                resources.subList(from, Math.min(from + BATCH, resources.size())))
+            for (List<ConfigResource> batch : resources(clusterClient).stream()
+                    .gather(Gatherers.windowFixed(BATCH)).toList())
+                ResourceConfigs.read(clusterClient, batch)
                         .forEach((resource, configs) -> addOwn(resource, configs, settings));
         }
         settings.sort(Comparator.comparing((Setting each) -> each.resource().type())

@@ -44,8 +44,7 @@ final class ResourceConfigs {
 
     /** Only a broker itself knows its settings, and the client would wait for a dead one until its timeout. */
     private static void checkIsAlive(ClusterClient clusterClient, String broker) throws CommandException {
-        List<String> alive = clusterClient.await(clusterClient.admin().describeCluster().nodes()).stream()
-                .map(Node::idString).sorted().toList();
+        List<String> alive = clusterClient.brokers().stream().map(Node::idString).sorted().toList();
         if (!alive.contains(broker))
             throw new CommandException(
                     "Broker " + broker + " is not running, so its settings are unavailable; running brokers: "

@@ -1,5 +1,6 @@
 package io.tidemark.cli.configs;
 
+import io.tidemark.cli.OptionHints;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.config.ConfigResource;
@@ -8,10 +9,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
 /** The options that say whose settings are meant. */
-final class ResourceOptions {
-    /** Hints for the options of {@code kafka-configs.sh}. */
-    static final Map<String, String> HINTS = hints();
-
+final class ResourceOptions implements OptionHints {
     @ArgGroup(exclusive = true, multiplicity = "1")
     private @Nullable Resource resource;
 
@@ -55,7 +53,9 @@ final class ResourceOptions {
         return Objects.requireNonNull(resource).toConfigResource();
     }
 
-    private static Map<String, String> hints() {
+    /** Returns hints for the options of {@code kafka-configs.sh}. */
+    @Override
+    public Map<String, String> optionHints() {
         String resource = "use --topic, --broker, --all-brokers, --loggers, --group or --client-metrics";
         String action = "use 'tidemark configs list', 'describe', 'set' or 'unset'";
         return Map.of("--entity-type", resource, "--entity-name", resource, "--entity-default", resource,

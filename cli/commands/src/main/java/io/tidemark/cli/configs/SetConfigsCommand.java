@@ -1,7 +1,6 @@
 package io.tidemark.cli.configs;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.PropertiesFile;
 import java.nio.file.Path;
@@ -20,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "set", description = "Changes dynamic configs. If one is rejected, none is changed.", footer = {
     "", "Examples:", "  tidemark configs set --topic orders retention.ms=86400000",
     "  tidemark configs set --all-brokers log.cleaner.threads=2 --dry-run"})
-final class SetConfigsCommand extends ConnectingCommand implements OptionHints {
+final class SetConfigsCommand extends ConnectingCommand {
     @Mixin
     private ResourceOptions resource;
 
@@ -45,13 +44,7 @@ final class SetConfigsCommand extends ConnectingCommand implements OptionHints {
         ConfigResource chosen = resource.toConfigResource();
         if (chosen.type() == ConfigResource.Type.BROKER_LOGGER)
             all.replaceAll((_, level) -> level.toUpperCase(Locale.ROOT));
-        ConfigChangeReport.run(options, new ConfigChange(chosen, all, List.of()), chosen, dryRun,
-                out());
+        new ConfigChange(chosen, all, List.of()).run(options, dryRun, out());
         return 0;
-    }
-
-    @Override
-    public Map<String, String> optionHints() {
-        return ResourceOptions.HINTS;
     }
 }

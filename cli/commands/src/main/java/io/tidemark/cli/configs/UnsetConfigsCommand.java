@@ -1,7 +1,6 @@
 package io.tidemark.cli.configs;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "unset", description = "Removes dynamic configs, so that the next level applies: the cluster-wide default, "
         + "the broker's file, or the built-in default.", footer = {"", "Example:",
             "  tidemark configs unset --topic orders retention.ms"})
-final class UnsetConfigsCommand extends ConnectingCommand implements OptionHints {
+final class UnsetConfigsCommand extends ConnectingCommand {
     @Mixin
     private ResourceOptions resource;
 
@@ -26,13 +25,7 @@ final class UnsetConfigsCommand extends ConnectingCommand implements OptionHints
 
     @Override
     public Integer call() throws CommandException {
-        ConfigChangeReport.run(options, new ConfigChange(resource.toConfigResource(), Map.of(), keys),
-                resource.toConfigResource(), dryRun, out());
+        new ConfigChange(resource.toConfigResource(), Map.of(), keys).run(options, dryRun, out());
         return 0;
-    }
-
-    @Override
-    public Map<String, String> optionHints() {
-        return ResourceOptions.HINTS;
     }
 }

@@ -13,7 +13,6 @@ import io.tidemark.cli.show.Table;
 import java.util.Collection;
 import java.util.List;
 import org.apache.kafka.common.ElectionType;
-import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -62,19 +61,17 @@ final class ElectUncleanCommand extends ConnectingCommand {
                     Collection<Integer> haveAllRecords) {}
             JsonLines lines = new JsonLines(out());
             candidates.forEach(each -> lines
-                    .write(new Line(PartitionJson.of(each.partition()), ids(each), each.complete())));
+                    .write(new Line(PartitionJson.of(each.partition()),
+                            BrokerIdList.of(each.info().replicas()), each.complete())));
             return;
         }
         Table table = new Table("TOPIC", "PARTITION", "REPLICAS", "HAVE ALL RECORDS");
         candidates.forEach(each -> table.row(each.partition().topic(), each.partition().partition(),
-                BrokerIdList.text(ids(each)), BrokerIdList.text(each.complete())));
+                BrokerIdList.text(BrokerIdList.of(each.info().replicas())),
+                BrokerIdList.text(each.complete())));
         table.print(out(), "");
         if (candidates.isEmpty())
             out().println("Every partition has a leader");
-    }
-
-    private static List<Integer> ids(Candidate candidate) {
-        return candidate.info().replicas().stream().map(Node::id).toList();
     }
 
     private void conclude(List<Outcome> outcomes) throws CommandException {

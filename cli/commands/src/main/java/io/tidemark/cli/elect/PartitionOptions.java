@@ -3,10 +3,7 @@ package io.tidemark.cli.elect;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.TopicPartitions;
-import java.util.Collection;
 import java.util.List;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
-import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
@@ -29,17 +26,10 @@ final class PartitionOptions {
         if (topic == null && !partitions.isEmpty())
             throw new ParameterException(command, "--partition needs a --topic");
         if (topic == null)
-            return Candidate.of(clusterClient.await(clusterClient.admin()
-                    .describeTopics(TopicCollection.ofTopicNames(allTopics(clusterClient))).allTopicNames())
-                    .values());
+            return Candidate.of(clusterClient.topics(clusterClient.topicNames(true)));
         List<TopicPartition> chosen = TopicPartitions.read(clusterClient, topic, partitions,
                 AclOperation.DESCRIBE);
         return Candidate.of(List.of(clusterClient.topic(topic))).stream()
                 .filter(each -> chosen.contains(each.partition())).toList();
-    }
-
-    private static Collection<String> allTopics(ClusterClient clusterClient) throws CommandException {
-        return clusterClient.await(
-                clusterClient.admin().listTopics(new ListTopicsOptions().listInternal(true)).names());
     }
 }

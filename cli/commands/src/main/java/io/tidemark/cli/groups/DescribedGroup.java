@@ -14,7 +14,6 @@ import io.tidemark.cli.show.JsonLines.OmitNull;
 import io.tidemark.cli.show.PartitionJson;
 import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +24,6 @@ import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -36,36 +34,21 @@ import org.jspecify.annotations.Nullable;
  */
 public record DescribedGroup(ConsumerGroupDescription group,
         List<PartitionLag> partitions, @Nullable String unavailable) implements GroupView {
-    public static DescribedGroup read(ClusterClient clusterClient, String name) throws CommandException {
-        ConsumerGroupDescription group = Objects.requireNonNull(
-                clusterClient.await(clusterClient.admin().describeConsumerGroups(List.of(name)).all())
-                        .get(name));
-        return complete(clusterClient, group);
-    }
-
     /** Adds the offsets to a description. */
-    static DescribedGroup complete(ClusterClient clusterClient, ConsumerGroupDescription group)
+    public static DescribedGroup complete(ClusterClient clusterClient, ConsumerGroupDescription group)
             throws CommandException {
         Map<TopicPartition, OffsetAndMetadata> committed = GroupOffsets.committed(clusterClient,
                 group.groupId());
         if (group.groupState() == GroupState.DEAD && committed.isEmpty())
             throw KnownGroup.missing(group.groupId());
-        Map<TopicPartition, MemberDescription> assignees = assignees(group);
+        Map<TopicPartition, MemberDescription> assignees = KnownGroup.assignees(group);
         TreeSet<TopicPartition> partitions = new TreeSet<>(TopicPartitions.BY_NAME);
         partitions.addAll(committed.keySet());
         partitions.addAll(assignees.keySet());
-        AvailableOffsets ends = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED)
-                .available(partitions, OffsetSpec.latest());
+        AvailableOffsets ends = new LogOffsets(clusterClient).available(partitions, OffsetSpec.latest());
         return new DescribedGroup(group, partitions.stream().map(each -> new PartitionLag(each,
                 offset(committed.get(each)), ends.offsets().get(each), assignees.get(each)))
                 .toList(), ends.problem());
-    }
-
-    private static Map<TopicPartition, MemberDescription> assignees(ConsumerGroupDescription group) {
-        Map<TopicPartition, MemberDescription> assignees = new HashMap<>();
-        for (MemberDescription member : group.members())
-            member.assignment().topicPartitions().forEach(partition -> assignees.put(partition, member));
-        return assignees;
     }
 
     static @Nullable Long offset(@Nullable OffsetAndMetadata committed) {

@@ -25,7 +25,6 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.ShareMemberDescription;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -67,8 +66,7 @@ record DescribedShareGroup(ShareGroupDescription group, List<SharedPartition> pa
         RecordsInFlight inFlight = RecordsInFlight.read(clusterClient, group.groupId());
         Set<TopicPartition> partitions = new HashSet<>(offsets.keySet());
         group.members().forEach(each -> partitions.addAll(each.assignment().topicPartitions()));
-        AvailableOffsets ends = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED)
-                .available(partitions, OffsetSpec.latest());
+        AvailableOffsets ends = new LogOffsets(clusterClient).available(partitions, OffsetSpec.latest());
         return new DescribedShareGroup(group, partitions.stream()
                 .sorted(TopicPartitions.BY_NAME)
                 .map(each -> SharedPartition.of(each,

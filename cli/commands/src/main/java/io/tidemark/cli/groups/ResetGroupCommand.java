@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -120,7 +119,7 @@ final class ResetGroupCommand extends ConnectingCommand {
     private Map<TopicPartition, Long> offsets(ClusterClient clusterClient, List<TopicPartition> partitions,
             Map<TopicPartition, OffsetAndMetadata> before, Map<TopicPartition, Long> saved)
             throws CommandException {
-        LogOffsets log = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED);
+        LogOffsets log = new LogOffsets(clusterClient);
         if (to != null)
             return log.notBeyondEnd(to, partitions);
         if (shift != null)

@@ -1,12 +1,10 @@
 package io.tidemark.cli.health;
 
 import io.tidemark.cli.cluster.NodeStatusResult.Answered;
-import io.tidemark.common.status.NodeStatusResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -53,7 +51,7 @@ final class AgreementFindings {
     private static List<HealthFinding> versions(List<ObservedNode> nodes) {
         Map<String, List<Integer>> versions = new TreeMap<>(nodes.stream()
                 .filter(each -> each.status() != null)
-                .collect(Collectors.groupingBy(AgreementFindings::version,
+                .collect(Collectors.groupingBy(each -> each.reported().getVersion(),
                         Collectors.mapping(ObservedNode::id, Collectors.toList()))));
         if (versions.size() < 2)
             return List.of();
@@ -63,11 +61,6 @@ final class AgreementFindings {
         return List.of(new HealthFinding("versionsDiffer", Severity.NOTICE, Subject.CLUSTER, null,
                 "The nodes run different versions: " + each + ".", "This is normal during an upgrade.",
                 "Continue the upgrade with the other nodes."));
-    }
-
-    private static String version(ObservedNode node) {
-        NodeStatusResponse status = Objects.requireNonNull(node.status());
-        return status.getVersion();
     }
 
     private static List<HealthFinding> features(List<ObservedFeature> features) {

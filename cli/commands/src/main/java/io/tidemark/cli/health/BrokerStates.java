@@ -31,10 +31,7 @@ public final class BrokerStates {
     private static Map<Integer, UnavailableBroker> unavailable(ObservedCluster cluster) {
         Map<Integer, UnavailableBroker> unavailable = new HashMap<>();
         for (ObservedNode node : cluster.nodes()) {
-            NodeStatusResponse status = node.status();
-            if (status == null)
-                continue;
-            for (UnavailableBroker each : status.getUnavailableBrokersList())
+            for (UnavailableBroker each : node.reported().getUnavailableBrokersList())
                 unavailable.merge(each.getBrokerId(), each,
                         (one, other) -> other.getSinceMs() > one.getSinceMs() ? other : one);
         }
@@ -72,5 +69,13 @@ public final class BrokerStates {
 
     public Collection<BrokerState> all() {
         return states.values();
+    }
+
+    /** Returns whether a broker is known to be down. */
+    boolean isDown(int id) {
+        return switch (get(id).condition()) {
+            case DOWN, STOPPED -> true;
+            case SERVING, NOT_READY, SHUTTING_DOWN, UNREACHABLE, UNREGISTERED -> false;
+        };
     }
 }

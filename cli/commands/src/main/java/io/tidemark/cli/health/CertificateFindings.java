@@ -1,8 +1,6 @@
 package io.tidemark.cli.health;
 
 import io.tidemark.common.status.ExpiringCertificate;
-import io.tidemark.common.status.NodeStatusResponse;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,13 +11,9 @@ final class CertificateFindings {
     private CertificateFindings() {}
 
     static List<HealthFinding> of(ObservedCluster cluster) {
-        List<HealthFinding> findings = new ArrayList<>();
-        for (ObservedNode node : cluster.nodes()) {
-            NodeStatusResponse status = node.status();
-            if (status != null)
-                of(node.id(), status.getExpiringCertificatesList()).ifPresent(findings::add);
-        }
-        return findings;
+        return cluster.nodes().stream()
+                .flatMap(node -> of(node.id(), node.reported().getExpiringCertificatesList()).stream())
+                .toList();
     }
 
     /** The finding about the first to expire. Until then it is a notice, which does not hold up a rolling restart. */

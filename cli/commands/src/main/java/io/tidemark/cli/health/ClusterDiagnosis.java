@@ -112,8 +112,7 @@ public final class ClusterDiagnosis {
 
     /** The number of controllers in contact, without those whose node is known to be down since a moment ago. */
     public int controllersInContact(Led led) {
-        return (int) led.inContact().stream()
-                .filter(each -> !QuorumFindings.isKnownToBeDown(brokers.get(each.id()))).count();
+        return (int) led.inContact().stream().filter(each -> !brokers.isDown(each.id())).count();
     }
 
     /** How many more controllers may fail before the majority is lost. */

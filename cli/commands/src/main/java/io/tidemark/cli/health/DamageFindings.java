@@ -1,7 +1,6 @@
 package io.tidemark.cli.health;
 
 import io.tidemark.common.status.DamagedReplica;
-import io.tidemark.common.status.NodeStatusResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,12 +18,9 @@ final class DamageFindings {
                 new TopicPartition(each.topic(), each.partition()), each));
         List<HealthFinding> findings = new ArrayList<>();
         for (ObservedNode node : cluster.nodes()) {
-            NodeStatusResponse status = node.status();
-            if (status == null || status.getDamagedReplicasCount() == 0)
-                continue;
             List<ObservedPartition> led = new ArrayList<>();
             List<ObservedPartition> followed = new ArrayList<>();
-            for (DamagedReplica each : status.getDamagedReplicasList()) {
+            for (DamagedReplica each : node.reported().getDamagedReplicasList()) {
                 ObservedPartition partition = partitions
                         .get(new TopicPartition(each.getTopic(), each.getPartition()));
                 if (partition != null)

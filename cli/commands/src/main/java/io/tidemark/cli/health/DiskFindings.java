@@ -2,7 +2,6 @@ package io.tidemark.cli.health;
 
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.common.status.LogDirectoryDisk;
-import io.tidemark.common.status.NodeStatusResponse;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,9 +27,7 @@ final class DiskFindings {
         List<HealthFinding> findings = new ArrayList<>();
         for (ObservedNode node : cluster.nodes()) {
             Set<String> judged = new HashSet<>();
-            NodeStatusResponse status = node.status();
-            for (LogDirectoryDisk disk : status == null ? List.<LogDirectoryDisk>of()
-                    : status.getDisksList()) {
+            for (LogDirectoryDisk disk : node.reported().getDisksList()) {
                 if (!disk.getFull() && !disk.hasFullInMs())
                     continue;
                 findings.add(disk.getFull() ? full(node.id(), disk, refusing(cluster, node, disk))

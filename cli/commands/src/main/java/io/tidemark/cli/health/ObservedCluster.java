@@ -1,9 +1,7 @@
 package io.tidemark.cli.health;
 
-import io.tidemark.common.status.NodeStatusResponse;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -33,8 +31,8 @@ public record ObservedCluster(String clusterId, List<ObservedNode> nodes, Observ
 
     /** What the automatic balance is doing, as far as a broker has been told; empty while it is off. */
     public Optional<String> automaticBalance() {
-        return nodes.stream().map(ObservedNode::status).filter(Objects::nonNull)
-                .map(NodeStatusResponse::getAutomaticBalance).filter(each -> !each.isEmpty()).findFirst();
+        return nodes.stream().map(each -> each.reported().getAutomaticBalance())
+                .filter(each -> !each.isEmpty()).findFirst();
     }
 
     /** Whether no majority of the controllers is there, so that the metadata is that of an earlier time. */

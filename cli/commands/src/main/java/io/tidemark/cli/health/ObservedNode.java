@@ -24,4 +24,10 @@ public record ObservedNode(int id, String address, boolean isFenced, NodeStatusR
     public @Nullable NodeStatusResponse status() {
         return result instanceof Answered answered ? answered.status() : null;
     }
+
+    /** Returns the node's status, or one that reports nothing if the node did not answer. */
+    NodeStatusResponse reported() {
+        return result instanceof Answered answered ? answered.status()
+                : NodeStatusResponse.getDefaultInstance();
+    }
 }

@@ -5,7 +5,6 @@ import io.tidemark.cli.health.ReplicaCause.InFailedDirectory;
 import io.tidemark.cli.health.ReplicaCause.OnFullDisk;
 import io.tidemark.cli.health.ReplicaCause.OnUnavailableBroker;
 import io.tidemark.common.status.LogDirectoryDisk;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.OutOfSyncReplica;
 import io.tidemark.common.status.TroubledPartition;
 import java.util.HashMap;
@@ -29,9 +28,7 @@ final class PartitionDiagnosis {
         this.brokers = brokers;
         for (ObservedNode node : cluster.nodes()) {
             nodes.put(node.id(), node);
-            NodeStatusResponse status = node.status();
-            if (status != null)
-                status.getTroubledPartitionsList().forEach(this::remember);
+            node.reported().getTroubledPartitionsList().forEach(this::remember);
         }
     }
 
@@ -77,23 +74,16 @@ final class PartitionDiagnosis {
         int inSync = partition.isr().size();
         if (!partition.hasLeader())
             return PartitionCondition.NO_LEADER;
-        if (isDown(partition.leader()))
+        if (brokers.isDown(partition.leader()))
             return PartitionCondition.LEADER_DOWN;
         if (required != null && inSync < required)
             return PartitionCondition.BELOW_MIN_ISR;
-        if (cluster.isMetadataOld() && partition.isr().stream().anyMatch(this::isDown))
+        if (cluster.isMetadataOld() && partition.isr().stream().anyMatch(brokers::isDown))
             return PartitionCondition.WRITES_WAIT;
         if (inSync == partition.replicas().size())
             return PartitionCondition.IN_SYNC;
         return required != null && inSync == required ? PartitionCondition.AT_MIN_ISR
                 : PartitionCondition.UNDER_REPLICATED;
-    }
-
-    private boolean isDown(int brokerId) {
-        return switch (brokers.get(brokerId).condition()) {
-            case DOWN, STOPPED -> true;
-            case SERVING, NOT_READY, SHUTTING_DOWN, UNREACHABLE, UNREGISTERED -> false;
-        };
     }
 
     private ReplicaCause cause(ObservedPartition partition, int id) {
@@ -116,11 +106,10 @@ final class PartitionDiagnosis {
     /** The log directory with the replica, if its disk is full; otherwise null. */
     private @Nullable String fullDisk(ObservedPartition partition, int brokerId) {
         ObservedNode node = nodes.get(brokerId);
-        NodeStatusResponse status = node == null ? null : node.status();
-        if (node == null || status == null)
+        if (node == null)
             return null;
         TopicPartition name = new TopicPartition(partition.topic(), partition.partition());
-        return status.getDisksList().stream().filter(LogDirectoryDisk::getFull)
+        return node.reported().getDisksList().stream().filter(LogDirectoryDisk::getFull)
                 .map(LogDirectoryDisk::getDirectory)
                 .filter(full -> node.directories().stream()
                         .anyMatch(each -> each.path().equals(full) && each.replicas().contains(name)))

@@ -56,8 +56,9 @@ final class QuorumFindings {
     }
 
     private static List<HealthFinding> silentVoters(Led led, BrokerStates brokers) {
+        // A finding about the broker on the same node covers a voter that is known to be down.
         List<Member> silent = led.voters().stream().filter(each -> !each.isInContact())
-                .filter(each -> !isKnownToBeDown(brokers.get(each.id()))).toList();
+                .filter(each -> !brokers.isDown(each.id())).toList();
         if (silent.isEmpty())
             return List.of();
         List<Integer> ids = silent.stream().map(Member::id).toList();
@@ -68,14 +69,6 @@ final class QuorumFindings {
                 "%d of %d controllers are in contact, and %s.".formatted(led.inContact().size(),
                         led.voters().size(), mayFail(led.spare())),
                 "Start " + Wording.named("controller", ids) + " again, or check its network."));
-    }
-
-    /** Whether a finding about the broker on the same node says so already. */
-    static boolean isKnownToBeDown(BrokerState broker) {
-        return switch (broker.condition()) {
-            case DOWN, STOPPED -> true;
-            case SERVING, NOT_READY, SHUTTING_DOWN, UNREACHABLE, UNREGISTERED -> false;
-        };
     }
 
     /** How many more controllers may fail, as a clause. */

@@ -1,6 +1,5 @@
 package io.tidemark.cli.health;
 
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.RemoteStorageStatus;
 import io.tidemark.common.status.TieredPartition;
 import java.util.ArrayList;
@@ -26,10 +25,7 @@ final class RemoteStorageFindings {
                 .of(tiered.stream().map(each -> read.get(partitionOf(each))).toList());
         List<HealthFinding> findings = new ArrayList<>();
         for (ObservedNode node : cluster.nodes()) {
-            NodeStatusResponse status = node.status();
-            if (status == null)
-                continue;
-            RemoteStorageStatus store = status.getRemoteStorage();
+            RemoteStorageStatus store = node.reported().getRemoteStorage();
             findings.addAll(of(node.id(), store,
                     store.getPartitionsList().stream().filter(each -> read.containsKey(partitionOf(each)))
                             .toList(),

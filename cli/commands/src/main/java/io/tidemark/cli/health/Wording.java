@@ -48,7 +48,7 @@ public final class Wording {
     }
 
     /** Names one or several, such as "broker 2" or "brokers 2 and 3". */
-    static String named(String one, Collection<?> ids) {
+    public static String named(String one, Collection<?> ids) {
         return one + (ids.size() == 1 ? " " : "s ") + list(ids);
     }
 

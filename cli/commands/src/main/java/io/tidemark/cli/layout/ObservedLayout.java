@@ -39,13 +39,13 @@ public record ObservedLayout(ReplicaLayout layout, Collection<Node> nodes, List<
         Collection<Node> registered = client.await(nodes);
         List<LayoutBroker> brokers = registered.stream()
                 .map(each -> new LayoutBroker(each.id(), each.rack(), !each.isFenced())).toList();
-        List<TopicDescription> topics = describe(client, client.await(names));
+        Collection<TopicDescription> topics = client.existingTopics(client.await(names), null).values();
         Map<Integer, BrokerStorage> storage = BrokerStorage.read(client,
                 brokers.stream().filter(LayoutBroker::isRunning).map(LayoutBroker::id).toList());
         Map<TopicPartition, PartitionReassignment> reassignments = client.await(moving);
         return new ObservedLayout(
                 new ReplicaLayout(brokers, partitions(topics, reassignments, largest(storage))),
-                registered, topics, storage, reassignments);
+                registered, List.copyOf(topics), storage, reassignments);
     }
 
     /** Reads the registered brokers, including those that are not alive. */
@@ -53,13 +53,14 @@ public record ObservedLayout(ReplicaLayout layout, Collection<Node> nodes, List<
         return admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true)).nodes();
     }
 
-    /** Describes topics; omits those that were deleted meanwhile. */
-    public static List<TopicDescription> describe(ClusterClient client, Collection<String> names)
-            throws CommandException {
-        return List.copyOf(client.existingTopics(names, null).values());
+    /** Returns the ids of the brokers that are not fenced. */
+    public static List<Integer> running(ClusterClient client) throws CommandException {
+        return client.await(nodes(client.admin())).stream().filter(each -> !each.isFenced()).map(Node::id)
+                .toList();
     }
 
-    private static Map<TopicPartition, Long> largest(Map<Integer, BrokerStorage> storage) {
+    /** Returns the size of the largest replica of each partition. */
+    public static Map<TopicPartition, Long> largest(Map<Integer, BrokerStorage> storage) {
         Map<TopicPartition, Long> sizes = new HashMap<>();
         storage.values().forEach(
                 broker -> broker.sizes()
@@ -67,7 +68,7 @@ public record ObservedLayout(ReplicaLayout layout, Collection<Node> nodes, List<
         return sizes;
     }
 
-    private static List<LayoutPartition> partitions(List<TopicDescription> topics,
+    private static List<LayoutPartition> partitions(Collection<TopicDescription> topics,
             Map<TopicPartition, PartitionReassignment> reassignments, Map<TopicPartition, Long> sizes) {
         List<LayoutPartition> partitions = new ArrayList<>();
         for (TopicDescription topic : topics) {

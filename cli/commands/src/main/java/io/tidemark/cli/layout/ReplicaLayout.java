@@ -1,6 +1,7 @@
 package io.tidemark.cli.layout;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.TopicPartitions;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -19,16 +20,13 @@ import org.jspecify.annotations.Nullable;
  * Immutable.
  */
 public final class ReplicaLayout {
-    private static final Comparator<LayoutPartition> BY_NAME = Comparator
-            .comparing((LayoutPartition each) -> each.id().topic())
-            .thenComparingInt(each -> each.id().partition());
-
     private final SortedMap<Integer, LayoutBroker> brokers = new TreeMap<>();
     private final Map<TopicPartition, LayoutPartition> partitions = new LinkedHashMap<>();
 
     public ReplicaLayout(Collection<LayoutBroker> brokers, Collection<LayoutPartition> partitions) {
         brokers.forEach(each -> this.brokers.put(each.id(), each));
-        partitions.stream().sorted(BY_NAME).forEach(each -> this.partitions.put(each.id(), each));
+        partitions.stream().sorted(Comparator.comparing(LayoutPartition::id, TopicPartitions.BY_NAME))
+                .forEach(each -> this.partitions.put(each.id(), each));
     }
 
     /** The registered brokers, ordered by id. */
@@ -44,11 +42,6 @@ public final class ReplicaLayout {
     /** All partitions, ordered by topic and number. */
     public List<LayoutPartition> partitions() {
         return List.copyOf(partitions.values());
-    }
-
-    /** The partitions that have a replica on a broker. */
-    public List<LayoutPartition> partitionsOn(int broker) {
-        return partitions.values().stream().filter(each -> each.replicas().contains(broker)).toList();
     }
 
     /** The ids of the brokers that are alive. */

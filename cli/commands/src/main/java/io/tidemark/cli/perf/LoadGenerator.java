@@ -51,7 +51,8 @@ final class LoadGenerator {
                 long nowNanos = clock.monotonicNanos();
                 long dueNanos = load.pace().dueNanos(number, startNanos, nowNanos);
                 long elapsedNanos = Math.max(dueNanos - startNanos, nowNanos - startNanos);
-                if (elapsedNanos >= load.duration().toNanos() || end.await(dueNanos - nowNanos))
+                if (elapsedNanos >= load.duration().toNanos()
+                        || end.await(Duration.ofNanos(dueNanos - nowNanos)))
                     break;
                 send(source.record(number, dueNanos), dueNanos, meter);
             }

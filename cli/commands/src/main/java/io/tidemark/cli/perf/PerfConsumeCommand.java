@@ -20,7 +20,6 @@ import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +105,7 @@ final class PerfConsumeCommand extends ConnectingCommand {
     private void read(ClusterClient clusterClient, MeasuredTopic topic, ReadMeasurement measurement)
             throws CommandException {
         List<TopicPartition> partitions = topic.partitions();
-        LogOffsets offsets = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED);
+        LogOffsets offsets = new LogOffsets(clusterClient);
         Map<TopicPartition, Long> ends = offsets.latest(partitions);
         Consumer<byte[], byte[]> consumer = clusterClient.consumer(consumerConfig(), Map.of());
         try {

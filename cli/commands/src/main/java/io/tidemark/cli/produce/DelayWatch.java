@@ -1,26 +1,26 @@
 package io.tidemark.cli.produce;
 
+import io.tidemark.cli.StopSignal;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.health.ClusterDiagnosis;
 import io.tidemark.cli.health.read.ClusterReader;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.common.port.SystemClock;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Watches a sender on a thread of its own, since the command's thread may be blocked by stdin or by a full buffer, and
  * prints the {@link DelayReport}.
  */
 final class DelayWatch implements AutoCloseable {
-    private static final long INTERVAL_MS = 1_000;
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final RecordSender sender;
     private final DelayReport report;
     private final PrintWriter err;
-    private final CountDownLatch isClosed = new CountDownLatch(1);
+    private final StopSignal closed = new StopSignal();
 
     private DelayWatch(RecordSender sender, DelayReport report, PrintWriter err) {
         this.sender = sender;
@@ -40,18 +40,14 @@ final class DelayWatch implements AutoCloseable {
     }
 
     private void run() {
-        try {
-            while (!isClosed.await(INTERVAL_MS, TimeUnit.MILLISECONDS))
-                report.update(sender.sent(), sender.acknowledged()).filter(_ -> isClosed.getCount() > 0)
-                        .ifPresent(text -> err.println(ConsoleText.sanitize(text)));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        while (!closed.await(INTERVAL))
+            report.update(sender.sent(), sender.acknowledged()).filter(_ -> !closed.isRequested())
+                    .ifPresent(text -> err.println(ConsoleText.sanitize(text)));
     }
 
     /** Stops the thread after its current check; nothing more is printed. */
     @Override
     public void close() {
-        isClosed.countDown();
+        closed.request();
     }
 }

@@ -2,9 +2,7 @@ package io.tidemark.cli.produce;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
-import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.acl.AclOperation;
@@ -31,12 +29,9 @@ public record TopicLimits(int partitions, int messageBytes) {
     }
 
     private static int messageBytes(ClusterClient clusterClient, String topic) {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         try {
-            Config config = clusterClient
-                    .await(clusterClient.admin().describeConfigs(List.of(resource)).all())
-                    .get(resource);
-            ConfigEntry entry = config == null ? null : config.get(TopicConfig.MAX_MESSAGE_BYTES_CONFIG);
+            ConfigEntry entry = clusterClient.config(ConfigResource.Type.TOPIC, topic)
+                    .get(TopicConfig.MAX_MESSAGE_BYTES_CONFIG);
             return entry == null ? DEFAULT_MESSAGE_BYTES : Integer.parseInt(entry.value());
         } catch (CommandException notPermitted) {
             // A principal that may write to a topic may lack the permission to describe its configs.

@@ -1,13 +1,11 @@
 package io.tidemark.cli.quorum;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.common.config.ConfigException;
-import io.tidemark.common.config.ConfigLoader;
+import io.tidemark.cli.cluster.PropertiesFile;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfig.Role;
 import io.tidemark.common.config.Voter;
-import io.tidemark.common.port.OsDisk;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -29,14 +27,7 @@ record ControllerFile(Voter voter, String listener, Uuid directoryId, Optional<S
 
     /** Reads a {@code server.properties}, and the {@code meta.properties} of the directory that it names. */
     static ControllerFile read(Path file) throws CommandException {
-        NodeConfig config;
-        try {
-            config = new ConfigLoader(OsDisk.INSTANCE,
-                    Path.of(System.getProperty("tidemark.home", "")).toAbsolutePath()).load(file)
-                    .config();
-        } catch (ConfigException e) {
-            throw new CommandException(String.valueOf(e.getMessage()), e);
-        }
+        NodeConfig config = PropertiesFile.readNode(file);
         if (!config.roles().contains(Role.CONTROLLER))
             throw new CommandException(
                     "Node " + config.nodeId() + " is not a controller; add 'controller' to process.roles in "

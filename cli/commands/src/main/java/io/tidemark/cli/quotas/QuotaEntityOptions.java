@@ -1,5 +1,6 @@
 package io.tidemark.cli.quotas;
 
+import io.tidemark.cli.OptionHints;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -10,10 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 /** The options that say whose quotas are meant. */
-final class QuotaEntityOptions {
-    /** Hints for the options of {@code kafka-configs.sh}. */
-    static final Map<String, String> HINTS = hints();
-
+final class QuotaEntityOptions implements OptionHints {
     @ArgGroup(exclusive = true)
     private @Nullable UserOption user;
 
@@ -72,7 +70,9 @@ final class QuotaEntityOptions {
         return new ClientQuotaEntity(parts);
     }
 
-    private static Map<String, String> hints() {
+    /** Returns hints for the options of {@code kafka-configs.sh}. */
+    @Override
+    public Map<String, String> optionHints() {
         String whose = "use --user, --client or --ip, or --user-defaults, --client-defaults or --ip-defaults";
         String action = "use 'tidemark quotas list', 'set' or 'remove'";
         return Map.of("--entity-type", whose, "--entity-name", whose, "--entity-default", whose,

@@ -1,10 +1,8 @@
 package io.tidemark.cli.quotas;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -15,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Removes quotas of one entity. */
 @Command(name = "remove", description = "Removes quotas, so that the next less specific one applies, or none.", footer = {
     "", "Example:", "  tidemark quotas remove --user ann producer_byte_rate"})
-final class RemoveQuotasCommand extends ConnectingCommand implements OptionHints {
+final class RemoveQuotasCommand extends ConnectingCommand {
     @Mixin
     private QuotaEntityOptions entity;
 
@@ -31,10 +29,5 @@ final class RemoveQuotasCommand extends ConnectingCommand implements OptionHints
         keys.forEach(each -> removed.put(each, null));
         new QuotaChange(entity.toEntity(spec), removed).run(options, dryRun, out());
         return 0;
-    }
-
-    @Override
-    public Map<String, String> optionHints() {
-        return QuotaEntityOptions.HINTS;
     }
 }

@@ -1,7 +1,6 @@
 package io.tidemark.cli.quotas;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,7 +20,7 @@ import picocli.CommandLine.TypeConversionException;
             + "cluster), connection_creation_rate (of an address)."}, footer = {"", "Examples:",
                 "  tidemark quotas set --user ann producer_byte_rate=5MB consumer_byte_rate=20MB",
                 "  tidemark quotas set --user-defaults request_percentage=50 --dry-run"})
-final class SetQuotasCommand extends ConnectingCommand implements OptionHints {
+final class SetQuotasCommand extends ConnectingCommand {
     @Mixin
     private QuotaEntityOptions entity;
 
@@ -41,10 +40,5 @@ final class SetQuotasCommand extends ConnectingCommand implements OptionHints {
         }
         new QuotaChange(entity.toEntity(spec), parsed).run(options, dryRun, out());
         return 0;
-    }
-
-    @Override
-    public Map<String, String> optionHints() {
-        return QuotaEntityOptions.HINTS;
     }
 }

@@ -32,8 +32,7 @@ record ThrottledClients(Map<Integer, List<ThrottledClient>> clients, List<String
 
     /** Asks all brokers. */
     static ThrottledClients read(ClusterClient cluster) throws CommandException {
-        return of(cluster.nodeStatusClient().ask(
-                cluster.await(cluster.admin().describeCluster().nodes()),
+        return of(cluster.nodeStatusClient().ask(cluster.brokers(),
                 NodeStatusRequest.newBuilder().setIncludeThrottled(true).build(), TIMEOUT));
     }
 

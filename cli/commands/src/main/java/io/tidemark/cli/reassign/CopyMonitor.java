@@ -2,6 +2,7 @@ package io.tidemark.cli.reassign;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.layout.BrokerStorage;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.layout.PlannedMove;
@@ -14,11 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.jspecify.annotations.Nullable;
 
 /** Measures how far moves are, from the sizes of the replicas on their brokers. */
 final class CopyMonitor {
@@ -56,8 +54,7 @@ final class CopyMonitor {
         unfinished.forEach(each -> bytesToCopy.put(each.partition(), each.bytesToCopy()));
         Set<Integer> receivers = new TreeSet<>();
         unfinished.forEach(each -> receivers.addAll(each.adding()));
-        Set<Integer> running = client.await(ObservedLayout.nodes(client.admin())).stream()
-                .filter(each -> !each.isFenced()).map(Node::id).collect(Collectors.toSet());
+        List<Integer> running = ObservedLayout.running(client);
         Set<Integer> absent = new TreeSet<>(receivers);
         absent.removeAll(running);
         receivers.retainAll(running);
@@ -83,11 +80,8 @@ final class CopyMonitor {
     private static List<String> leaderless(Collection<PlannedMove> moves,
             Map<TopicPartition, TopicPartitionInfo> partitions) {
         return moves.stream().map(PlannedMove::partition)
-                .filter(each -> partitions.containsKey(each) && !hasLeader(partitions.get(each)))
+                .filter(each -> partitions.containsKey(each)
+                        && !TopicPartitions.hasLeader(partitions.get(each)))
                 .limit(MAX_LEADERLESS).map(TopicPartition::toString).toList();
-    }
-
-    static boolean hasLeader(@Nullable TopicPartitionInfo partition) {
-        return partition != null && partition.leader() != null && !partition.leader().isEmpty();
     }
 }

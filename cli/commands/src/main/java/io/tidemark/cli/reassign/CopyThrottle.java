@@ -5,7 +5,6 @@ import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.RepeatableRequest;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.layout.PlannedMove;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -13,11 +12,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Gatherers;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +76,8 @@ public final class CopyThrottle {
     /** Removes the limit from some topics, and the rate. */
     public void remove(Collection<String> topics) throws CommandException {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
-        for (List<ConfigResource> part : parts(topics.stream().map(CopyThrottle::topic).toList())) {
+        for (List<ConfigResource> part : topics.stream().map(CopyThrottle::topic)
+                .gather(Gatherers.windowFixed(MAX_TOPICS)).toList()) {
             client.await(client.admin().describeConfigs(part).all()).forEach((topic, config) -> {
                 if (isOurs(config.get(LEADER_REPLICAS)) || isOurs(config.get(FOLLOWER_REPLICAS)))
                     changes.put(topic, List.of(delete(LEADER_REPLICAS), delete(FOLLOWER_REPLICAS)));
@@ -96,7 +96,8 @@ public final class CopyThrottle {
     }
 
     private void alterTopics(Map<ConfigResource, Collection<AlterConfigOp>> changes) throws CommandException {
-        for (List<ConfigResource> part : parts(changes.keySet())) {
+        for (List<ConfigResource> part : changes.keySet().stream()
+                .gather(Gatherers.windowFixed(MAX_TOPICS)).toList()) {
             Map<ConfigResource, Collection<AlterConfigOp>> request = new HashMap<>(changes);
             request.keySet().retainAll(part);
             RepeatableRequest
@@ -107,19 +108,9 @@ public final class CopyThrottle {
     /** Changes the running brokers, since a client sends the configs of a broker to that broker. */
     private void alterBrokers(List<AlterConfigOp> changes) throws CommandException {
         Map<ConfigResource, Collection<AlterConfigOp>> request = new HashMap<>();
-        for (Node node : client.await(ObservedLayout.nodes(client.admin()))) {
-            if (!node.isFenced())
-                request.put(new ConfigResource(ConfigResource.Type.BROKER, node.idString()), changes);
-        }
+        for (int id : ObservedLayout.running(client))
+            request.put(new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id)), changes);
         RepeatableRequest.await(() -> client.await(client.admin().incrementalAlterConfigs(request).all()));
-    }
-
-    private static List<List<ConfigResource>> parts(Collection<ConfigResource> resources) {
-        List<ConfigResource> all = List.copyOf(resources);
-        List<List<ConfigResource>> parts = new ArrayList<>();
-        for (int i = 0; i < all.size(); i += MAX_TOPICS)
-            parts.add(all.subList(i, Math.min(all.size(), i + MAX_TOPICS)));
-        return parts;
     }
 
     private static ConfigResource topic(String name) {

@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.PartitionReassignment;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
 /** The reassignments that are under way in a cluster, also those of other tools, with the sizes of their partitions. */
@@ -53,9 +52,7 @@ final class OngoingReassignments {
 
     /** Reads the sizes of the largest replicas. */
     private void readSizes(Map<TopicPartition, PartitionReassignment> all) throws CommandException {
-        List<Integer> running = client.await(ObservedLayout.nodes(client.admin())).stream()
-                .filter(each -> !each.isFenced()).map(Node::id).toList();
-        Map<Integer, BrokerStorage> storage = BrokerStorage.read(client, running);
+        Map<Integer, BrokerStorage> storage = BrokerStorage.read(client, ObservedLayout.running(client));
         for (TopicPartition partition : all.keySet())
             sizes.put(partition,
                     storage.values().stream().mapToLong(each -> each.size(partition)).max().orElse(0));

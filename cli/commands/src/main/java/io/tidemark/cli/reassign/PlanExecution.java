@@ -3,6 +3,7 @@ package io.tidemark.cli.reassign;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.layout.LayoutBroker;
 import io.tidemark.cli.layout.LayoutPartition;
 import io.tidemark.cli.layout.ObservedLayout;
@@ -271,7 +272,7 @@ public final class PlanExecution {
     private void requireLeader(Collection<PlannedMove> active,
             Map<TopicPartition, TopicPartitionInfo> partitions,
             CopyStatus status) throws CommandException {
-        if (active.stream().anyMatch(each -> CopyMonitor.hasLeader(partitions.get(each.partition()))))
+        if (active.stream().anyMatch(each -> TopicPartitions.hasLeader(partitions.get(each.partition()))))
             copyableNanos = clock.monotonicNanos();
         else if (clock.monotonicNanos() - copyableNanos > LEADERLESS_NANOS)
             throw new CommandException(

@@ -1,6 +1,7 @@
 package io.tidemark.cli.reassign;
 
 import io.tidemark.cli.layout.PlannedMove;
+import io.tidemark.cli.show.BrokerIdList;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 
@@ -45,12 +45,8 @@ final class PlanProgress {
      *
      * @param underWay moves that have been started already
      * @param limit how many partitions are copied at once
+     * @param largeLimit how many of them may be large ones
      */
-    PlanProgress(Collection<PlannedMove> planned, Collection<PlannedMove> underWay, int limit) {
-        this(planned, underWay, limit, limit);
-    }
-
-    /** @param largeLimit how many of them may be large ones */
     PlanProgress(Collection<PlannedMove> planned, Collection<PlannedMove> underWay, int limit,
             int largeLimit) {
         this.limit = limit;
@@ -111,8 +107,8 @@ final class PlanProgress {
 
     /** Whether a partition has its new replicas, and those that were added are in sync. */
     private static boolean isDone(PlannedMove move, TopicPartitionInfo partition) {
-        return partition.replicas().stream().map(Node::id).toList().equals(move.to())
-                && partition.isr().stream().map(Node::id).toList().containsAll(move.adding());
+        return BrokerIdList.of(partition.replicas()).equals(move.to())
+                && BrokerIdList.of(partition.isr()).containsAll(move.adding());
     }
 
     boolean isEnded() {

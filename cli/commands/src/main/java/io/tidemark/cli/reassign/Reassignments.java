@@ -3,9 +3,8 @@ package io.tidemark.cli.reassign;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.RepeatableRequest;
-import io.tidemark.cli.layout.ObservedLayout;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.layout.PlannedMove;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -14,9 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.PartitionReassignment;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
@@ -50,7 +49,8 @@ public final class Reassignments {
 
     private void alter(Map<TopicPartition, Optional<NewPartitionReassignment>> targets)
             throws CommandException {
-        for (List<TopicPartition> part : parts(targets.keySet())) {
+        for (List<TopicPartition> part : targets.keySet().stream()
+                .gather(Gatherers.windowFixed(MAX_PARTITIONS)).toList()) {
             Map<TopicPartition, Optional<NewPartitionReassignment>> request = new HashMap<>(targets);
             request.keySet().retainAll(part);
             for (KafkaFuture<Void> answer : client.admin().alterPartitionReassignments(request).values()
@@ -69,14 +69,6 @@ public final class Reassignments {
         }
     }
 
-    private static List<List<TopicPartition>> parts(Collection<TopicPartition> partitions) {
-        List<TopicPartition> all = List.copyOf(partitions);
-        List<List<TopicPartition>> parts = new ArrayList<>();
-        for (int i = 0; i < all.size(); i += MAX_PARTITIONS)
-            parts.add(all.subList(i, Math.min(all.size(), i + MAX_PARTITIONS)));
-        return parts;
-    }
-
     /** The reassignments of some partitions. */
     Map<TopicPartition, PartitionReassignment> of(Set<TopicPartition> partitions) throws CommandException {
         return client.await(client.admin().listPartitionReassignments(partitions).reassignments());
@@ -91,20 +83,15 @@ public final class Reassignments {
     Map<TopicPartition, TopicPartitionInfo> describe(Collection<PlannedMove> moves) throws CommandException {
         Set<String> topics = new TreeSet<>();
         moves.forEach(each -> topics.add(each.partition().topic()));
-        Map<TopicPartition, TopicPartitionInfo> partitions = new HashMap<>();
-        for (TopicDescription topic : ObservedLayout.describe(client, topics))
-            topic.partitions().forEach(
-                    each -> partitions.put(new TopicPartition(topic.name(), each.partition()), each));
-        return partitions;
+        return TopicPartitions.byId(client.existingTopics(topics, null).values());
     }
 
     /** Lets the preferred leaders of moved partitions lead. Where one cannot, the present leader stays. */
     void electPreferredLeaders(Collection<PlannedMove> moves) throws CommandException {
-        List<TopicPartition> partitions = moves.stream()
+        List<List<TopicPartition>> parts = moves.stream()
                 .filter(each -> !each.from().getFirst().equals(each.to().getFirst()))
-                .map(PlannedMove::partition)
-                .toList();
-        for (List<TopicPartition> part : parts(partitions))
+                .map(PlannedMove::partition).gather(Gatherers.windowFixed(MAX_PARTITIONS)).toList();
+        for (List<TopicPartition> part : parts)
             RepeatableRequest.await(() -> client.await(
                     client.admin().electLeaders(ElectionType.PREFERRED, Set.copyOf(part)).partitions()));
     }

@@ -5,6 +5,7 @@ import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.Position;
+import io.tidemark.cli.cluster.ResourceSettings;
 import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.show.ConsoleText;
@@ -13,7 +14,6 @@ import io.tidemark.cli.show.Table;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.DeletedRecords;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
@@ -62,7 +62,7 @@ final class DeleteRecordsCommand extends ConnectingCommand {
             List<TopicPartition> partitions = TopicPartitions.read(clusterClient, topic, chosen,
                     AclOperation.DELETE);
             checkPolicy(clusterClient);
-            LogOffsets offsets = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED);
+            LogOffsets offsets = new LogOffsets(clusterClient);
             List<Deletion> deletions = Deletion.of(offsets.earliest(partitions),
                     offsets.notBeyondEnd(before, partitions));
             if (!dryRun && !isSure)
@@ -81,13 +81,9 @@ final class DeleteRecordsCommand extends ConnectingCommand {
         if (clusterClient.topic(topic, AclOperation.DELETE).isInternal())
             throw new CommandException(
                     "'" + topic + "' is an internal topic, whose records the cluster deletes itself");
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        boolean isOnlyCompacted = clusterClient
-                .await(clusterClient.admin().describeConfigs(List.of(resource)).all()).values().stream()
-                .map(config -> config.get(TopicConfig.CLEANUP_POLICY_CONFIG))
-                .anyMatch(entry -> entry != null && entry.value() != null
-                        && !entry.value().contains(TopicConfig.CLEANUP_POLICY_DELETE));
-        if (isOnlyCompacted)
+        String policy = ResourceSettings.read(clusterClient, ConfigResource.Type.TOPIC, topic)
+                .get(TopicConfig.CLEANUP_POLICY_CONFIG);
+        if (policy != null && !policy.contains(TopicConfig.CLEANUP_POLICY_DELETE))
             throw new CommandException(
                     "'" + topic + "' is compacted, and no record may go before a newer one of "
                             + "its key; 'tidemark topics alter " + topic

@@ -24,7 +24,7 @@ record OffsetStorage(Duration retention, int maxMetadata) {
 
     /** Reads the settings of one broker; all should have the same. */
     static OffsetStorage read(ClusterClient clusterClient) throws CommandException {
-        Node broker = clusterClient.await(clusterClient.admin().describeCluster().nodes()).iterator().next();
+        Node broker = clusterClient.brokers().iterator().next();
         try {
             ResourceSettings config = ResourceSettings.read(clusterClient, ConfigResource.Type.BROKER,
                     broker.idString());

@@ -3,6 +3,7 @@ package io.tidemark.cli.scrub;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
+import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.common.port.Clock;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -63,8 +63,7 @@ public final class ScrubCommand extends ConnectingCommand {
     }
 
     private Collection<Node> nodes(ClusterClient client) throws CommandException {
-        Collection<Node> all = client.await(client.admin()
-                .describeCluster(new DescribeClusterOptions().includeFencedBrokers(true)).nodes());
+        Collection<Node> all = client.await(ObservedLayout.nodes(client.admin()));
         TreeSet<Integer> unknown = new TreeSet<>(brokers);
         all.forEach(each -> unknown.remove(each.id()));
         if (!unknown.isEmpty())

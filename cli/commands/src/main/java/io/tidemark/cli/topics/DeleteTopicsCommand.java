@@ -4,6 +4,7 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.LogOffsets;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.show.ConsoleText;
 import java.util.ArrayList;
@@ -11,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import picocli.CommandLine.Command;
@@ -38,7 +37,7 @@ final class DeleteTopicsCommand extends ConnectingCommand {
         try (ClusterClient clusterClient = options.connect()) {
             List<TopicPartition> partitions = new ArrayList<>();
             for (String name : names)
-                partitions.addAll(partitions(clusterClient.topic(name, AclOperation.DELETE)));
+                partitions.addAll(TopicPartitions.of(clusterClient.topic(name, AclOperation.DELETE)));
             if (!isSure)
                 throw new CommandException(
                         "Nothing was deleted: '%s' would be deleted permanently, with %s; add --yes to confirm"
@@ -50,15 +49,10 @@ final class DeleteTopicsCommand extends ConnectingCommand {
         return 0;
     }
 
-    private static List<TopicPartition> partitions(TopicDescription topic) {
-        return topic.partitions().stream().map(each -> new TopicPartition(topic.name(), each.partition()))
-                .toList();
-    }
-
     /** The number of offsets in the logs; compacted logs have fewer records. */
     private static String records(ClusterClient clusterClient, List<TopicPartition> partitions)
             throws CommandException {
-        LogOffsets offsets = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED);
+        LogOffsets offsets = new LogOffsets(clusterClient);
         Map<TopicPartition, Long> starts = offsets.available(partitions, OffsetSpec.earliest()).offsets();
         Map<TopicPartition, Long> ends = offsets.available(starts.keySet(), OffsetSpec.latest()).offsets();
         long records = ends.entrySet().stream()

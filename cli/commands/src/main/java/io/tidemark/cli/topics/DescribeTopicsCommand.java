@@ -56,10 +56,7 @@ final class DescribeTopicsCommand extends ConnectingCommand {
     /** The configs whose source is not Kafka's default. */
     private static List<ConfigEntry> configs(ClusterClient clusterClient, String topic)
             throws CommandException {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        return clusterClient.await(clusterClient.admin().describeConfigs(List.of(resource)).all()).values()
-                .stream()
-                .flatMap(config -> config.entries().stream())
+        return clusterClient.config(ConfigResource.Type.TOPIC, topic).entries().stream()
                 .filter(entry -> !entry.isDefault())
                 .sorted(Comparator.comparing(ConfigEntry::name))
                 .toList();

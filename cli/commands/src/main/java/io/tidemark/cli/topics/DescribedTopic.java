@@ -1,5 +1,6 @@
 package io.tidemark.cli.topics;
 
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.show.BrokerIdList;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.Table;
@@ -23,9 +24,9 @@ record DescribedTopic(TopicDescription topic, List<ConfigEntry> configs) {
         Table partitions = new Table("PARTITION", "LEADER", "REPLICAS", "IN SYNC", "OUT OF SYNC");
         for (TopicPartitionInfo each : topic.partitions())
             partitions.row(each.partition(),
-                    TopicSummary.hasLeader(each) ? Integer.toString(each.leader().id()) : "none",
-                    BrokerIdList.text(TopicSummary.ids(each.replicas())),
-                    BrokerIdList.text(TopicSummary.ids(each.isr())),
+                    TopicPartitions.hasLeader(each) ? Integer.toString(each.leader().id()) : "none",
+                    BrokerIdList.text(BrokerIdList.of(each.replicas())),
+                    BrokerIdList.text(BrokerIdList.of(each.isr())),
                     BrokerIdList.text(TopicSummary.outOfSync(each)));
         partitions.print(out, "  ");
         Table settings = new Table("CONFIG", "VALUE", "SET FOR");
@@ -40,8 +41,8 @@ record DescribedTopic(TopicDescription topic, List<ConfigEntry> configs) {
                 Map<String, String> configs) {}
         List<Partition> partitions = topic.partitions().stream()
                 .map(each -> new Partition(each.partition(),
-                        TopicSummary.hasLeader(each) ? (Integer) each.leader().id() : null,
-                        TopicSummary.ids(each.replicas()), TopicSummary.ids(each.isr()),
+                        TopicPartitions.hasLeader(each) ? (Integer) each.leader().id() : null,
+                        BrokerIdList.of(each.replicas()), BrokerIdList.of(each.isr()),
                         TopicSummary.outOfSync(each)))
                 .toList();
         Map<String, String> values = new LinkedHashMap<>();

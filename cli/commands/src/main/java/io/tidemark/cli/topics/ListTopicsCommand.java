@@ -8,11 +8,8 @@ import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
-import org.apache.kafka.common.TopicCollection;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -43,14 +40,8 @@ final class ListTopicsCommand extends ConnectingCommand {
     }
 
     private List<TopicSummary> read(ClusterClient clusterClient) throws CommandException {
-        Collection<String> names = clusterClient
-                .await(clusterClient.admin().listTopics(new ListTopicsOptions().listInternal(internal))
-                        .names());
-        return clusterClient
-                .await(clusterClient.admin().describeTopics(TopicCollection.ofTopicNames(names))
-                        .allTopicNames())
-                .values().stream().map(TopicSummary::of).sorted(Comparator.comparing(TopicSummary::topic))
-                .toList();
+        return clusterClient.topics(clusterClient.topicNames(internal)).stream().map(TopicSummary::of)
+                .sorted(Comparator.comparing(TopicSummary::topic)).toList();
     }
 
     private static void print(List<TopicSummary> topics, PrintWriter out) {

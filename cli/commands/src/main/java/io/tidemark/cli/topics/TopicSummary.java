@@ -1,8 +1,9 @@
 package io.tidemark.cli.topics;
 
+import io.tidemark.cli.cluster.TopicPartitions;
+import io.tidemark.cli.show.BrokerIdList;
 import java.util.List;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
@@ -19,20 +20,13 @@ record TopicSummary(String topic, int partitions, int replicas, int underReplica
         return new TopicSummary(topic.name(), partitions.size(),
                 partitions.stream().mapToInt(each -> each.replicas().size()).max().orElse(0),
                 (int) partitions.stream().filter(each -> !outOfSync(each).isEmpty()).count(),
-                (int) partitions.stream().filter(each -> !hasLeader(each)).count(), topic.isInternal());
-    }
-
-    static boolean hasLeader(TopicPartitionInfo partition) {
-        return partition.leader() != null && !partition.leader().isEmpty();
+                (int) partitions.stream().filter(each -> !TopicPartitions.hasLeader(each)).count(),
+                topic.isInternal());
     }
 
     /** The nodes whose replica is not in the ISR. */
     static List<Integer> outOfSync(TopicPartitionInfo partition) {
-        List<Integer> inSync = ids(partition.isr());
-        return ids(partition.replicas()).stream().filter(id -> !inSync.contains(id)).toList();
-    }
-
-    static List<Integer> ids(List<Node> nodes) {
-        return nodes.stream().map(Node::id).toList();
+        List<Integer> inSync = BrokerIdList.of(partition.isr());
+        return BrokerIdList.of(partition.replicas()).stream().filter(id -> !inSync.contains(id)).toList();
     }
 }

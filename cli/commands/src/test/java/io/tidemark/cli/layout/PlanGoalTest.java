@@ -87,10 +87,10 @@ class PlanGoalTest {
             ReplicaLayout layout = new ReplicaLayout(brokers(random.brokers().size() + 1),
                     random.partitions());
             ReassignmentPlan plan = PlanGoal.without(layout, Set.of(2)).plan(layout);
-            assertThat(after(layout, plan).partitionsOn(2)).as("seed " + seed).isEmpty();
+            assertThat(partitionsOn(after(layout, plan), 2)).as("seed " + seed).isEmpty();
             assertThat(plan.moves()).as("seed " + seed)
                     .allMatch(each -> each.removing().equals(List.of(2)) && each.adding().size() == 1)
-                    .hasSameSizeAs(layout.partitionsOn(2));
+                    .hasSameSizeAs(partitionsOn(layout, 2));
         }
     }
 
@@ -176,5 +176,9 @@ class PlanGoalTest {
             assertThat(after(layout, PlanGoal.without(layout, Set.of()).withFactor(factor).plan(layout))
                     .partitions())
                     .allMatch(each -> racks(layout, each.replicas()) == Math.min(factor, 3));
+    }
+
+    private static List<LayoutPartition> partitionsOn(ReplicaLayout layout, int broker) {
+        return layout.partitions().stream().filter(each -> each.replicas().contains(broker)).toList();
     }
 }

@@ -34,7 +34,7 @@ class PlanProgressTest {
         for (int i = 0; i < 5; i++)
             moves.add(move(i, List.of(1, 2), List.of(1, 3)));
         moves.add(move(5, List.of(1, 2), List.of(2, 1)));
-        PlanProgress progress = new PlanProgress(moves, List.of(), 2);
+        PlanProgress progress = new PlanProgress(moves, List.of(), 2, 2);
         assertThat(progress.start()).containsExactly(moves.get(5), moves.get(0), moves.get(1));
         assertThat(progress.start()).isEmpty();
         progress.observe(Set.of(), described(0, List.of(1, 3), List.of(1, 3)));
@@ -58,7 +58,8 @@ class PlanProgressTest {
 
     @Test
     void aMoveHasEndedWhenItsNewReplicasAreInSync() {
-        PlanProgress progress = new PlanProgress(List.of(), List.of(move(0, List.of(1), List.of(1, 2))), 1);
+        PlanProgress progress = new PlanProgress(List.of(), List.of(move(0, List.of(1), List.of(1, 2))), 1,
+                1);
         progress.observe(Set.of(new TopicPartition("t", 0)), described(0, List.of(1, 2), List.of(1)));
         assertThat(progress.isEnded()).isFalse();
         progress.observe(Set.of(), described(0, List.of(1, 2), List.of(1, 2)));
@@ -69,7 +70,7 @@ class PlanProgressTest {
     @Test
     void aMoveThatSomebodyCancelledIsNotWaitedForAndNotCalledDone() {
         PlannedMove move = move(0, List.of(1, 2), List.of(1, 3));
-        PlanProgress progress = new PlanProgress(List.of(move), List.of(), 1);
+        PlanProgress progress = new PlanProgress(List.of(move), List.of(), 1, 1);
         progress.start();
         for (int i = 1; i < PlanProgress.ABSENCES; i++)
             progress.observe(Set.of(), described(0, List.of(1, 2), List.of(1, 2)));

@@ -1,6 +1,7 @@
 package io.tidemark.cli.verify;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.StopSignal;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.Progress;
@@ -11,7 +12,6 @@ import io.tidemark.cli.verify.workload.ClientThreads;
 import io.tidemark.cli.verify.workload.ClientWorkload;
 import io.tidemark.cli.verify.workload.FinalReads;
 import io.tidemark.cli.verify.workload.ProcessContext;
-import io.tidemark.cli.verify.workload.StopSignal;
 import io.tidemark.cli.verify.workload.Tally;
 import io.tidemark.cli.verify.workload.WorkloadPlan;
 import io.tidemark.common.port.SystemClock;

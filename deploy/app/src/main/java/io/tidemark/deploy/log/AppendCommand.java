@@ -2,6 +2,7 @@ package io.tidemark.deploy.log;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
+import io.tidemark.cli.produce.ProduceCommand.Codec;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
@@ -29,11 +30,6 @@ import picocli.CommandLine.Parameters;
         + "node. Creates the directory and the partition if they are missing.", footer = {"",
             "Example:", "  tidemark log append data packages-0 < lines.txt"})
 final class AppendCommand extends ConsoleCommand {
-    /** A batch's codec. */
-    enum Codec {
-        NONE, GZIP, SNAPPY, LZ4, ZSTD
-    }
-
     /** The longest line that is accepted: it must fit into one batch. */
     private static final int MAX_LINE_BYTES = 1_000_000;
 

@@ -1,8 +1,6 @@
 package io.tidemark.deploy.quickstart;
 
-import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** Formats the figures that the quickstart prints. */
 final class QuickstartFigures {
@@ -19,13 +17,5 @@ final class QuickstartFigures {
     /** {@code 640 ms}. */
     static String millis(long nanos) {
         return String.format(Locale.ROOT, "%,.0f ms", nanos / NANOS_PER_MS);
-    }
-
-    /** {@code partition 1}, {@code partitions 1 and 4}, {@code partitions 1, 2 and 4}. */
-    static String partitions(List<Integer> partitions) {
-        if (partitions.size() == 1)
-            return "partition " + partitions.getFirst();
-        String all = partitions.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        return "partitions " + all.replaceFirst(", (\\d+)$", " and $1");
     }
 }

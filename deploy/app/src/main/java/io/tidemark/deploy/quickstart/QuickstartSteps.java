@@ -1,6 +1,7 @@
 package io.tidemark.deploy.quickstart;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.health.Wording;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.users.ClientConfig;
 import io.tidemark.common.port.Clock;
@@ -94,7 +95,7 @@ final class QuickstartSteps {
             victim.kill();
             printDetail("%s are acknowledged: kill -9 %d, which is node %d and leads %s",
                     ConsoleText.number(acknowledgements.acknowledged()), victim.pid(), victim.id(),
-                    QuickstartFigures.partitions(leaders.ledBy(victim.id())));
+                    Wording.named("partition", leaders.ledBy(victim.id())));
             writer.send(records.subList(half, records.size()));
             writer.awaitAcknowledged();
         }

@@ -3,6 +3,7 @@ package io.tidemark.deploy.storage;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.OptionHints;
+import io.tidemark.cli.cluster.PropertiesFile;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.SystemRandomness;
@@ -70,7 +71,7 @@ final class FormatStorage extends ConsoleCommand implements OptionHints {
 
     @Override
     public Integer call() throws CommandException {
-        NodeConfig config = KafkaStorage.config(file);
+        NodeConfig config = PropertiesFile.readNode(file);
         Optional<String> foreign = KafkaDirectories.refusal(OsDisk.INSTANCE,
                 KafkaStorage.directories(config));
         if (foreign.isPresent())

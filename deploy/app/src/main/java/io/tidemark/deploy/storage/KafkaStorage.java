@@ -1,12 +1,7 @@
 package io.tidemark.deploy.storage;
 
-import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.common.config.ConfigException;
-import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.port.OsDisk;
-import io.tidemark.deploy.node.NodeProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,15 +27,6 @@ public final class KafkaStorage extends ConsoleCommand {
     int randomUuid() {
         out().println(Uuid.randomUuid());
         return 0;
-    }
-
-    static NodeConfig config(Path file) throws CommandException {
-        try {
-            return new ConfigLoader(OsDisk.INSTANCE,
-                    NodeProcess.installation().orElse(Path.of("").toAbsolutePath())).load(file).config();
-        } catch (ConfigException e) {
-            throw new CommandException(String.valueOf(e.getMessage()), e);
-        }
     }
 
     /** The log directories and that of the metadata log, each once and in order. */

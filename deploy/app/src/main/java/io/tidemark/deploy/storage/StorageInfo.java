@@ -2,6 +2,7 @@ package io.tidemark.deploy.storage;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
+import io.tidemark.cli.cluster.PropertiesFile;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
@@ -32,7 +33,7 @@ final class StorageInfo extends ConsoleCommand {
         List<String> found = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         MetaProperties first = null;
-        for (Path directory : KafkaStorage.directories(KafkaStorage.config(file))) {
+        for (Path directory : KafkaStorage.directories(PropertiesFile.readNode(file))) {
             MetaProperties identity = identity(disk, directory, found, problems);
             if (first == null)
                 first = identity;

@@ -137,7 +137,7 @@ final class RepairCommand extends StoreCommand {
 
     private List<RemoteStorageStatus> statuses(ClusterClient cluster) throws CommandException {
         List<RemoteStorageStatus> statuses = new ArrayList<>();
-        cluster.nodeStatusClient().ask(cluster.await(cluster.admin().describeCluster().nodes()),
+        cluster.nodeStatusClient().ask(cluster.brokers(),
                 NodeStatusRequest.newBuilder().setIncludeTiers(true).build(), TIMEOUT)
                 .forEach((node, result) -> {
                     if (result instanceof NodeStatusResult.Answered answer)

@@ -13,7 +13,6 @@ import io.tidemark.replication.objectstore.RemoteStorageUrl;
 import io.tidemark.replication.s3.ObjectStores;
 import io.tidemark.replication.s3.S3Connection;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -32,10 +31,8 @@ final class StoreOptions {
     private @Nullable String endpoint;
 
     ObjectStore open(ClusterClient cluster) throws CommandException, IOException {
-        Node broker = cluster.await(cluster.admin().describeCluster().nodes()).iterator().next();
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, broker.idString());
-        Config config = cluster.await(cluster.admin().describeConfigs(List.of(resource)).all()).values()
-                .iterator().next();
+        Node broker = cluster.brokers().iterator().next();
+        Config config = cluster.config(ConfigResource.Type.BROKER, broker.idString());
         if (value(RemoteStorageKeys.REMOTE_LOG_STORAGE_URL, null, config).flatMap(each -> each).isEmpty())
             throw new CommandException("Broker " + broker.id() + " has no remote storage: set "
                     + "remote.log.storage.system.enable and remote.log.storage.url on all brokers, and restart them");

@@ -49,8 +49,7 @@ final class TierStatusCommand extends ConnectingCommand {
         try (ClusterClient cluster = options.connect()) {
             for (String topic : topics)
                 cluster.topic(topic);
-            Map<Node, NodeStatusResult> results = cluster.nodeStatusClient().ask(
-                    cluster.await(cluster.admin().describeCluster().nodes()),
+            Map<Node, NodeStatusResult> results = cluster.nodeStatusClient().ask(cluster.brokers(),
                     NodeStatusRequest.newBuilder().setIncludeTiers(true).addAllTopics(topics).build(),
                     TIMEOUT);
             results.forEach((node, result) -> add(node.id(), result));

@@ -2,6 +2,7 @@ package io.tidemark.deploy.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.cli.cluster.PropertiesFile;
 import io.tidemark.common.metadata.record.ScramCredentialChanged;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.controller.identity.InitialUsers;
@@ -94,7 +95,7 @@ class KafkaStorageTest {
         assertThat(format(file, "--add-scram", "SCRAM-SHA-512=[name=admin,password=a=secret]", "-S",
                 "SCRAM-SHA-256=[name=ann,iterations=8192,salt=\"N3E=\",saltedpassword=\"YCE=\"]")).isZero();
 
-        List<ScramCredentialChanged> users = InitialUsers.read(KafkaStorage.config(file), OsDisk.INSTANCE)
+        List<ScramCredentialChanged> users = InitialUsers.read(PropertiesFile.readNode(file), OsDisk.INSTANCE)
                 .credentials();
         assertThat(users).extracting(ScramCredentialChanged::getUser).containsExactly("admin", "ann");
         ScramCredentialChanged admin = users.getFirst();
@@ -116,7 +117,7 @@ class KafkaStorageTest {
         assertThat(format(file, "-g", "-S", "SCRAM-SHA-512=[name=late,password=x]")).isZero();
 
         assertThat(err.toString()).contains("the node is in a cluster");
-        assertThat(InitialUsers.read(KafkaStorage.config(file), OsDisk.INSTANCE).credentials())
+        assertThat(InitialUsers.read(PropertiesFile.readNode(file), OsDisk.INSTANCE).credentials())
                 .extracting(ScramCredentialChanged::getUser).containsExactly("root");
     }
 

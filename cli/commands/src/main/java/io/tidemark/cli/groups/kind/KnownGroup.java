@@ -2,6 +2,7 @@ package io.tidemark.cli.groups.kind;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,11 +14,13 @@ import org.apache.kafka.clients.admin.DescribeClassicGroupsOptions;
 import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
 import org.apache.kafka.clients.admin.DescribeShareGroupsOptions;
 import org.apache.kafka.clients.admin.DescribeStreamsGroupsOptions;
+import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
@@ -121,5 +124,13 @@ public sealed interface KnownGroup {
         return new ConsumerGroupDescription(name, false, group.members(), group.protocolData(),
                 GroupType.CLASSIC, GroupState.parse(group.state().toString()), group.coordinator(),
                 group.authorizedOperations(), Optional.empty(), Optional.empty());
+    }
+
+    /** Returns the member to which each assigned partition belongs. */
+    static Map<TopicPartition, MemberDescription> assignees(ConsumerGroupDescription group) {
+        Map<TopicPartition, MemberDescription> assignees = new HashMap<>();
+        for (MemberDescription member : group.members())
+            member.assignment().topicPartitions().forEach(partition -> assignees.put(partition, member));
+        return assignees;
     }
 }

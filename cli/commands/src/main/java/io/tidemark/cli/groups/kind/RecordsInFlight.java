@@ -31,7 +31,7 @@ public record RecordsInFlight(Map<TopicPartition, SharePartitionStatus> partitio
 
     /** Asks all nodes, since the leaders can change at any time. */
     public static RecordsInFlight read(ClusterClient clusterClient, String group) throws CommandException {
-        Collection<Node> nodes = clusterClient.await(clusterClient.admin().describeCluster().nodes());
+        Collection<Node> nodes = clusterClient.brokers();
         NodeStatusRequest request = NodeStatusRequest.newBuilder().addShareGroups(group).build();
         try {
             return of(group, clusterClient.nodeStatusClient().ask(nodes, request, TIMEOUT));

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
@@ -48,15 +47,11 @@ final class DirectoryReader {
         List<ObservedDirectory> directories = new ArrayList<>();
         described.forEach((path, directory) -> {
             ApiException error = directory.error();
-            directories.add(new ObservedDirectory(path, orUnknown(directory.totalBytes()),
-                    orUnknown(directory.usableBytes()),
+            directories.add(new ObservedDirectory(path, directory.totalBytes().orElse(-1),
+                    directory.usableBytes().orElse(-1),
                     error == null ? null : String.valueOf(error.getMessage()),
                     directory.replicaInfos().keySet()));
         });
         return directories;
-    }
-
-    private static long orUnknown(OptionalLong value) {
-        return value.orElse(-1);
     }
 }

@@ -26,7 +26,6 @@ import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -45,13 +44,6 @@ public final class GroupReader {
                 case PREPARING_REBALANCE, COMPLETING_REBALANCE, ASSIGNING, RECONCILING -> true;
                 default -> false;
             };
-        }
-
-        Map<TopicPartition, MemberDescription> assignees() {
-            Map<TopicPartition, MemberDescription> assignees = new HashMap<>();
-            for (MemberDescription member : group.members())
-                member.assignment().topicPartitions().forEach(partition -> assignees.put(partition, member));
-            return assignees;
         }
     }
 
@@ -73,8 +65,8 @@ public final class GroupReader {
             throw KnownGroup.missing(groupId);
         TreeSet<TopicPartition> partitions = new TreeSet<>(TopicPartitions.BY_NAME);
         partitions.addAll(first.committed().keySet());
-        partitions.addAll(first.assignees().keySet());
-        LogOffsets log = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED);
+        partitions.addAll(KnownGroup.assignees(first.group()).keySet());
+        LogOffsets log = new LogOffsets(clusterClient);
         Map<TopicPartition, Long> starts = log.available(partitions, OffsetSpec.earliest()).offsets();
         Map<TopicPartition, Long> ends = log.available(starts.keySet(), OffsetSpec.latest()).offsets();
         Watched watched = watch(groupId, first, ends, progress);
@@ -113,7 +105,7 @@ public final class GroupReader {
     }
 
     private static boolean isWaiting(Sample first, Sample last, Map<TopicPartition, Long> ends) {
-        return last.assignees().keySet().stream().anyMatch(each -> {
+        return KnownGroup.assignees(last.group()).keySet().stream().anyMatch(each -> {
             Long committed = last.committed().get(each);
             Long end = ends.get(each);
             return !hasMoved(first, last, each) && end != null && (committed == null ? 0 : committed) < end;
@@ -125,7 +117,7 @@ public final class GroupReader {
     }
 
     private static @Nullable String member(Sample sample, TopicPartition partition) {
-        MemberDescription member = sample.assignees().get(partition);
+        MemberDescription member = KnownGroup.assignees(sample.group()).get(partition);
         return member == null ? null : member.consumerId() + " at " + member.host().replaceFirst("^/", "");
     }
 

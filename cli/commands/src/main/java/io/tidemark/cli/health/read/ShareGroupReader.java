@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
@@ -82,12 +81,11 @@ public final class ShareGroupReader {
         String takesLetters = settings(ConfigResource.Type.TOPIC, topic).get(TAKES_LETTERS);
         if (takesLetters != null && !Boolean.parseBoolean(takesLetters))
             return new LetterTopic(topic, "does not have " + TAKES_LETTERS + "=true", 0);
-        return new LetterTopic(topic, "", waiting(groupId, IntStream.range(0, described.partitions().size())
-                .mapToObj(each -> new TopicPartition(topic, each)).toList()));
+        return new LetterTopic(topic, "", waiting(groupId, TopicPartitions.of(described)));
     }
 
     private boolean createsTopics() throws CommandException {
-        Node broker = clusterClient.await(clusterClient.admin().describeCluster().nodes()).iterator().next();
+        Node broker = clusterClient.brokers().iterator().next();
         return settings(ConfigResource.Type.BROKER, broker.idString()).isTrue(CREATES_TOPICS);
     }
 

@@ -3,6 +3,7 @@ package io.tidemark.cli.health.read;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.health.ObservedPartition;
+import io.tidemark.cli.show.BrokerIdList;
 import io.tidemark.cli.show.ConsoleText;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -76,7 +77,7 @@ final class TopicReader {
         Node leader = info.leader();
         return new ObservedPartition(topic, info.partition(),
                 leader == null || leader.isEmpty() ? ObservedPartition.NO_LEADER : leader.id(),
-                info.replicas().stream().map(Node::id).toList(), info.isr().stream().map(Node::id).toList());
+                BrokerIdList.of(info.replicas()), BrokerIdList.of(info.isr()));
     }
 
     /** {@code min.insync.replicas} by topic, of those with the fewest replicas in sync if there are too many. */

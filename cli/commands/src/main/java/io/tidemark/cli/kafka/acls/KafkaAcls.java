@@ -131,7 +131,7 @@ public final class KafkaAcls extends ConnectingCommand implements OptionHints {
         List<ResourcePatternFilter> filters = resources.filters();
         Set<AclBinding> found = new LinkedHashSet<>();
         for (ResourcePatternFilter each : filters.isEmpty() ? List.of(ResourcePatternFilter.ANY) : filters)
-            found.addAll(read(clusterClient, each));
+            found.addAll(clusterClient.acls(each));
         if (principals.isEmpty())
             print("Current ACLs for resource `%s`:%n", found);
         for (String each : principals) {
@@ -141,19 +141,13 @@ public final class KafkaAcls extends ConnectingCommand implements OptionHints {
         }
     }
 
-    private static Collection<AclBinding> read(ClusterClient clusterClient, ResourcePatternFilter resource)
-            throws CommandException {
-        return clusterClient.await(clusterClient.admin()
-                .describeAcls(new AclBindingFilter(resource, AccessControlEntryFilter.ANY)).values());
-    }
-
     private void add(ClusterClient clusterClient) throws CommandException {
         Set<AclBinding> added = new LinkedHashSet<>();
         for (Map.Entry<ResourcePatternFilter, Set<AclOperation>> each : wanted().entrySet()) {
             ResourcePatternFilter filter = each.getKey();
             ResourcePattern pattern = new ResourcePattern(filter.resourceType(), filter.name(),
                     filter.patternType());
-            Collection<AclBinding> existing = read(clusterClient, filter);
+            Collection<AclBinding> existing = clusterClient.acls(filter);
             for (AccessControlEntry entry : entries.entries(each.getValue())) {
                 AclBinding acl = new AclBinding(pattern, entry);
                 if (existing.contains(acl))

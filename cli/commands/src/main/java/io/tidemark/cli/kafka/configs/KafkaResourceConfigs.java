@@ -2,6 +2,7 @@ package io.tidemark.cli.kafka.configs;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.configs.ConfigChange;
 import io.tidemark.cli.show.ConsoleText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -15,10 +16,8 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** The settings of topics, brokers, loggers, groups and subscriptions to client metrics. */
@@ -65,8 +64,7 @@ record KafkaResourceConfigs(ClusterClient clusterClient, EntityType type, Config
     /** The names of all entities of the type; for brokers, their common defaults as well. */
     private Collection<String> names() throws CommandException {
         return switch (type) {
-            case TOPICS -> sorted(clusterClient.await(clusterClient.admin()
-                    .listTopics(new ListTopicsOptions().listInternal(true)).names()));
+            case TOPICS -> sorted(clusterClient.topicNames(true));
             case BROKERS -> {
                 List<String> names = brokers();
                 names.add(SelectedEntity.DEFAULT);
@@ -80,7 +78,7 @@ record KafkaResourceConfigs(ClusterClient clusterClient, EntityType type, Config
     }
 
     private List<String> brokers() throws CommandException {
-        return new ArrayList<>(clusterClient.await(clusterClient.admin().describeCluster().nodes()).stream()
+        return new ArrayList<>(clusterClient.brokers().stream()
                 .sorted(Comparator.comparingInt(node -> node.id())).map(node -> node.idString()).toList());
     }
 
@@ -97,15 +95,7 @@ record KafkaResourceConfigs(ClusterClient clusterClient, EntityType type, Config
 
     /** Whether a value was set for this very entity. */
     private boolean isOwn(ConfigResource resource, ConfigEntry entry) {
-        return switch (type) {
-            case TOPICS -> entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG;
-            case BROKERS ->
-                entry.source() == (resource.isDefault() ? ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG
-                        : ConfigSource.DYNAMIC_BROKER_CONFIG);
-            case GROUPS -> entry.source() == ConfigSource.DYNAMIC_GROUP_CONFIG;
-            case CLIENT_METRICS -> entry.source() == ConfigSource.DYNAMIC_CLIENT_METRICS_CONFIG;
-            default -> true;
-        };
+        return type == EntityType.BROKER_LOGGERS || entry.source() == ConfigChange.ownSource(resource);
     }
 
     private static String line(ConfigEntry entry) {

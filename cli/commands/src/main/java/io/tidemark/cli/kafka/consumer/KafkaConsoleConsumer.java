@@ -7,6 +7,7 @@ import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.Position;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.consume.ConsumeLimits;
 import io.tidemark.cli.consume.ConsumeLoop;
 import io.tidemark.cli.consume.RecordPrinter;
@@ -126,7 +127,7 @@ public final class KafkaConsoleConsumer extends ConnectingCommand implements Opt
                 throw usageError("--partition is for reading without a group");
             List<TopicPartition> partitions = groupId == null ? partitions(clusterClient) : List.of();
             Map<TopicPartition, Long> positions = offset == null ? Map.of()
-                    : new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED).at(offset, partitions);
+                    : new LogOffsets(clusterClient).at(offset, partitions);
             Consumer<byte[], byte[]> consumer = clusterClient.consumer(requiredConfig(groupId, partitions),
                     DEFAULTS);
             ConsumeLoop loop = new ConsumeLoop(consumer, printer,
@@ -188,23 +189,15 @@ public final class KafkaConsoleConsumer extends ConnectingCommand implements Opt
     private List<TopicPartition> partitions(ClusterClient clusterClient) throws CommandException {
         if (topic == null)
             return List.of();
-        List<TopicPartition> all;
         try {
-            all = clusterClient.topic(topic, AclOperation.READ).partitions().stream()
-                    .map(each -> new TopicPartition(topic, each.partition())).toList();
+            return TopicPartitions.read(clusterClient, topic,
+                    partition == null ? List.of() : List.of(partition), AclOperation.READ);
         } catch (CommandException e) {
             if (partition != null || !(e.getCause() instanceof UnknownTopicOrPartitionException))
                 throw e;
             err().println("There is no topic '" + topic + "' yet; waiting for it");
             return List.of();
         }
-        if (partition == null)
-            return all;
-        TopicPartition selected = new TopicPartition(topic, partition);
-        if (!all.contains(selected))
-            throw new CommandException("'" + topic + "' has no partition " + partition + "; its last one is "
-                    + (all.size() - 1));
-        return List.of(selected);
     }
 
     private Map<String, Object> requiredConfig(@Nullable String groupId, List<TopicPartition> partitions) {

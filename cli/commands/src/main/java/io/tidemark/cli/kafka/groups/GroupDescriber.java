@@ -36,7 +36,7 @@ final class GroupDescriber {
     void describe(List<String> groups, View view, boolean isVerbose) throws CommandException {
         for (String name : groups) {
             if (view == View.OFFSETS) {
-                DescribedGroup group = DescribedGroup.read(clusterClient, name);
+                DescribedGroup group = DescribedGroup.complete(clusterClient, read(name));
                 begin(group.group());
                 GroupTables.offsets(name, isVerbose ? GroupOffsets.committed(clusterClient, name) : null)
                         .print(out,

@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
@@ -36,7 +35,7 @@ final class OffsetReset {
      */
     OffsetReset(ClusterClient clusterClient, ResetScenario scenario, List<String> topics, PrintWriter err) {
         this.clusterClient = clusterClient;
-        this.log = new LogOffsets(clusterClient, IsolationLevel.READ_UNCOMMITTED);
+        this.log = new LogOffsets(clusterClient);
         this.scenario = scenario;
         this.topics = topics;
         this.err = err;

@@ -4,12 +4,9 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.PropertiesFile;
-import io.tidemark.common.config.ConfigException;
-import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.Voter;
-import io.tidemark.common.port.OsDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -60,16 +57,11 @@ final class AddController extends ConsoleCommand {
             throw new CommandException(
                     "--command-config before add-controller must name the server.properties of the "
                             + "controller to add");
-        try {
-            Path installation = Path.of(System.getProperty("tidemark.home", "")).toAbsolutePath();
-            NodeConfig config = new ConfigLoader(OsDisk.INSTANCE, installation).load(file).config();
-            if (!config.roles().contains(NodeConfig.Role.CONTROLLER))
-                throw new CommandException(
-                        "The node of " + file + " is not a controller; give the file of one that is");
-            return config;
-        } catch (ConfigException e) {
-            throw new CommandException(String.valueOf(e.getMessage()), e);
-        }
+        NodeConfig config = PropertiesFile.readNode(file);
+        if (!config.roles().contains(NodeConfig.Role.CONTROLLER))
+            throw new CommandException(
+                    "The node of " + file + " is not a controller; give the file of one that is");
+        return config;
     }
 
     private static Uuid directoryId(Path directory) throws CommandException {

@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -232,9 +231,6 @@ public final class KafkaTopics extends ConnectingCommand implements OptionHints 
 
     private List<String> names(ClusterClient clusterClient) throws CommandException {
         Predicate<String> filter = topic == null ? _ -> true : TopicFilter.parse(topic);
-        return clusterClient
-                .await(clusterClient.admin()
-                        .listTopics(new ListTopicsOptions().listInternal(!excludeInternal)).names())
-                .stream().filter(filter).sorted().toList();
+        return clusterClient.topicNames(!excludeInternal).stream().filter(filter).sorted().toList();
     }
 }

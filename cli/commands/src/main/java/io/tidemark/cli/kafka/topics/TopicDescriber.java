@@ -2,6 +2,7 @@ package io.tidemark.cli.kafka.topics;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.kafka.topics.PartitionFilter.PartitionState;
 import io.tidemark.cli.show.BrokerIdList;
 import io.tidemark.cli.show.ConsoleText;
@@ -9,7 +10,6 @@ import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -70,17 +70,13 @@ record TopicDescriber(ClusterClient clusterClient, Set<PartitionFilter> filters,
 
     private Map<TopicPartition, PartitionReassignment> reassignments(Collection<TopicDescription> topics)
             throws CommandException {
-        Set<TopicPartition> partitions = new HashSet<>();
-        for (TopicDescription topic : topics)
-            topic.partitions()
-                    .forEach(each -> partitions.add(new TopicPartition(topic.name(), each.partition())));
+        Set<TopicPartition> partitions = TopicPartitions.byId(topics).keySet();
         return clusterClient
                 .await(clusterClient.admin().listPartitionReassignments(partitions).reassignments());
     }
 
     private Set<Integer> liveBrokers() throws CommandException {
-        return clusterClient.await(clusterClient.admin().describeCluster().nodes()).stream().map(Node::id)
-                .collect(Collectors.toSet());
+        return clusterClient.brokers().stream().map(Node::id).collect(Collectors.toSet());
     }
 
     private static String overrides(Config config) {

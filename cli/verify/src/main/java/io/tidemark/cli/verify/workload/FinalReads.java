@@ -19,7 +19,6 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
@@ -127,7 +126,7 @@ public final class FinalReads {
         ReadRecordList records = new ReadRecordList();
         List<Polled> steps = List.of(new Polled(partition.topic(), partition.partition(), records));
         try {
-            long end = new LogOffsets(process.cluster(), IsolationLevel.READ_UNCOMMITTED)
+            long end = new LogOffsets(process.cluster())
                     .latest(List.of(partition)).getOrDefault(partition, 0L);
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));

@@ -1,5 +1,6 @@
 package io.tidemark.cli.verify.workload;
 
+import io.tidemark.cli.StopSignal;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /** Repeats a call of the transactional API after a timeout, as Kafka's client demands. */

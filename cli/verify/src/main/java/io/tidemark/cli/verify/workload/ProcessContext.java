@@ -1,5 +1,6 @@
 package io.tidemark.cli.verify.workload;
 
+import io.tidemark.cli.StopSignal;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.verify.history.HistoryWriter;
 import java.util.function.Consumer;

@@ -1,6 +1,7 @@
 package io.tidemark.cli.verify.workload;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.StopSignal;
 import io.tidemark.cli.verify.history.OperationKind;
 import io.tidemark.cli.verify.history.OperationResult;
 import io.tidemark.cli.verify.history.OperationStep;

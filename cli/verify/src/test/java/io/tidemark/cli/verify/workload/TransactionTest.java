@@ -3,6 +3,7 @@ package io.tidemark.cli.verify.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.cli.StopSignal;
 import io.tidemark.cli.verify.history.Operation;
 import io.tidemark.cli.verify.history.OperationKind;
 import io.tidemark.cli.verify.history.OperationResult;

@@ -1,11 +1,11 @@
-package io.tidemark.cli.verify.workload;
+package io.tidemark.cli;
 
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Asks the clients of a process to end. Safe on any thread. */
-public final class StopSignal {
+/** Asks the threads of a command to end. Safe on any thread. */
+public class StopSignal {
     private final CountDownLatch requested = new CountDownLatch(1);
 
     public void request() {

@@ -27,8 +27,6 @@ public final class Tidemark extends ConsoleCommand {
             + DEBUG_VARIABLE + ".")
     private boolean debug;
 
-    private Tidemark() {}
-
     public static void main(String[] args) {
         PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);

@@ -15,8 +15,6 @@ final class TrainingRunCommand extends ConsoleCommand {
     @Parameters(paramLabel = "COMMAND", arity = "1..*", description = "A command line, as one argument.")
     private List<String> commandLines;
 
-    private TrainingRunCommand() {}
-
     /** Returns the highest exit code. */
     @Override
     public Integer call() {

@@ -54,7 +54,7 @@ public final class NodeStatusClient {
             throw new CommandException("Requested the status of " + nodes.size() + " nodes, but at most "
                     + MAX_NODES + " can be queried at once");
         BoundedPool pool = new BoundedPool("node-status", MAX_CONNECTIONS, MAX_NODES,
-                (sentence, cause) -> new IllegalStateException(sentence, cause));
+                IllegalStateException::new);
         Map<Node, CompletableFuture<NodeStatusResult>> pending = new LinkedHashMap<>();
         for (Node node : nodes)
             pending.computeIfAbsent(node, _ -> CompletableFuture

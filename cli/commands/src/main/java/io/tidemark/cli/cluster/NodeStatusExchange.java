@@ -31,7 +31,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One connection to one node, for one request. It sends ApiVersions first, which every node serves on a connection with
@@ -129,13 +128,9 @@ final class NodeStatusExchange {
         NetworkReceive response = null;
         while (response == null) {
             poll(selector);
-            response = first(selector);
+            response = selector.completedReceives().stream().findFirst().orElse(null);
         }
         return response.payload().position(Integer.BYTES).slice();
-    }
-
-    private static @Nullable NetworkReceive first(Selector selector) {
-        return selector.completedReceives().stream().findFirst().orElse(null);
     }
 
     private void poll(Selector selector) throws IOException, Ended {

@@ -49,9 +49,9 @@ public final class TopicPartitions {
     public static Map<TopicPartition, TopicPartitionInfo> byId(Collection<TopicDescription> topics) {
         Map<TopicPartition, TopicPartitionInfo> partitions = new HashMap<>();
         for (TopicDescription topic : topics) {
- for (TopicPartitionInfo each : topic.partitions())
- partitions.put(new TopicPartition(topic.name(), each.partition()), each);
-}
+            for (TopicPartitionInfo each : topic.partitions())
+                partitions.put(new TopicPartition(topic.name(), each.partition()), each);
+        }
         return partitions;
     }
 

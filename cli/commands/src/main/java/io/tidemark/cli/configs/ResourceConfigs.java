@@ -21,7 +21,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads settings, and formats them for the operator. Secret values are replaced. */
-final class ResourceConfigs {
+public final class ResourceConfigs {
     static final String HIDDEN = "(hidden)";
 
     private ResourceConfigs() {}
@@ -95,7 +95,7 @@ final class ResourceConfigs {
     }
 
     /** The value as it may be shown; null if there is none. */
-    static @Nullable String shownValue(ConfigEntry entry) {
+    public static @Nullable String shownValue(ConfigEntry entry) {
         return entry.isSensitive() ? HIDDEN : entry.value();
     }
 

@@ -134,16 +134,12 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
                             + "change a group's offsets");
         if (json && keys)
             throw usageError("--keys cannot be used with --json, which includes the keys");
-        if (last != null && (group != null || isGiven("--from")))
+        if (last != null && (group != null || spec.commandLine().getParseResult().hasMatchedOption("--from")))
             throw usageError("--last cannot be used with --from or --group");
         if (last != null && last < 1)
             throw usageError("--last must be at least 1");
         if (max < 1)
             throw usageError("--max must be at least 1");
-    }
-
-    private boolean isGiven(String option) {
-        return spec.commandLine().getParseResult().hasMatchedOption(option);
     }
 
     private Map<TopicPartition, Long> positions(LogOffsets offsets, List<TopicPartition> partitions,

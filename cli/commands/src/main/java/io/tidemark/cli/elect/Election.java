@@ -8,7 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Gatherers;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
@@ -30,12 +30,11 @@ final class Election {
     static List<Outcome> run(ClusterClient clusterClient, ElectionType type, List<Candidate> candidates)
             throws CommandException {
         Map<TopicPartition, Optional<Throwable>> results = new HashMap<>();
-        for (int from = 0; from < candidates.size(); from += BATCH) {
-            Set<TopicPartition> batch = new LinkedHashSet<>();
-            candidates.subList(from, Math.min(from + BATCH, candidates.size()))
-                    .forEach(each -> batch.add(each.partition()));
-            results.putAll(clusterClient.await(clusterClient.admin().electLeaders(type, batch).partitions()));
-        }
+        for (List<TopicPartition> batch : candidates.stream().map(Candidate::partition)
+                .gather(Gatherers.windowFixed(BATCH)).toList())
+            results.putAll(clusterClient
+                    .await(clusterClient.admin().electLeaders(type, new LinkedHashSet<>(batch))
+                            .partitions()));
         List<Outcome> outcomes = new ArrayList<>();
         for (Candidate each : candidates)
             outcomes.add(new Outcome(each, results.getOrDefault(each.partition(), Optional.empty())

@@ -21,10 +21,8 @@ import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
  */
 record FeatureLevels(Map<String, Integer> level, Map<String, Integer> lowest, Map<String, Integer> highest) {
     static FeatureLevels read(ClusterClient clusterClient) throws CommandException {
-        return of(clusterClient.await(clusterClient.admin().describeFeatures().featureMetadata()));
-    }
-
-    private static FeatureLevels of(FeatureMetadata features) {
+        FeatureMetadata features = clusterClient
+                .await(clusterClient.admin().describeFeatures().featureMetadata());
         Map<String, Integer> level = new TreeMap<>();
         Map<String, Integer> lowest = new TreeMap<>();
         Map<String, Integer> highest = new TreeMap<>();

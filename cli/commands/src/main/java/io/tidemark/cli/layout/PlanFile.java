@@ -40,7 +40,8 @@ public final class PlanFile {
         try (Writer writer = Files.newBufferedWriter(file)) {
             write(writer, plan);
         } catch (IOException e) {
-            throw new CommandException("Failed to write the plan to " + file + " (" + reason(e) + ")", e);
+            throw new CommandException(
+                    "Failed to write the plan to " + file + " (" + e.getClass().getSimpleName() + ")", e);
         }
     }
 
@@ -70,12 +71,9 @@ public final class PlanFile {
         } catch (JsonProcessingException e) {
             throw new CommandException(file + " is not a valid plan: " + e.getOriginalMessage(), e);
         } catch (IOException e) {
-            throw new CommandException("Failed to read the plan " + file + " (" + reason(e) + ")", e);
+            throw new CommandException(
+                    "Failed to read the plan " + file + " (" + e.getClass().getSimpleName() + ")", e);
         }
-    }
-
-    private static String reason(IOException failure) {
-        return failure.getClass().getSimpleName();
     }
 
     private static ReassignmentPlan plan(Map<TopicPartition, List<Integer>> replicas, ReplicaLayout layout)

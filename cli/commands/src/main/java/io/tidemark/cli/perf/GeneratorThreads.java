@@ -28,8 +28,7 @@ final class GeneratorThreads implements AutoCloseable {
     private final BoundedPool pool;
 
     private GeneratorThreads(int count) {
-        pool = new BoundedPool("generator", count, count,
-                (message, cause) -> new IllegalStateException(message, cause));
+        pool = new BoundedPool("generator", count, count, IllegalStateException::new);
     }
 
     /**

@@ -1,13 +1,10 @@
 package io.tidemark.cli.perf;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.perf.LoadGenerator.Load;
-import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.cli.show.Table;
@@ -24,21 +21,16 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Measures how fast records are read. */
 @Command(name = "consume", description = "Reads a topic from its start to its end, and shows the throughput and how long the consumer "
         + "waited for each part. Without TOPIC it first writes the records that it reads.", footer = {"",
             "Examples:", "  tidemark perf consume", "  tidemark perf consume orders --duration 30s"})
-final class PerfConsumeCommand extends ConnectingCommand {
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+final class PerfConsumeCommand extends MeasuringCommand {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration MAX_FILL = Duration.ofMinutes(2);
     private static final long DEFAULT_NEW_RECORDS = 300_000;
-
-    @Mixin
-    private MeasuredTopic.Options topicOptions;
 
     @Option(names = "--records", paramLabel = "N", description = "Stop after N records (default: all, and 300000 in a new topic).")
     private @Nullable Long records;
@@ -57,33 +49,31 @@ final class PerfConsumeCommand extends ConnectingCommand {
     private boolean json;
 
     @Override
-    public Integer call() throws CommandException {
+    void checkOptions() {
         if (records != null && records < 1)
             throw usageError("--records must be at least 1");
         if (size < 1)
             throw usageError("--size must be at least 1");
-        EarlyEnd end = new EarlyEnd();
-        try (GracefulShutdown _ = new GracefulShutdown(end::request, STOP_TIMEOUT);
-                ClusterClient clusterClient = options.connect();
-                MeasuredTopic topic = topicOptions.open(clusterClient, err())) {
-            print(topic, measure(clusterClient, topic, end));
-        }
-        return 0;
     }
 
-    private ReadMeasurement measure(ClusterClient clusterClient, MeasuredTopic topic, EarlyEnd end)
-            throws CommandException {
+    @Override
+    void measure(ClusterClient clusterClient, MeasuredTopic topic) throws CommandException {
+        ReadMeasurement measurement;
         try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
             if (topicOptions.isNew())
-                fill(clusterClient, topic, progress, end);
-            ReadMeasurement measurement = new ReadMeasurement(SystemClock.INSTANCE, progress, end);
+                fill(clusterClient, topic, progress);
+            measurement = new ReadMeasurement(SystemClock.INSTANCE, progress, end);
             read(clusterClient, topic, measurement);
-            return measurement;
         }
+        record Line(String topic, @Inline Record throughput, @Nullable Record fetchWaitMs) {}
+        Table table = Quantiles.table();
+        measurement.waits().addTo(table, "wait for records");
+        print(json, new Line(topic.name(), measurement.total().json(), measurement.waits().json()),
+                "Read " + measurement.total(), table);
     }
 
     /** Writes what is read afterwards. */
-    private void fill(ClusterClient clusterClient, MeasuredTopic topic, Progress progress, EarlyEnd end)
+    private void fill(ClusterClient clusterClient, MeasuredTopic topic, Progress progress)
             throws CommandException {
         topic.announceWrites();
         LatencyMeter meter = new LatencyMeter();
@@ -97,9 +87,7 @@ final class PerfConsumeCommand extends ConnectingCommand {
                             SystemClock.INSTANCE.monotonicNanos() - startNanos))
                     .await(generators.start(load, meter), end);
         }
-        Exception failure = end.failure();
-        if (failure != null)
-            throw clusterClient.failure(failure);
+        requireNoFailure(clusterClient);
     }
 
     private void read(ClusterClient clusterClient, MeasuredTopic topic, ReadMeasurement measurement)
@@ -130,19 +118,5 @@ final class PerfConsumeCommand extends ConnectingCommand {
         if (group != null)
             config.put(ConsumerConfig.GROUP_ID_CONFIG, group);
         return config;
-    }
-
-    private void print(MeasuredTopic topic, ReadMeasurement measurement) {
-        if (json) {
-            record Line(String topic, @Inline Record throughput, @Nullable Record fetchWaitMs) {}
-            new JsonLines(out())
-                    .write(new Line(topic.name(), measurement.total().json(), measurement.waits().json()));
-        } else {
-            out().println("Read " + measurement.total());
-            Table table = Quantiles.table();
-            measurement.waits().addTo(table, "wait for records");
-            table.print(out(), "  ");
-        }
-        out().flush();
     }
 }

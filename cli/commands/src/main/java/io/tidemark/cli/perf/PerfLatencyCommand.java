@@ -1,18 +1,14 @@
 package io.tidemark.cli.perf;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.perf.LoadGenerator.Load;
 import io.tidemark.cli.show.ConsoleText;
-import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -31,8 +27,7 @@ import picocli.CommandLine.Option;
         + "they are acknowledged by all replicas in sync, and until they are read.", footer = {"",
             "Examples:",
             "  tidemark perf latency", "  tidemark perf latency --rate 100 --duration 1m --json"})
-final class PerfLatencyCommand extends ConnectingCommand {
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+final class PerfLatencyCommand extends MeasuringCommand {
     private static final Pace DEFAULT_PACE = Pace.perSecond(500);
 
     /** Sends each record at once. */
@@ -45,9 +40,6 @@ final class PerfLatencyCommand extends ConnectingCommand {
             ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
 
     @Mixin
-    private MeasuredTopic.Options topicOptions;
-
-    @Mixin
     private LoadOptions load;
 
     @Option(names = "--size", paramLabel = "BYTES", defaultValue = "100", description = "The size of each value, at least "
@@ -58,29 +50,25 @@ final class PerfLatencyCommand extends ConnectingCommand {
     private boolean json;
 
     @Override
-    public Integer call() throws CommandException {
+    void checkOptions() {
         load.check();
         if (size < RoundTrip.MARK_BYTES)
             throw usageError("--size is " + RoundTrip.MARK_BYTES + " or more");
-        EarlyEnd end = new EarlyEnd();
-        try (GracefulShutdown _ = new GracefulShutdown(end::request, STOP_TIMEOUT);
-                ClusterClient clusterClient = options.connect();
-                MeasuredTopic topic = topicOptions.open(clusterClient, err())) {
-            topic.announceWrites();
-            RoundTrip roundTrip = new RoundTrip(topic, size, SystemClock.INSTANCE, end);
-            try (GeneratorThreads generator = GeneratorThreads.connect(clusterClient, 1, PRODUCER_CONFIG,
-                    () -> roundTrip, end);
-                    Consumer<byte[], byte[]> consumer = clusterClient.consumer(CONSUMER_CONFIG, Map.of())) {
-                readFromTheEnd(consumer, topic.partitions());
-                measure(topic, roundTrip, generator, consumer, end);
-            } catch (KafkaException e) {
-                throw clusterClient.failure(e);
-            }
-            Exception failure = end.failure();
-            if (failure != null)
-                throw clusterClient.failure(failure);
+    }
+
+    @Override
+    void measure(ClusterClient clusterClient, MeasuredTopic topic) throws CommandException {
+        topic.announceWrites();
+        RoundTrip roundTrip = new RoundTrip(topic, size, SystemClock.INSTANCE, end);
+        try (GeneratorThreads generator = GeneratorThreads.connect(clusterClient, 1, PRODUCER_CONFIG,
+                () -> roundTrip, end);
+                Consumer<byte[], byte[]> consumer = clusterClient.consumer(CONSUMER_CONFIG, Map.of())) {
+            readFromTheEnd(consumer, topic.partitions());
+            measure(topic, roundTrip, generator, consumer);
+        } catch (KafkaException e) {
+            throw clusterClient.failure(e);
         }
-        return 0;
+        requireNoFailure(clusterClient);
     }
 
     private static void readFromTheEnd(Consumer<byte[], byte[]> consumer, List<TopicPartition> partitions) {
@@ -90,8 +78,7 @@ final class PerfLatencyCommand extends ConnectingCommand {
     }
 
     private void measure(MeasuredTopic topic, RoundTrip roundTrip, GeneratorThreads generator,
-            Consumer<byte[], byte[]> consumer, EarlyEnd end)
-            throws CommandException {
+            Consumer<byte[], byte[]> consumer) throws CommandException {
         Latencies latencies;
         try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
             run(load.warmUp(DEFAULT_PACE), roundTrip, generator, consumer, progress);
@@ -126,18 +113,12 @@ final class PerfLatencyCommand extends ConnectingCommand {
     }
 
     private void print(MeasuredTopic topic, Latencies latencies) {
-        if (json) {
-            record Line(String topic, @Inline Record throughput, @Nullable Record acknowledgedMs,
-                    @Nullable Record readMs) {}
-            new JsonLines(out()).write(new Line(topic.name(), latencies.sent().json(),
-                    latencies.acknowledged().json(), latencies.read().json()));
-        } else {
-            out().println("Sent " + latencies.sent());
-            Table table = Quantiles.table();
-            latencies.acknowledged().addTo(table, "acknowledged");
-            latencies.read().addTo(table, "read");
-            table.print(out(), "  ");
-        }
-        out().flush();
+        record Line(String topic, @Inline Record throughput, @Nullable Record acknowledgedMs,
+                @Nullable Record readMs) {}
+        Table table = Quantiles.table();
+        latencies.acknowledged().addTo(table, "acknowledged");
+        latencies.read().addTo(table, "read");
+        print(json, new Line(topic.name(), latencies.sent().json(), latencies.acknowledged().json(),
+                latencies.read().json()), "Sent " + latencies.sent(), table);
     }
 }

@@ -1,18 +1,14 @@
 package io.tidemark.cli.perf;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.perf.LoadGenerator.Load;
 import io.tidemark.cli.perf.LoadGenerator.Source;
 import io.tidemark.cli.produce.ProduceCommand.Codec;
-import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.SystemClock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,8 +26,7 @@ import picocli.CommandLine.Option;
 @Command(name = "produce", description = "Writes records of random text as fast as the cluster takes them, or at a rate, "
         + "and shows the throughput and the time until a record is acknowledged.", footer = {"", "Examples:",
             "  tidemark perf produce", "  tidemark perf produce --rate 5000 --size 200 --duration 1m"})
-final class PerfProduceCommand extends ConnectingCommand {
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+final class PerfProduceCommand extends MeasuringCommand {
     private static final int MAX_PRODUCERS = 16;
 
     /** The values of {@code --acks}. */
@@ -42,9 +37,6 @@ final class PerfProduceCommand extends ConnectingCommand {
             super(List.of("all", "1", "0"));
         }
     }
-
-    @Mixin
-    private MeasuredTopic.Options topicOptions;
 
     @Mixin
     private LoadOptions load;
@@ -71,25 +63,17 @@ final class PerfProduceCommand extends ConnectingCommand {
     private boolean json;
 
     @Override
-    public Integer call() throws CommandException {
-        check();
-        EarlyEnd end = new EarlyEnd();
-        try (GracefulShutdown _ = new GracefulShutdown(end::request, STOP_TIMEOUT);
-                ClusterClient clusterClient = options.connect();
-                MeasuredTopic topic = topicOptions.open(clusterClient, err());
-                GeneratorThreads generators = GeneratorThreads.connect(clusterClient, producers,
-                        producerConfig(),
-                        () -> randomValues(topic.name()), end)) {
+    void measure(ClusterClient clusterClient, MeasuredTopic topic) throws CommandException {
+        try (GeneratorThreads generators = GeneratorThreads.connect(clusterClient, producers,
+                producerConfig(), () -> randomValues(topic.name()), end)) {
             topic.announceWrites();
-            measure(topic, generators, end);
-            Exception failure = end.failure();
-            if (failure != null)
-                throw clusterClient.failure(failure);
+            print(topic, write(generators));
+            requireNoFailure(clusterClient);
         }
-        return 0;
     }
 
-    private void check() {
+    @Override
+    void checkOptions() {
         load.check();
         if (size < 1)
             throw usageError("--size must be at least 1");
@@ -116,18 +100,16 @@ final class PerfProduceCommand extends ConnectingCommand {
         return (_, _) -> new ProducerRecord<>(topic, text.next(size));
     }
 
-    private void measure(MeasuredTopic topic, GeneratorThreads generators, EarlyEnd end) {
-        Written written;
+    private Written write(GeneratorThreads generators) {
         try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
-            run(load.warmUp(Pace.UNLIMITED), generators, progress, end);
-            written = run(load.measured(Pace.UNLIMITED), generators, progress, end);
+            run(load.warmUp(Pace.UNLIMITED), generators, progress);
+            return run(load.measured(Pace.UNLIMITED), generators, progress);
         }
-        print(topic, written);
     }
 
     private record Written(Throughput throughput, Quantiles latency) {}
 
-    private Written run(Load run, GeneratorThreads generators, Progress progress, EarlyEnd end) {
+    private Written run(Load run, GeneratorThreads generators, Progress progress) {
         SystemClock clock = SystemClock.INSTANCE;
         LatencyMeter meter = new LatencyMeter();
         long startNanos = clock.monotonicNanos();
@@ -139,16 +121,10 @@ final class PerfProduceCommand extends ConnectingCommand {
     }
 
     private void print(MeasuredTopic topic, Written written) {
-        if (json) {
-            record Line(String topic, @Inline Record throughput, @Nullable Record acknowledgedMs) {}
-            new JsonLines(out())
-                    .write(new Line(topic.name(), written.throughput().json(), written.latency().json()));
-        } else {
-            out().println("Wrote " + written.throughput());
-            Table table = Quantiles.table();
-            written.latency().addTo(table, "acknowledged");
-            table.print(out(), "  ");
-        }
-        out().flush();
+        record Line(String topic, @Inline Record throughput, @Nullable Record acknowledgedMs) {}
+        Table table = Quantiles.table();
+        written.latency().addTo(table, "acknowledged");
+        print(json, new Line(topic.name(), written.throughput().json(), written.latency().json()),
+                "Wrote " + written.throughput(), table);
     }
 }

@@ -4,15 +4,21 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.Position;
+import io.tidemark.cli.groups.kind.GroupOffsets;
 import io.tidemark.cli.groups.kind.ShareGroupOffsets;
 import io.tidemark.cli.health.Wording;
 import io.tidemark.cli.redrive.RedriveLoop.LetterRange;
 import io.tidemark.common.port.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -45,8 +51,7 @@ final class RangePlan {
      */
     List<LetterRange> ranges(List<TopicPartition> letters, @Nullable Position from, @Nullable Position to,
             boolean isStable) throws CommandException {
-        Map<TopicPartition, HandledLetters> progress = RedriveProgress.read(clusterClient, group, letters,
-                isStable);
+        Map<TopicPartition, HandledLetters> progress = progress(letters, isStable);
         Map<TopicPartition, Long> starts = log.earliest(letters);
         requireNoForgottenProgress(
                 letters.stream().filter(each -> !progress.containsKey(each)).toList(), starts);
@@ -90,5 +95,33 @@ final class RangePlan {
         return "say where to go on with 'tidemark groups reset " + ShareGroupOffsets.redriveGroup(group)
                 + " --topic "
                 + letters.topic() + " --to POSITION', such as earliest or 7d";
+    }
+
+    /**
+     * Returns the progress in those partitions that have some.
+     *
+     * @param isStable whether to wait for the end of a transaction that could change it
+     */
+    private Map<TopicPartition, HandledLetters> progress(List<TopicPartition> partitions, boolean isStable)
+            throws CommandException {
+        String progressGroup = ShareGroupOffsets.redriveGroup(group);
+        Map<TopicPartition, HandledLetters> progress = new HashMap<>();
+        ListConsumerGroupOffsetsResult request = clusterClient.admin().listConsumerGroupOffsets(
+                Map.of(progressGroup, new ListConsumerGroupOffsetsSpec().topicPartitions(partitions)),
+                new ListConsumerGroupOffsetsOptions().requireStable(isStable));
+        for (Map.Entry<TopicPartition, OffsetAndMetadata> each : GroupOffsets.await(clusterClient, request)
+                .entrySet())
+            progress.put(each.getKey(), parse(progressGroup, each.getKey(), each.getValue()));
+        return progress;
+    }
+
+    private static HandledLetters parse(String group, TopicPartition partition, OffsetAndMetadata committed)
+            throws CommandException {
+        try {
+            return HandledLetters.of(committed);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("The offset of the group '" + group + "' in " + partition + " is "
+                    + e.getMessage() + "; 'tidemark groups reset " + group + "' sets another one", e);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.cli.scrub;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.PollingPause;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.layout.ObservedLayout;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
@@ -32,9 +32,6 @@ public final class ScrubCommand extends ConnectingCommand {
     private static final int INTERVAL_MS = 300;
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    /** Awaited for a pause; never released. */
-    private static final CountDownLatch NEVER = new CountDownLatch(1);
-
     @Option(names = {"-t",
         "--topic"}, paramLabel = "TOPIC", description = "Only the logs of this topic; may be repeated.")
     private List<String> topics = List.of();
@@ -46,7 +43,7 @@ public final class ScrubCommand extends ConnectingCommand {
     private boolean json;
 
     @Override
-    public Integer call() throws CommandException, InterruptedException {
+    public Integer call() throws CommandException {
         ClusterScrub scrub;
         try (ClusterClient client = options.connect();
                 Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
@@ -72,7 +69,7 @@ public final class ScrubCommand extends ConnectingCommand {
     }
 
     private ClusterScrub run(ClusterClient client, Collection<Node> nodes, Progress progress)
-            throws CommandException, InterruptedException {
+            throws CommandException {
         NodeStatusRequest request = NodeStatusRequest.newBuilder().addAllTopics(topics)
                 .setScrub(ScrubRequest.newBuilder().setId(SystemRandomness.INSTANCE.nextLong())
                         .addAllTopics(topics))
@@ -85,7 +82,7 @@ public final class ScrubCommand extends ConnectingCommand {
                     .ask(nodes.stream().filter(each -> toAsk.contains(each.id())).toList(), request, TIMEOUT)
                     .forEach((node, result) -> scrub.update(node.id(), result, nowMs(clock)));
             progress.update(scrub.progress());
-            boolean _ = NEVER.await(INTERVAL_MS, TimeUnit.MILLISECONDS);
+            PollingPause.ofMillis(INTERVAL_MS);
         }
         return scrub;
     }

@@ -1,6 +1,7 @@
 package io.tidemark.cli.status;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.PollingPause;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.Durations;
@@ -13,8 +14,6 @@ import io.tidemark.cli.show.Progress;
 import io.tidemark.common.port.SystemClock;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -26,9 +25,6 @@ final class ClusterStatusCommand extends ConnectingCommand {
     /** The pause between two readings of {@code --wait}. */
     private static final int INTERVAL_MS = 500;
 
-    /** Awaited for a pause; never released. */
-    private static final CountDownLatch NEVER = new CountDownLatch(1);
-
     @Option(names = "--json", description = "One JSON object.")
     private boolean json;
 
@@ -36,7 +32,7 @@ final class ClusterStatusCommand extends ConnectingCommand {
     private Duration patience = Duration.ZERO;
 
     @Override
-    public Integer call() throws CommandException, InterruptedException {
+    public Integer call() throws CommandException {
         ObservedCluster cluster = read();
         ClusterDiagnosis diagnosis = ClusterDiagnosis.of(cluster);
         List<HealthFinding> findings = diagnosis.findings();
@@ -48,7 +44,7 @@ final class ClusterStatusCommand extends ConnectingCommand {
     }
 
     /** Reads the cluster's state, again and again until it is healthy or the time of {@code --wait} has passed. */
-    private ObservedCluster read() throws CommandException, InterruptedException {
+    private ObservedCluster read() throws CommandException {
         long startNanos = SystemClock.INSTANCE.monotonicNanos();
         try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
             while (true) {
@@ -64,7 +60,7 @@ final class ClusterStatusCommand extends ConnectingCommand {
                         throw e;
                     progress.update("Waiting: " + e.getMessage());
                 }
-                boolean _ = NEVER.await(INTERVAL_MS, TimeUnit.MILLISECONDS);
+                PollingPause.ofMillis(INTERVAL_MS);
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.tidemark.cli.topics;
 
 import io.tidemark.cli.cluster.TopicPartitions;
+import io.tidemark.cli.configs.ResourceConfigs;
 import io.tidemark.cli.show.BrokerIdList;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.Table;
@@ -30,7 +31,7 @@ record DescribedTopic(TopicDescription topic, List<ConfigEntry> configs) {
                     BrokerIdList.text(TopicSummary.outOfSync(each)));
         partitions.print(out, "  ");
         Table settings = new Table("CONFIG", "VALUE", "SET FOR");
-        configs.forEach(each -> settings.row(each.name(), shownValue(each), setFor(each)));
+        configs.forEach(each -> settings.row(each.name(), ResourceConfigs.shownValue(each), setFor(each)));
         settings.print(out, "  ");
     }
 
@@ -48,10 +49,6 @@ record DescribedTopic(TopicDescription topic, List<ConfigEntry> configs) {
         Map<String, String> values = new LinkedHashMap<>();
         configs.forEach(each -> values.put(each.name(), each.value()));
         return new Line(topic.name(), topic.topicId().toString(), topic.isInternal(), partitions, values);
-    }
-
-    private static String shownValue(ConfigEntry entry) {
-        return entry.isSensitive() ? "(hidden)" : entry.value();
     }
 
     private static String setFor(ConfigEntry entry) {

@@ -64,7 +64,7 @@ final class ClientProcess implements AutoCloseable {
         this.options = options;
         this.history = history;
         this.err = err;
-        new BoundedPool("stdin", 1, 1, (message, cause) -> new IllegalStateException(message, cause))
+        new BoundedPool("stdin", 1, 1, IllegalStateException::new)
                 .execute(this::awaitEndOfInput);
     }
 

@@ -1,15 +1,14 @@
 package io.tidemark.deploy.log;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.produce.ProduceCommand.Codec;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.text.LineReader;
 import io.tidemark.common.text.LineTooLong;
+import io.tidemark.deploy.output.FileCommand;
 import io.tidemark.replication.directory.PartitionDirectoryView;
-import io.tidemark.replication.inspect.IoReason;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Flushing;
 import io.tidemark.replication.log.LogConfig.Rolling;
@@ -29,7 +28,7 @@ import picocli.CommandLine.Parameters;
         + "engine without a cluster. Takes the directory's lock, so it cannot run alongside a "
         + "node. Creates the directory and the partition if they are missing.", footer = {"",
             "Example:", "  tidemark log append data packages-0 < lines.txt"})
-final class AppendCommand extends ConsoleCommand {
+final class AppendCommand extends FileCommand {
     /** The longest line that is accepted: it must fit into one batch. */
     private static final int MAX_LINE_BYTES = 1_000_000;
 
@@ -55,7 +54,7 @@ final class AppendCommand extends ConsoleCommand {
     private boolean flush;
 
     @Override
-    public Integer call() throws CommandException {
+    protected int run() throws CommandException, IOException {
         TopicPartition parsed = PartitionDirectoryView.partitionOf(partition);
         if (parsed == null)
             throw usageError("'" + partition + "' is not TOPIC-PARTITION");
@@ -78,7 +77,7 @@ final class AppendCommand extends ConsoleCommand {
                 usual.indexIntervalBytes());
     }
 
-    private void append(AppendSession session, InputStream in) throws CommandException {
+    private void append(AppendSession session, InputStream in) throws CommandException, IOException {
         Clock clock = SystemClock.INSTANCE;
         long start = clock.monotonicNanos();
         long first = session.logEndOffset();
@@ -94,8 +93,6 @@ final class AppendCommand extends ConsoleCommand {
             }
         } catch (LineTooLong e) {
             throw new CommandException(String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            throw new CommandException(IoReason.of(e), e);
         }
         appendBatch(session, out());
         out().println(String.format(Locale.ROOT, "appended %s to %s: its log ends at offset %d now, %.3f s",

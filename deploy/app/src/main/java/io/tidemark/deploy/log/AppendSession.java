@@ -11,7 +11,6 @@ import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.directory.MetaProperties;
-import io.tidemark.replication.inspect.IoReason;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
@@ -58,7 +57,7 @@ final class AppendSession implements AutoCloseable {
 
     /** Locks a directory and opens its logs; creates the partition if it does not exist. */
     static AppendSession open(Path directory, TopicPartition partition, LogConfig config, String codec)
-            throws CommandException {
+            throws CommandException, IOException {
         SystemRandomness randomness = SystemRandomness.INSTANCE;
         LogEnvironment owner = new LogEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE, randomness,
                 new HaltingFaultHandler(), MAX_OPEN_SEGMENTS);
@@ -72,8 +71,6 @@ final class AppendSession implements AutoCloseable {
             PartitionLog existing = store.log(partition);
             PartitionLog log = existing != null ? existing : store.create(partition, newId(randomness));
             return new AppendSession(store, log, Compression.of(CompressionType.forName(codec)).build());
-        } catch (IOException e) {
-            throw new CommandException(IoReason.of(e), e);
         } catch (LogDirectoryRefusedException | CorruptStateFileException | LogOfflineException e) {
             throw new CommandException(String.valueOf(e.getMessage()));
         }

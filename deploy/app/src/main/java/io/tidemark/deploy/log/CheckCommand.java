@@ -1,10 +1,10 @@
 package io.tidemark.deploy.log;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
+import io.tidemark.deploy.output.FileCommand;
 import io.tidemark.deploy.output.InspectedPath;
 import io.tidemark.replication.inspect.IoReason;
 import io.tidemark.replication.inspect.LogTree;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "check", exitCodeOnExecutionException = CheckCommand.EXIT_COULD_NOT, description = "Reads every batch, index entry and side file, and reports damage. Read-only, and safe "
         + "while a node runs. Exit code: 0 no damage, 1 damage found, 2 failed to read.", footer = {"",
             "Example:", "  tidemark log check data"})
-final class CheckCommand extends ConsoleCommand {
+final class CheckCommand extends FileCommand {
     static final int EXIT_DAMAGE = 1;
     static final int EXIT_COULD_NOT = 2;
 
@@ -34,7 +34,7 @@ final class CheckCommand extends ConsoleCommand {
     private final Clock clock = SystemClock.INSTANCE;
 
     @Override
-    public Integer call() throws CommandException {
+    protected int run() throws CommandException, IOException {
         long start = clock.monotonicNanos();
         LogTree tree = InspectedPath.of(directory).tree();
         CheckReport report = json ? new CheckReport.AsJson(tree, new JsonLines(out()))

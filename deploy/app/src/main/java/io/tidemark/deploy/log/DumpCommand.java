@@ -1,12 +1,11 @@
 package io.tidemark.deploy.log;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.common.port.OsDisk;
+import io.tidemark.deploy.output.FileCommand;
 import io.tidemark.deploy.output.InspectedPath;
 import io.tidemark.replication.inspect.DumpSink;
-import io.tidemark.replication.inspect.IoReason;
 import io.tidemark.replication.inspect.LogDump;
 import io.tidemark.replication.inspect.LogFileKind;
 import io.tidemark.replication.inspect.LogTree;
@@ -23,7 +22,7 @@ import picocli.CommandLine.Parameters;
         + "file, or the events of the metadata log (__cluster_metadata-0). Read-only, and safe "
         + "while a node runs. Exit code: 0 complete, 1 incomplete.", footer = {
             "", "Example:", "  tidemark log dump data/packages-0 --from 40 --count 2"})
-final class DumpCommand extends ConsoleCommand {
+final class DumpCommand extends FileCommand {
     private static final int EXIT_NOT_ALL = 1;
 
     @Parameters(paramLabel = "PATH", description = "A log directory, the directory of one partition, or one file: "
@@ -47,7 +46,7 @@ final class DumpCommand extends ConsoleCommand {
     private boolean raw;
 
     @Override
-    public Integer call() throws CommandException {
+    protected int run() throws CommandException, IOException {
         if (from < 0 || count < 1)
             throw usageError("--from must be at least 0, and --count at least 1");
         InspectedPath inspectedPath = InspectedPath.of(path);
@@ -60,29 +59,25 @@ final class DumpCommand extends ConsoleCommand {
     }
 
     private <S extends DumpSink & EventSink> void dump(InspectedPath inspectedPath, S sink, DumpLimit limit)
-            throws CommandException {
+            throws CommandException, IOException {
         LogDump dump = new LogDump(OsDisk.INSTANCE, from, records, sink);
-        try {
-            if (inspectedPath.isDirectory()) {
-                LogTree tree = inspectedPath.tree();
-                tree.damage().forEach(sink::damage);
-                for (PartitionFiles partition : tree.partitions()) {
-                    limit.begin(partition.name());
-                    if (isQuorumsLog(partition.directory()))
-                        new MetadataDump(OsDisk.INSTANCE, from, limit, sink).log(partition);
-                    else
-                        dump.partition(partition);
-                }
-            } else {
-                Path directory = inspectedPath.path().getParent();
-                limit.begin(directory == null ? "" : String.valueOf(directory.getFileName()));
-                if (isSegment(inspectedPath.path()) && isQuorumsLog(directory))
-                    new MetadataDump(OsDisk.INSTANCE, from, limit, sink).segment(inspectedPath.path());
+        if (inspectedPath.isDirectory()) {
+            LogTree tree = inspectedPath.tree();
+            tree.damage().forEach(sink::damage);
+            for (PartitionFiles partition : tree.partitions()) {
+                limit.begin(partition.name());
+                if (isQuorumsLog(partition.directory()))
+                    new MetadataDump(OsDisk.INSTANCE, from, limit, sink).log(partition);
                 else
-                    dump.file(inspectedPath.path());
+                    dump.partition(partition);
             }
-        } catch (IOException e) {
-            throw new CommandException(IoReason.of(e), e);
+        } else {
+            Path directory = inspectedPath.path().getParent();
+            limit.begin(directory == null ? "" : String.valueOf(directory.getFileName()));
+            if (isSegment(inspectedPath.path()) && isQuorumsLog(directory))
+                new MetadataDump(OsDisk.INSTANCE, from, limit, sink).segment(inspectedPath.path());
+            else
+                dump.file(inspectedPath.path());
         }
     }
 

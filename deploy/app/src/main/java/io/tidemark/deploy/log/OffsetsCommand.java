@@ -1,15 +1,14 @@
 package io.tidemark.deploy.log;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.common.id.OffsetAndEpoch;
+import io.tidemark.deploy.output.FileCommand;
 import io.tidemark.deploy.output.FindingJson;
 import io.tidemark.deploy.output.InspectedPath;
 import io.tidemark.deploy.output.InspectedText;
 import io.tidemark.replication.inspect.Finding;
-import io.tidemark.replication.inspect.IoReason;
 import io.tidemark.replication.inspect.LogTree;
 import io.tidemark.replication.inspect.PartitionFiles;
 import io.tidemark.replication.inspect.PartitionSummary;
@@ -29,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "offsets", description = "Shows the start and end offsets, recovery point, high watermark, size, timestamps and "
         + "leader epochs of each partition. Read-only, and safe while a node runs.", footer = {"",
             "Example:", "  tidemark log offsets data"})
-final class OffsetsCommand extends ConsoleCommand {
+final class OffsetsCommand extends FileCommand {
     @Parameters(paramLabel = "DIR", description = "A log directory, or the directory of one partition.")
     private Path directory;
 
@@ -37,14 +36,11 @@ final class OffsetsCommand extends ConsoleCommand {
     private boolean json;
 
     @Override
-    public Integer call() throws CommandException {
+    protected int run() throws CommandException, IOException {
         LogTree tree = InspectedPath.of(directory).tree();
         List<PartitionSummary> summaries = new ArrayList<>();
-        try {
-            for (PartitionFiles partition : tree.partitions()) summaries.add(PartitionSummary.of(partition));
-        } catch (IOException e) {
-            throw new CommandException(IoReason.of(e), e);
-        }
+        for (PartitionFiles partition : tree.partitions())
+            summaries.add(PartitionSummary.of(partition));
         if (json)
             new JsonLines(out()).write(json(tree, summaries));
         else

@@ -1,16 +1,14 @@
 package io.tidemark.deploy.metadata;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.ConsoleCommand;
-import io.tidemark.cli.show.JsonLines;
 import io.tidemark.common.metadata.tree.ImageTree;
 import io.tidemark.common.metadata.tree.TreeNode;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.controller.inspect.LoadedMetadata;
 import io.tidemark.controller.inspect.UnreadableMetadata;
 import io.tidemark.deploy.output.ConfigRedactor;
+import io.tidemark.deploy.output.FileCommand;
 import io.tidemark.deploy.output.InspectedPath;
-import io.tidemark.replication.inspect.IoReason;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -22,7 +20,7 @@ import picocli.CommandLine.Parameters;
         + "snapshot or from a controller's directory with its log. Read-only, and safe while a "
         + "node runs. Exit code: 0 complete, 1 incomplete.", footer = {"", "Example:",
             "  tidemark metadata data --path topics/orders"})
-public final class MetadataCommand extends ConsoleCommand {
+public final class MetadataCommand extends FileCommand {
     private static final int EXIT_NOT_ALL = 1;
 
     @Parameters(paramLabel = "FILE_OR_DIR", description = "A snapshot's file (image) or directory (snapshot_N), a "
@@ -39,7 +37,7 @@ public final class MetadataCommand extends ConsoleCommand {
     private boolean json;
 
     @Override
-    public Integer call() throws CommandException {
+    protected int run() throws CommandException, IOException {
         if (depth < 0)
             throw usageError("--depth must be at least 0");
         InspectedPath inspectedPath = InspectedPath.of(path);
@@ -47,20 +45,18 @@ public final class MetadataCommand extends ConsoleCommand {
         TreeNode root = ImageTree.of(loadedMetadata.image(), ConfigRedactor::redact);
         TreeNode node = root.find(place).orElseThrow(
                 () -> new CommandException("There is nothing at '" + place + "' in " + inspectedPath.path()));
-        TreeReport report = json ? new TreeReport.AsJson(new JsonLines(out())) : new TreeReport.AsText(out());
+        TreeReport report = json ? new TreeReport.AsJson(out()) : new TreeReport.AsText(out());
         report.source(inspectedPath.path(), loadedMetadata);
-        new TreeWalk(out(), report, depth).show(place, node);
+        report.walk(place.startsWith("/") ? place.substring(1) : place, node, 0, depth);
         report.end(loadedMetadata);
         return loadedMetadata.problem().isPresent() ? EXIT_NOT_ALL : 0;
     }
 
-    private static LoadedMetadata read(InspectedPath inspectedPath) throws CommandException {
+    private static LoadedMetadata read(InspectedPath inspectedPath) throws CommandException, IOException {
         try {
             return inspectedPath.isDirectory()
                     ? LoadedMetadata.ofDirectory(OsDisk.INSTANCE, inspectedPath.path())
                     : LoadedMetadata.ofFile(OsDisk.INSTANCE, inspectedPath.path());
-        } catch (IOException e) {
-            throw new CommandException(IoReason.of(e), e);
         } catch (UnreadableMetadata e) {
             throw new CommandException(String.valueOf(e.getMessage()));
         } catch (OutOfMemoryError e) {

@@ -9,13 +9,40 @@ import io.tidemark.deploy.output.InspectedText;
 import io.tidemark.replication.inspect.Finding;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The output for metadata: its source, then the nodes of its tree. */
 abstract sealed class TreeReport {
-    private TreeReport() {}
+    private static final int NODES_PER_READER_CHECK = 1024;
+
+    final PrintWriter out;
+    private int nodes;
+    private boolean readerIsGone;
+
+    private TreeReport(PrintWriter out) {
+        this.out = out;
+    }
+
+    /**
+     * Reports a node and those below it, until the process that reads the output has ended.
+     *
+     * @param maxDepth how many levels below the first node are shown
+     */
+    final void walk(String path, TreeNode node, int depth, int maxDepth) {
+        node(path, node, depth);
+        if (++nodes % NODES_PER_READER_CHECK == 0)
+            readerIsGone = out.checkError();
+        if (depth == maxDepth)
+            return;
+        Iterator<TreeNode> children = node.children().iterator();
+        while (!readerIsGone && children.hasNext()) {
+            TreeNode child = children.next();
+            walk(path.isEmpty() ? child.name() : path + "/" + child.name(), child, depth + 1, maxDepth);
+        }
+    }
 
     /** Reports the source. */
     abstract void source(Path path, LoadedMetadata loadedMetadata);
@@ -33,10 +60,8 @@ abstract sealed class TreeReport {
 
     /** Prints text. */
     static final class AsText extends TreeReport {
-        private final PrintWriter out;
-
         AsText(PrintWriter out) {
-            this.out = out;
+            super(out);
         }
 
         @Override
@@ -90,8 +115,9 @@ abstract sealed class TreeReport {
     static final class AsJson extends TreeReport {
         private final JsonLines json;
 
-        AsJson(JsonLines json) {
-            this.json = json;
+        AsJson(PrintWriter out) {
+            super(out);
+            this.json = new JsonLines(out);
         }
 
         @Override

@@ -41,8 +41,6 @@ public final class KafkaServerStop extends ConsoleCommand {
         }
     }
 
-    private KafkaServerStop() {}
-
     @Override
     public Integer call() throws CommandException, InterruptedException {
         Path home = NodeProcess.installation()

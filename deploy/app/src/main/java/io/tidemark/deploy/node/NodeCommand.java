@@ -2,6 +2,7 @@ package io.tidemark.deploy.node;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -20,10 +21,8 @@ public final class NodeCommand extends ConsoleCommand {
     @Option(names = "--override", paramLabel = "KEY=VALUE", description = "Overrides a value of the file; may be repeated.")
     private Map<String, String> overrides = Map.of();
 
-    private NodeCommand() {}
-
     @Override
-    public Integer call() throws CommandException, InterruptedException {
+    public Integer call() throws CommandException, IOException, InterruptedException {
         new NodeProcess(file, overrides, out()).run();
         return 0;
     }

@@ -57,11 +57,11 @@ public final class NodeProcess {
      * @throws CommandException if the node does not start, or has a fatal error
      */
     @SuppressWarnings("FutureReturnValueIgnored") // Fatal errors complete the future; the callback does not fail.
-    public void run() throws CommandException, InterruptedException {
+    public void run() throws CommandException, IOException, InterruptedException {
         HostNames.shortenCaches();
         HaltingFaultHandler faults = new HaltingFaultHandler();
         Node node = new Node(config(), new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
-                SystemRandomness.INSTANCE, faults, LogbackLevels.ofProcess(), version(), stop));
+                SystemRandomness.INSTANCE, faults, LogbackLevels.ofProcess(), ProductVersion.read(), stop));
         Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "stop"));
         node.fatal().thenAccept(this::onFatalError);
         try {
@@ -83,14 +83,6 @@ public final class NodeProcess {
         String why = fatalError.get();
         if (why != null)
             throw new CommandException(why);
-    }
-
-    private static String version() throws CommandException {
-        try {
-            return ProductVersion.read();
-        } catch (IOException e) {
-            throw new CommandException(String.valueOf(e.getMessage()), e);
-        }
     }
 
     private NodeConfig config() throws CommandException {

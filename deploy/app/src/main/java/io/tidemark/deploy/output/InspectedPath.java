@@ -2,7 +2,6 @@ package io.tidemark.deploy.output;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.common.port.OsDisk;
-import io.tidemark.replication.inspect.IoReason;
 import io.tidemark.replication.inspect.LogTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,23 +10,15 @@ import java.nio.file.Path;
 /** A path from the command line, with links resolved. */
 public record InspectedPath(Path path, boolean isDirectory) {
     /** Resolves a path; fails if it does not exist. */
-    public static InspectedPath of(Path named) throws CommandException {
-        try {
-            Path path = named.toRealPath();
-            return new InspectedPath(path, Files.isDirectory(path));
-        } catch (IOException e) {
-            throw new CommandException(IoReason.of(e), e);
-        }
+    public static InspectedPath of(Path named) throws IOException {
+        Path path = named.toRealPath();
+        return new InspectedPath(path, Files.isDirectory(path));
     }
 
     /** Returns the partitions in the directory. */
-    public LogTree tree() throws CommandException {
+    public LogTree tree() throws CommandException, IOException {
         if (!isDirectory)
             throw new CommandException(path + " is not a directory");
-        try {
-            return LogTree.of(OsDisk.INSTANCE, path);
-        } catch (IOException e) {
-            throw new CommandException(IoReason.of(e), e);
-        }
+        return LogTree.of(OsDisk.INSTANCE, path);
     }
 }

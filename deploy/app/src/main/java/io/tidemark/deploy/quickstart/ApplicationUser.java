@@ -6,18 +6,14 @@ import io.tidemark.cli.users.ClientConfig;
 import io.tidemark.cli.users.RandomPassword;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -37,7 +33,7 @@ final class ApplicationUser {
     static final String FILE = NAME + ".properties";
 
     private static final int ITERATIONS = 4_096;
-    private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(15);
+    private static final String NO_ANSWER = "The cluster has not answered in time";
 
     private ApplicationUser() {}
 
@@ -54,9 +50,11 @@ final class ApplicationUser {
                 password);
         PrivateFiles.write(file, own.toText());
         try (Admin admin = Admin.create(administrator.and(Map.of()))) {
-            get(timeLimit, admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(NAME,
-                    new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, ITERATIONS), password))).all());
-            get(timeLimit, admin.createAcls(Stream.of( //
+            timeLimit.get(NO_ANSWER,
+                    admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(NAME,
+                            new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, ITERATIONS), password)))
+                            .all());
+            timeLimit.get(NO_ANSWER, admin.createAcls(Stream.of( //
                     allowed(ResourceType.TOPIC, Topic.NAME, AclOperation.WRITE),
                     allowed(ResourceType.TOPIC, Topic.NAME, AclOperation.READ),
                     allowed(ResourceType.GROUP, ReadBack.GROUP, AclOperation.READ)).toList()).all());
@@ -71,20 +69,11 @@ final class ApplicationUser {
                 new AccessControlEntry("User:" + NAME, "*", operation, AclPermissionType.ALLOW));
     }
 
-    private static <T> T get(TimeLimit timeLimit, KafkaFuture<T> future)
-            throws CommandException, ExecutionException, InterruptedException {
-        try {
-            return future.get(timeLimit.within(ANSWERED_WITHIN).toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            throw new CommandException("The cluster has not answered in time", e);
-        }
-    }
-
     /** Tries to delete the topic, and returns the reason for which the cluster refuses it. */
     static String refusalToDelete(ClientConfig user, TimeLimit timeLimit)
             throws CommandException, InterruptedException {
         try (Admin admin = Admin.create(user.and(Map.of()))) {
-            get(timeLimit, admin.deleteTopics(List.of(Topic.NAME)).all());
+            timeLimit.get(NO_ANSWER, admin.deleteTopics(List.of(Topic.NAME)).all());
             throw new CommandException("The user '" + NAME + "' could delete the topic without permission");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof AuthorizationException refused)

@@ -6,15 +6,9 @@ import java.util.stream.Collectors;
 
 /** Prints how to use, stop and remove a cluster that keeps running. */
 final class ClusterInstructions {
-    private final LocalCluster cluster;
-    private final PrintWriter out;
+    private ClusterInstructions() {}
 
-    ClusterInstructions(LocalCluster cluster, PrintWriter out) {
-        this.cluster = cluster;
-        this.out = out;
-    }
-
-    void print() {
+    static void print(LocalCluster cluster, PrintWriter out) {
         String pids = cluster.nodes()
                 .stream()
                 .filter(LocalNode::isAlive)
@@ -34,11 +28,11 @@ final class ClusterInstructions {
                   kill %s
                   rm -r %s
                 """, cluster.bootstrapServers(), cluster.nodes().getFirst().address(), Topic.NAME, login,
-                metrics(), cluster.directory(), pids, cluster.directory());
+                metrics(cluster), cluster.directory(), pids, cluster.directory());
         out.flush();
     }
 
-    private String metrics() {
+    private static String metrics(LocalCluster cluster) {
         String address = cluster.nodes().getFirst().metricsAddress();
         return address.isEmpty() ? ""
                 : "Each node has metrics for Prometheus, node 1 at%n  http://%s/metrics%n"

@@ -1,11 +1,10 @@
 package io.tidemark.deploy.quickstart;
 
+import io.tidemark.cli.cluster.TopicPartitions;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The leaders and the in-sync replicas of a topic's partitions, according to one broker.
@@ -18,12 +17,10 @@ record Leaders(List<Integer> leaders, List<Integer> inSync) {
 
     static Leaders of(TopicDescription topic) {
         List<TopicPartitionInfo> partitions = topic.partitions();
-        return new Leaders(partitions.stream().map(each -> id(each.leader())).toList(),
+        return new Leaders(
+                partitions.stream().map(each -> TopicPartitions.hasLeader(each) ? each.leader().id() : NONE)
+                        .toList(),
                 partitions.stream().map(each -> each.isr().size()).toList());
-    }
-
-    private static int id(@Nullable Node leader) {
-        return leader == null || leader.isEmpty() ? NONE : leader.id();
     }
 
     int of(int partition) {

@@ -51,11 +51,6 @@ final class LocalNode {
         return "127.0.0.1:" + clientPort;
     }
 
-    /** The directory of its files. */
-    Path directory() {
-        return directory;
-    }
-
     private Path properties() {
         return directory.resolve("server.properties");
     }

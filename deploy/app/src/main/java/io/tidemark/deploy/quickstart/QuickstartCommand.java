@@ -28,8 +28,6 @@ public final class QuickstartCommand extends ConsoleCommand {
     @Option(names = "--secure", description = "With TLS on all paths, users who log in with a password, and ACLs.")
     private boolean secure;
 
-    private QuickstartCommand() {}
-
     @Override
     public Integer call() throws CommandException, IOException, InterruptedException {
         Clock clock = SystemClock.INSTANCE;
@@ -57,7 +55,7 @@ public final class QuickstartCommand extends ConsoleCommand {
     private void end(LocalCluster cluster, PrintWriter out) throws IOException, InterruptedException {
         if (keep && !cluster.isOver()) {
             cluster.release();
-            new ClusterInstructions(cluster, out).print();
+            ClusterInstructions.print(cluster, out);
         } else {
             cluster.remove();
         }

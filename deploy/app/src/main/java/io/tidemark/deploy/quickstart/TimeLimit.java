@@ -4,11 +4,15 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.common.port.Clock;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.KafkaFuture;
 
 /** Waits for conditions, with a time limit for each one and one for everything together. */
 final class TimeLimit {
     private static final long CHECK_INTERVAL_MS = 10;
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
 
     private final Clock clock;
     private final long endNanos;
@@ -58,5 +62,15 @@ final class TimeLimit {
     private void pause(long ms) throws InterruptedException {
         if (never.await(ms, TimeUnit.MILLISECONDS))
             throw new IllegalStateException("never has come");
+    }
+
+    /** Waits for the response to a request, and fails with a message if it is late. */
+    <T> T get(String ifLate, KafkaFuture<T> response)
+            throws CommandException, ExecutionException, InterruptedException {
+        try {
+            return response.get(within(REQUEST_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            throw new CommandException(ifLate, e);
+        }
     }
 }

@@ -7,12 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
@@ -23,7 +20,6 @@ final class Topic implements AutoCloseable {
     static final short REPLICATION_FACTOR = 3;
     static final int MIN_IN_SYNC_REPLICAS = 2;
 
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration IN_SYNC_WITHIN = Duration.ofSeconds(20);
 
     private final Admin admin;
@@ -38,7 +34,8 @@ final class Topic implements AutoCloseable {
         NewTopic topic = new NewTopic(NAME, PARTITIONS, REPLICATION_FACTOR).configs(
                 Map.of(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(MIN_IN_SYNC_REPLICAS)));
         try {
-            get("the answer to CreateTopics", admin.createTopics(List.of(topic)).all());
+            timeLimit.get("Timed out waiting for the answer to CreateTopics",
+                    admin.createTopics(List.of(topic)).all());
         } catch (ExecutionException e) {
             throw new CommandException("Failed to create the topic: " + reason(e));
         }
@@ -55,22 +52,14 @@ final class Topic implements AutoCloseable {
     /** The current leaders according to one broker, whose metadata may not include a new topic yet. */
     Leaders leaders() throws CommandException, InterruptedException {
         try {
-            Map<String, TopicDescription> described = get("the answer to DescribeTopicPartitions",
+            Map<String, TopicDescription> described = timeLimit.get(
+                    "Timed out waiting for the answer to DescribeTopicPartitions",
                     admin.describeTopics(List.of(NAME)).allTopicNames());
             return Leaders.of(Objects.requireNonNull(described.get(NAME)));
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UnknownTopicOrPartitionException)
                 return new Leaders(List.of(), List.of());
             throw new CommandException("Failed to describe the topic: " + reason(e));
-        }
-    }
-
-    private <T> T get(String what, KafkaFuture<T> future)
-            throws CommandException, ExecutionException, InterruptedException {
-        try {
-            return future.get(timeLimit.within(REQUEST_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            throw new CommandException("Timed out waiting for " + what);
         }
     }
 

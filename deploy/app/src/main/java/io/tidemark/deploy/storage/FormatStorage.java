@@ -45,8 +45,6 @@ final class FormatStorage extends ConsoleCommand implements OptionHints {
     @ArgGroup
     private @Nullable Quorum quorum;
 
-    private FormatStorage() {}
-
     /** How the quorum begins. The node's file determines that; the options are checked against it. */
     private static final class Quorum {
         @Option(names = {"-s",

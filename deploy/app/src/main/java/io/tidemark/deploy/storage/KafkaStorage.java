@@ -21,8 +21,6 @@ public final class KafkaStorage extends ConsoleCommand {
         throw usageError("Specify a subcommand: random-uuid, format or info");
     }
 
-    private KafkaStorage() {}
-
     @Command(name = "random-uuid", description = "Prints a new id for a cluster.")
     int randomUuid() {
         out().println(Uuid.randomUuid());

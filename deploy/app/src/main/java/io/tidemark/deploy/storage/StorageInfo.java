@@ -25,8 +25,6 @@ final class StorageInfo extends ConsoleCommand {
         "--config"}, paramLabel = "FILE", required = true, description = "The node's server.properties.")
     private Path file;
 
-    private StorageInfo() {}
-
     @Override
     public Integer call() throws CommandException {
         Disk disk = OsDisk.INSTANCE;

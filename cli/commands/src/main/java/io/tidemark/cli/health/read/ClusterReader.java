@@ -17,7 +17,9 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
@@ -109,6 +111,17 @@ public final class ClusterReader {
         } catch (CommandException e) {
             unread.add("The levels of features are unknown: " + e.getMessage() + ".");
             return List.of();
+        }
+    }
+
+    static <T> Optional<T> orNothing(KafkaFuture<T> future) {
+        try {
+            return Optional.ofNullable(future.get());
+        } catch (ExecutionException unanswered) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
         }
     }
 }

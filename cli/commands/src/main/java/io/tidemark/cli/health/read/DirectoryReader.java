@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
@@ -31,15 +30,8 @@ final class DirectoryReader {
             return directories;
         Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> futures = admin
                 .describeLogDirs(brokers, new DescribeLogDirsOptions().timeoutMs(TIMEOUT_MS)).descriptions();
-        futures.forEach((broker, future) -> {
-            try {
-                directories.put(broker, directories(future.get()));
-            } catch (ExecutionException absent) {
-                directories.remove(broker);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        });
+        futures.forEach((broker, future) -> ClusterReader.orNothing(future)
+                .ifPresent(described -> directories.put(broker, directories(described))));
         return directories;
     }
 

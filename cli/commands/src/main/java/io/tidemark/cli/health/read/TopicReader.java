@@ -2,6 +2,7 @@ package io.tidemark.cli.health.read;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.health.ObservedPartition;
 import io.tidemark.cli.show.BrokerIdList;
 import io.tidemark.cli.show.ConsoleText;
@@ -18,7 +19,6 @@ import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.ListPartitionReassignmentsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.PartitionReassignment;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
@@ -74,9 +74,8 @@ final class TopicReader {
     }
 
     private static ObservedPartition partition(String topic, TopicPartitionInfo info) {
-        Node leader = info.leader();
         return new ObservedPartition(topic, info.partition(),
-                leader == null || leader.isEmpty() ? ObservedPartition.NO_LEADER : leader.id(),
+                TopicPartitions.hasLeader(info) ? info.leader().id() : ObservedPartition.NO_LEADER,
                 BrokerIdList.of(info.replicas()), BrokerIdList.of(info.isr()));
     }
 

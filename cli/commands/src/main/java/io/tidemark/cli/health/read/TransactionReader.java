@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeProducersOptions;
@@ -19,7 +18,6 @@ import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionListing;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +38,7 @@ final class TransactionReader {
         DescribeProducersResult producers = admin.describeProducers(partitions,
                 new DescribeProducersOptions().timeoutMs(TIMEOUT_MS));
         for (TopicPartition partition : partitions) {
-            orNothing(producers.partitionResult(partition))
+            ClusterReader.orNothing(producers.partitionResult(partition))
                     .flatMap(each -> each.activeProducers().stream()
                             .filter(producer -> producer.currentTransactionStartOffset().isPresent())
                             .min(Comparator.comparingLong(
@@ -62,7 +60,7 @@ final class TransactionReader {
     private Map<Long, String> names(Set<Long> producerIds) {
         if (producerIds.isEmpty())
             return Map.of();
-        return orNothing(admin.listTransactions(
+        return ClusterReader.orNothing(admin.listTransactions(
                 new ListTransactionsOptions().filterProducerIds(producerIds).timeoutMs(TIMEOUT_MS)).all())
                 .map(each -> each.stream().collect(Collectors.toMap(TransactionListing::producerId,
                         TransactionListing::transactionalId, (one, _) -> one)))
@@ -72,23 +70,12 @@ final class TransactionReader {
     private @Nullable Long openMs(String transactionalId) {
         if (transactionalId.isEmpty())
             return null;
-        Optional<TransactionDescription> described = orNothing(admin
+        Optional<TransactionDescription> described = ClusterReader.orNothing(admin
                 .describeTransactions(List.of(transactionalId),
                         new DescribeTransactionsOptions().timeoutMs(TIMEOUT_MS))
                 .description(transactionalId));
         return described.filter(each -> each.transactionStartTimeMs().isPresent())
                 .map(each -> Math.max(0, clock.wallMs() - each.transactionStartTimeMs().getAsLong()))
                 .orElse(null);
-    }
-
-    private static <T> Optional<T> orNothing(KafkaFuture<T> future) {
-        try {
-            return Optional.ofNullable(future.get());
-        } catch (ExecutionException unanswered) {
-            return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
-        }
     }
 }

@@ -60,8 +60,6 @@ public final class KafkaAcls extends ConnectingCommand implements OptionHints {
     @Option(names = "--force", description = "Do not ask before all ACLs of a resource are removed.")
     private boolean isForced;
 
-    private KafkaAcls() {}
-
     @Override
     public Map<String, String> optionHints() {
         return RemovedOptions.and(Map.of());

@@ -53,8 +53,6 @@ public final class KafkaConfigs extends ConnectingCommand implements OptionHints
     @Option(names = "--delete-config", paramLabel = "KEY", split = ",", description = "Set these back to their defaults.")
     private List<String> deleteConfig = List.of();
 
-    private KafkaConfigs() {}
-
     @Override
     public Map<String, String> optionHints() {
         return RemovedOptions.and(Map.of("--force", "it is not needed: no action asks for confirmation"));

@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** The settings of topics, brokers, loggers, groups and subscriptions to client metrics. */
@@ -64,26 +66,17 @@ record KafkaResourceConfigs(ClusterClient clusterClient, EntityType type, Config
     /** The names of all entities of the type; for brokers, their common defaults as well. */
     private Collection<String> names() throws CommandException {
         return switch (type) {
-            case TOPICS -> sorted(clusterClient.topicNames(true));
-            case BROKERS -> {
-                List<String> names = brokers();
-                names.add(SelectedEntity.DEFAULT);
-                yield names;
-            }
-            case BROKER_LOGGERS -> brokers();
-            default -> sorted(clusterClient.await(clusterClient.admin()
+            case TOPICS -> clusterClient.topicNames(true).stream().sorted().toList();
+            case BROKERS -> Stream.concat(brokers(), Stream.of(SelectedEntity.DEFAULT)).toList();
+            case BROKER_LOGGERS -> brokers().toList();
+            default -> clusterClient.await(clusterClient.admin()
                     .listConfigResources(Set.of(resourceType), new ListConfigResourcesOptions()).all())
-                    .stream().map(ConfigResource::name).toList());
+                    .stream().map(ConfigResource::name).sorted().toList();
         };
     }
 
-    private List<String> brokers() throws CommandException {
-        return new ArrayList<>(clusterClient.brokers().stream()
-                .sorted(Comparator.comparingInt(node -> node.id())).map(node -> node.idString()).toList());
-    }
-
-    private static List<String> sorted(Collection<String> names) {
-        return names.stream().sorted().toList();
+    private Stream<String> brokers() throws CommandException {
+        return clusterClient.brokers().stream().map(Node::id).sorted().map(String::valueOf);
     }
 
     private String heading(ConfigResource resource, boolean all) {

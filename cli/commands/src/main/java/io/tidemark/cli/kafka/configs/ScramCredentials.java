@@ -29,11 +29,7 @@ record ScramCredentials(ClusterClient clusterClient) {
 
     /** Whether a key of {@code --add-config} names a SCRAM mechanism, and not a quota. */
     static boolean isMechanism(String key) {
-        return mechanism(key) != ScramMechanism.UNKNOWN;
-    }
-
-    private static ScramMechanism mechanism(String key) {
-        return ScramMechanism.fromMechanismName(key);
+        return ScramMechanism.fromMechanismName(key) != ScramMechanism.UNKNOWN;
     }
 
     /** Prints the mechanisms and iterations of a user, or of all; nothing for a user without credentials. */
@@ -61,9 +57,11 @@ record ScramCredentials(ClusterClient clusterClient) {
     void alter(String user, ConfigChanges changes) throws CommandException {
         List<UserScramCredentialAlteration> alterations = new ArrayList<>();
         for (Map.Entry<String, String> each : changes.set().entrySet())
-            alterations.add(upsertion(user, mechanism(each.getKey()), each.getValue()));
+            alterations
+                    .add(upsertion(user, ScramMechanism.fromMechanismName(each.getKey()), each.getValue()));
         changes.deleted()
-                .forEach(key -> alterations.add(new UserScramCredentialDeletion(user, mechanism(key))));
+                .forEach(key -> alterations
+                        .add(new UserScramCredentialDeletion(user, ScramMechanism.fromMechanismName(key))));
         clusterClient.await(clusterClient.admin().alterUserScramCredentials(alterations).all());
     }
 

@@ -104,8 +104,6 @@ public final class KafkaConsoleConsumer extends ConnectingCommand implements Opt
         "--consumer-property"}, paramLabel = "NAME=VALUE", description = "A setting of the consumer; repeatable.")
     private List<String> settings = List.of();
 
-    private KafkaConsoleConsumer() {}
-
     @Override
     public Map<String, String> optionHints() {
         return RemovedOptions

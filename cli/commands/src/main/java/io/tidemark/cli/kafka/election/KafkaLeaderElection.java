@@ -48,8 +48,6 @@ public final class KafkaLeaderElection extends ConnectingCommand implements Opti
     @Option(names = FILE, paramLabel = "FILE", description = "The partitions in a file: {\"partitions\": [{\"topic\": \"orders\", \"partition\": 1}]}.")
     private @Nullable Path file;
 
-    private KafkaLeaderElection() {}
-
     @Override
     public Map<String, String> optionHints() {
         return RemovedOptions.and(Map.of("--admin.config", "use --command-config FILE"));

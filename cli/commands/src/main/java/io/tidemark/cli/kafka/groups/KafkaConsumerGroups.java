@@ -83,8 +83,6 @@ public final class KafkaConsumerGroups extends ConnectingCommand implements Opti
     @Option(names = "--timeout", paramLabel = "MS", description = "How long to wait for each response.")
     private @Nullable Integer timeoutMs;
 
-    private KafkaConsumerGroups() {}
-
     @Override
     public Map<String, String> optionHints() {
         return RemovedOptions.and(Map.of("--validate-regex",

@@ -48,8 +48,6 @@ public final class KafkaConsoleProducer extends ConnectingCommand implements Opt
         "--producer-property"}, paramLabel = "NAME=VALUE", description = "A setting of the producer; repeatable.")
     private List<String> settings = List.of();
 
-    private KafkaConsoleProducer() {}
-
     @Override
     public Map<String, String> optionHints() {
         String reader = "--reader-property says what a line contains, and 'tidemark produce --json' reads JSON";

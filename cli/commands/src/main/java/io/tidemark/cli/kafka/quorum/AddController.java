@@ -31,8 +31,6 @@ final class AddController extends ConsoleCommand {
     @Option(names = "--dry-run", description = "Show what would change, but change nothing.")
     private boolean dryRun;
 
-    private AddController() {}
-
     @Override
     public Integer call() throws CommandException {
         NodeConfig config = config();

@@ -27,8 +27,6 @@ final class DescribeQuorum extends ConsoleCommand {
     @Option(names = "--human-readable", description = "With --replication: how long ago, instead of timestamps.")
     private boolean humanReadable;
 
-    private DescribeQuorum() {}
-
     @Override
     public Integer call() throws CommandException {
         OptionRules rules = new OptionRules(spec);

@@ -13,8 +13,6 @@ import picocli.CommandLine.Command;
             RemoveController.class}, footer = {"",
                 "Example:", "  kafka-metadata-quorum.sh --bootstrap-server 127.0.0.1:9092 describe --status"})
 public final class KafkaMetadataQuorum extends ConnectingCommand implements OptionHints {
-    private KafkaMetadataQuorum() {}
-
     ClusterOptions options() {
         return options;
     }

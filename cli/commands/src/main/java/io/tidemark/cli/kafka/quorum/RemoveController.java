@@ -27,8 +27,6 @@ final class RemoveController extends ConsoleCommand {
     @Option(names = "--dry-run", description = "Show what would change, but change nothing.")
     private boolean dryRun;
 
-    private RemoveController() {}
-
     @Override
     public Integer call() throws CommandException {
         Uuid directory = directory();

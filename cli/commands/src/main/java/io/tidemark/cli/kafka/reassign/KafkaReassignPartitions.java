@@ -73,8 +73,6 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
     @Option(names = "--preserve-throttles", description = "With --verify and --cancel, leave the throttle.")
     private boolean keepsThrottle;
 
-    private KafkaReassignPartitions() {}
-
     @Override
     public Map<String, String> optionHints() {
         String directories = "a broker chooses the directories of its replicas itself";

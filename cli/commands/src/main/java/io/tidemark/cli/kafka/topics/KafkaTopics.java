@@ -113,8 +113,6 @@ public final class KafkaTopics extends ConnectingCommand implements OptionHints 
     @Option(names = "--partition-size-limit-per-response", hidden = true)
     private int partitionsPerResponse = 2_000;
 
-    private KafkaTopics() {}
-
     @Override
     public Map<String, String> optionHints() {
         return RemovedOptions.and(Map.of("--delete-config",

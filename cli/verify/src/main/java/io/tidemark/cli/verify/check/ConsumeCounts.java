@@ -7,17 +7,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Finds records that a group has read in more than one committed transaction. */
-final class ConsumeCounts implements ReadTable.Visitor {
-    private final RunHistory history;
-    private final Evidence evidence;
-
+final class ConsumeCounts extends RecordCheck implements ReadTable.Visitor {
     /** For each group the reads of its committed transactions: the operation, and the bounds of its records. */
     private final Map<String, IntColumn> reads = new TreeMap<>();
     private final BitSet consumed = new BitSet();
 
-    ConsumeCounts(RunHistory history, Evidence evidence) {
-        this.history = history;
-        this.evidence = evidence;
+    ConsumeCounts(Input input) {
+        super(input);
     }
 
     void check() {
@@ -27,7 +23,6 @@ final class ConsumeCounts implements ReadTable.Visitor {
 
     @Override
     public void read(int operation, int partition, int from, int to) {
-        OperationTable operations = history.operations();
         String group = operations.client(operation).group();
         if (group.isEmpty() || operations.kind(operation) != OperationKind.TRANSACTION
                 || operations.result(operation) != OperationResult.OK)
@@ -55,7 +50,7 @@ final class ConsumeCounts implements ReadTable.Visitor {
     }
 
     private void report(String group, int operation, int record) {
-        evidence.add(Rule.CONSUME_COUNTS, false, history.records().partition(record),
+        evidence.add(Rule.CONSUME_COUNTS, false, records.partition(record),
                 () -> "Group " + group + " has processed " + evidence.describe(record) + " again.",
                 operation);
     }

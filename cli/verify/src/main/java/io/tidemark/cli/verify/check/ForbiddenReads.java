@@ -4,18 +4,11 @@ import io.tidemark.cli.verify.history.OperationResult;
 import java.util.BitSet;
 
 /** Finds records that nobody should have been able to read. */
-final class ForbiddenReads implements ReadTable.Visitor {
-    private final RunHistory history;
-    private final RecordTable records;
-    private final Outcomes outcomes;
-    private final Evidence evidence;
+final class ForbiddenReads extends RecordCheck implements ReadTable.Visitor {
     private final BitSet reported = new BitSet();
 
-    ForbiddenReads(RunHistory history, Outcomes outcomes, Evidence evidence) {
-        this.history = history;
-        this.records = history.records();
-        this.outcomes = outcomes;
-        this.evidence = evidence;
+    ForbiddenReads(Input input) {
+        super(input);
     }
 
     void check() {
@@ -24,7 +17,7 @@ final class ForbiddenReads implements ReadTable.Visitor {
 
     @Override
     public void read(int operation, int partition, int from, int to) {
-        boolean isReadCommitted = history.operations().client(operation).isReadCommitted();
+        boolean isReadCommitted = operations.client(operation).isReadCommitted();
         for (int i = from; i < to; i++)
             check(operation, isReadCommitted, history.reads().record(i));
     }
@@ -36,7 +29,7 @@ final class ForbiddenReads implements ReadTable.Visitor {
         else if (sender == operation && isReadCommitted)
             report(Rule.PRECOMMITTED_READ, operation, record,
                     "which its own transaction had not committed yet");
-        else if (history.operations().result(sender) == OperationResult.FAILED
+        else if (operations.result(sender) == OperationResult.FAILED
                 && (isReadCommitted || !outcomes.isTransaction(sender)))
             report(Rule.ABORTED_READ, operation, record, outcomes.isTransaction(sender)
                     ? "whose transaction was aborted" : "though it was certainly not sent");

@@ -45,16 +45,17 @@ public final class HistoryChecker {
         Evidence evidence = new Evidence(history, log);
         Outcomes outcomes = new Outcomes(history);
         SupersededRecords.mark(history, outcomes);
-        RecordOrder order = new RecordOrder(history);
-        new RecordPlaces(history, outcomes, evidence).check();
-        new ForbiddenReads(history, outcomes, evidence).check();
-        LostRecords lost = new LostRecords(history, order, outcomes, evidence);
+        RecordCheck.Input input = new RecordCheck.Input(history, new RecordOrder(history), outcomes,
+                evidence);
+        new RecordPlaces(input).check();
+        new ForbiddenReads(input).check();
+        LostRecords lost = new LostRecords(input);
         lost.check();
-        new PollOrder(history, order, outcomes, evidence).check();
-        new SendOrder(history, order, outcomes, evidence).check();
-        new ConsumeCounts(history, evidence).check();
+        new PollOrder(input).check();
+        new SendOrder(input).check();
+        new ConsumeCounts(input).check();
         shares.checkDeliveries(outcomes);
-        new TransactionCycles(history, order, outcomes, evidence).check();
+        new TransactionCycles(input).check();
         return new CheckResult(history.operations().size(), confirmed(history, outcomes),
                 history.reads().size(),
                 log.findings(), lost.withoutFinalRead(), ReadDelays.longest(history, outcomes));

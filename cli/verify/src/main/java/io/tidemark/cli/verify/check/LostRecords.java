@@ -9,22 +9,11 @@ import java.util.List;
  * Finds records that must be in the log and are not: confirmed ones, and the rest of a transaction of which a part was
  * read.
  */
-final class LostRecords {
-    private final RunHistory history;
-    private final OperationTable operations;
-    private final RecordTable records;
-    private final RecordOrder order;
-    private final Outcomes outcomes;
-    private final Evidence evidence;
+final class LostRecords extends RecordCheck {
     private final PassedRecords passed;
 
-    LostRecords(RunHistory history, RecordOrder order, Outcomes outcomes, Evidence evidence) {
-        this.history = history;
-        this.operations = history.operations();
-        this.records = history.records();
-        this.order = order;
-        this.outcomes = outcomes;
-        this.evidence = evidence;
+    LostRecords(Input input) {
+        super(input);
         this.passed = new PassedRecords(history, order);
     }
 

@@ -4,26 +4,20 @@ package io.tidemark.cli.verify.check;
  * Finds readers that miss a record that others have read, and readers that go back. Members of groups may do both
  * between two operations, when their group gives partitions to others.
  */
-final class PollOrder implements ReaderPositions.Visitor {
-    private final RunHistory history;
-    private final RecordOrder order;
-    private final Evidence evidence;
-
+final class PollOrder extends RecordCheck implements ReaderPositions.Visitor {
     /** How many records before a rank were read by anybody. */
     private final int[] visible;
 
     /** How many of them readers of committed records must see. */
     private final int[] committed;
 
-    PollOrder(RunHistory history, RecordOrder order, Outcomes outcomes, Evidence evidence) {
-        this.history = history;
-        this.order = order;
-        this.evidence = evidence;
+    PollOrder(Input input) {
+        super(input);
         visible = new int[order.size() + 1];
         committed = new int[order.size() + 1];
         for (int rank = 0; rank < order.size(); rank++) {
             int record = order.record(rank);
-            boolean stays = !history.records().is(record, RecordTable.SUPERSEDED);
+            boolean stays = !records.is(record, RecordTable.SUPERSEDED);
             boolean isCommitted = stays && outcomes.isCommitted(record) && outcomes.isRead(record, true);
             visible[rank + 1] = visible[rank] + (stays && outcomes.isRead(record, false) ? 1 : 0);
             committed[rank + 1] = committed[rank] + (isCommitted ? 1 : 0);
@@ -40,7 +34,7 @@ final class PollOrder implements ReaderPositions.Visitor {
             return;
         boolean isInternal = operation == previous;
         boolean isFault = isInternal
-                || !history.subscribers().get(history.operations().clientIndex(operation));
+                || !history.subscribers().get(operations.clientIndex(operation));
         if (rank < expected) {
             evidence.add(isInternal ? Rule.INTERNAL_NONMONOTONIC_POLL : Rule.NONMONOTONIC_POLL, isFault,
                     partition,
@@ -49,11 +43,11 @@ final class PollOrder implements ReaderPositions.Visitor {
                     previous, operation);
             return;
         }
-        int[] counts = history.operations().client(operation).isReadCommitted() ? committed : visible;
+        int[] counts = operations.client(operation).isReadCommitted() ? committed : visible;
         if (counts[rank] > counts[expected])
             evidence.add(isInternal ? Rule.INTERNAL_POLL_SKIP : Rule.POLL_SKIP, isFault, partition,
                     () -> describeSkip(operation, counts, expected, rank), previous, operation,
-                    history.records().firstReader(order.record(firstSkipped(counts, expected))));
+                    records.firstReader(order.record(firstSkipped(counts, expected))));
     }
 
     private String describeSkip(int operation, int[] counts, int expected, int rank) {

@@ -1,15 +1,9 @@
 package io.tidemark.cli.verify.check;
 
 /** Finds records that share an offset, and records that have several. */
-final class RecordPlaces {
-    private final RecordTable records;
-    private final Outcomes outcomes;
-    private final Evidence evidence;
-
-    RecordPlaces(RunHistory history, Outcomes outcomes, Evidence evidence) {
-        this.records = history.records();
-        this.outcomes = outcomes;
-        this.evidence = evidence;
+final class RecordPlaces extends RecordCheck {
+    RecordPlaces(Input input) {
+        super(input);
     }
 
     void check() {

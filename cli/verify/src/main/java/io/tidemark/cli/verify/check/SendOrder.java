@@ -6,13 +6,7 @@ import java.util.Arrays;
  * Compares the order of the records in a partition with the order in which they were sent. A producer numbers its
  * records, so a higher number was sent later.
  */
-final class SendOrder {
-    private final OperationTable operations;
-    private final RecordTable records;
-    private final RecordOrder order;
-    private final Outcomes outcomes;
-    private final Evidence evidence;
-
+final class SendOrder extends RecordCheck {
     /** For each client the record with the highest number so far in the partition, and among the confirmed ones. */
     private final int[] latest;
     private final int[] latestConfirmed;
@@ -20,12 +14,8 @@ final class SendOrder {
     /** For each client the rank of its last record. */
     private final int[] lastRanks;
 
-    SendOrder(RunHistory history, RecordOrder order, Outcomes outcomes, Evidence evidence) {
-        this.operations = history.operations();
-        this.records = history.records();
-        this.order = order;
-        this.outcomes = outcomes;
-        this.evidence = evidence;
+    SendOrder(Input input) {
+        super(input);
         latest = new int[operations.clients()];
         latestConfirmed = new int[operations.clients()];
         lastRanks = new int[operations.clients()];

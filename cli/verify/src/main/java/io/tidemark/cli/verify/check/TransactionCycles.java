@@ -10,29 +10,19 @@ import java.util.stream.Collectors;
  * the committed transactions that have sent something. There is an edge from a transaction to the one whose records
  * follow next in a partition ("ww"), and to one that has read its records ("wr").
  */
-final class TransactionCycles {
+final class TransactionCycles extends RecordCheck {
     /** How many operations of a cycle are reported. */
     private static final int MAX_PROOF = 20;
 
     private static final int NONE = -1;
 
-    private final RunHistory history;
-    private final RecordTable records;
-    private final RecordOrder order;
-    private final Outcomes outcomes;
-    private final Evidence evidence;
-
     /** For each operation its node, or {@link #NONE}. */
     private final int[] nodes;
     private final IntColumn transactions = new IntColumn();
 
-    TransactionCycles(RunHistory history, RecordOrder order, Outcomes outcomes, Evidence evidence) {
-        this.history = history;
-        this.records = history.records();
-        this.order = order;
-        this.outcomes = outcomes;
-        this.evidence = evidence;
-        nodes = new int[history.operations().size()];
+    TransactionCycles(Input input) {
+        super(input);
+        nodes = new int[operations.size()];
         Arrays.fill(nodes, NONE);
         for (int record = 0; record < records.size(); record++)
             addNode(records.sender(record));
@@ -99,7 +89,7 @@ final class TransactionCycles {
         history.reads().forEach((operation, partition, from, to) -> {
             int reader = nodes[operation];
             if (reader == NONE || from == to || history.isDeleted(partition)
-                    || !history.operations().client(operation).isReadCommitted())
+                    || !operations.client(operation).isReadCommitted())
                 return;
             if (isHighestOnly) {
                 int rank = order.rank(history.reads().record(to - 1));
@@ -165,11 +155,11 @@ final class TransactionCycles {
     }
 
     private void report(Rule rule, boolean isFault, int[] cycle) {
-        List<Integer> operations = Arrays.stream(cycle).limit(MAX_PROOF).mapToObj(transactions::get).toList();
+        List<Integer> proof = Arrays.stream(cycle).limit(MAX_PROOF).mapToObj(transactions::get).toList();
         evidence.log().add(rule, isFault, () -> "several partitions", () -> cycle.length
                 + " transactions depend on each other in a cycle: "
-                + operations.stream().map(evidence::client).distinct().collect(Collectors.joining(", "))
+                + proof.stream().map(evidence::client).distinct().collect(Collectors.joining(", "))
                 + ".",
-                () -> operations.stream().map(history.operations()::id).toList());
+                () -> proof.stream().map(operations::id).toList());
     }
 }

@@ -29,10 +29,11 @@ final class HistoryFile implements AutoCloseable {
     private final Path path;
     private final String name;
     private final JsonParser json;
-    private final HistoryLine line = new HistoryLine();
+    private final StepParser stepParser = new StepParser();
     private final Map<Integer, HistoryClient> clients = new HashMap<>();
     private final Map<Long, Operation> running = new LinkedHashMap<>();
 
+    private HistoryLine line = new HistoryLine();
     private int lineNumber;
     private @Nullable Operation next;
     private boolean isBegin;
@@ -46,10 +47,10 @@ final class HistoryFile implements AutoCloseable {
     /**
      * Reads up to the next beginning or end of an operation.
      *
-     * @param visitor receives the clients on the way there
+     * @param names the names of the clients of all files by their numbers; gets those on the way there
      * @return whether there is one
      */
-    boolean advance(HistoryVisitor visitor) throws IOException, CommandException {
+    boolean advance(Map<Integer, String> names) throws IOException, CommandException {
         next = null;
         while (next == null && readLine()) {
             if (line.begin != HistoryLine.NONE)
@@ -57,7 +58,7 @@ final class HistoryFile implements AutoCloseable {
             else if (line.end != HistoryLine.NONE)
                 end();
             else
-                visitor.client(describeClient());
+                addClient(names);
         }
         return next != null;
     }
@@ -91,7 +92,8 @@ final class HistoryFile implements AutoCloseable {
             start = location.getByteOffset();
             lineNumber = location.getLineNr();
             StepParser.expect(json, JsonToken.START_OBJECT);
-            line.read(json);
+            line = new HistoryLine();
+            line.read(json, stepParser);
             return true;
         } catch (JsonProcessingException e) {
             if (start != HistoryLine.NONE && isLastAndTorn(start))
@@ -114,7 +116,8 @@ final class HistoryFile implements AutoCloseable {
         }
     }
 
-    private HistoryClient describeClient() throws CommandException {
+    /** Refuses a history in which two processes have clients of the same number. */
+    private void addClient(Map<Integer, String> names) throws CommandException {
         if (line.clientName.isEmpty())
             throw damaged("neither a client nor an operation", null);
         HistoryClient client = new HistoryClient(line.clientName, line.clientNumber, line.isIdempotent,
@@ -122,7 +125,11 @@ final class HistoryFile implements AutoCloseable {
                 line.isReadCommitted, line.group);
         if (clients.put(client.number(), client) != null)
             throw damaged("client " + client.number() + " is described again", null);
-        return client;
+        String other = names.put(client.number(), client.name());
+        if (other != null)
+            throw new CommandException("The history cannot be checked: its clients " + other + " and "
+                    + client.name() + " have the same number, " + client.number()
+                    + "; give each run a directory of its own.");
     }
 
     private void begin() throws CommandException {

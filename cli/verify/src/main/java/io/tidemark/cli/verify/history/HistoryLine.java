@@ -10,10 +10,8 @@ import java.util.List;
 final class HistoryLine {
     static final long NONE = -1;
 
-    private final StepParser stepParser = new StepParser();
-
-    long begin;
-    long end;
+    long begin = NONE;
+    long end = NONE;
     long at;
     int clientNumber;
     String clientName = "";
@@ -28,8 +26,7 @@ final class HistoryLine {
     List<OperationStep> steps = List.of();
 
     /** Reads the fields of the object that has just begun. */
-    void read(JsonParser json) throws IOException {
-        clear();
+    void read(JsonParser json, StepParser stepParser) throws IOException {
         while (json.nextToken() != JsonToken.END_OBJECT) {
             String field = json.currentName();
             json.nextToken();
@@ -41,7 +38,7 @@ final class HistoryLine {
                 case "result" -> result = json.getText();
                 case "detail" -> detail = json.getText();
                 case "error" -> error = json.getText();
-                case "steps" -> steps = readSteps(json);
+                case "steps" -> steps = readSteps(json, stepParser);
                 default -> readClient(json, field);
             }
         }
@@ -64,28 +61,11 @@ final class HistoryLine {
         }
     }
 
-    private List<OperationStep> readSteps(JsonParser json) throws IOException {
+    private static List<OperationStep> readSteps(JsonParser json, StepParser stepParser) throws IOException {
         List<OperationStep> read = new ArrayList<>(1);
         StepParser.expect(json, JsonToken.START_ARRAY);
         while (json.nextToken() != JsonToken.END_ARRAY)
             read.add(stepParser.read(json));
         return read;
-    }
-
-    private void clear() {
-        begin = NONE;
-        end = NONE;
-        at = 0;
-        clientNumber = 0;
-        clientName = "";
-        isIdempotent = false;
-        isReadCommitted = false;
-        acks = 0;
-        group = "";
-        kind = "";
-        detail = "";
-        result = "";
-        error = "";
-        steps = List.of();
     }
 }

@@ -25,6 +25,7 @@ public final class HistoryReader {
 
     private final Path directory;
     private final List<HistoryFile> files = new ArrayList<>();
+    private final Map<Integer, String> clientNames = new HashMap<>();
     private final PriorityQueue<HistoryFile> queue = new PriorityQueue<>(
             Comparator.comparingLong(HistoryFile::nextAt));
 
@@ -41,7 +42,7 @@ public final class HistoryReader {
         HistoryReader reader = new HistoryReader(directory);
         try {
             try {
-                reader.readAll(new UniqueClients(visitor));
+                reader.readAll(visitor);
             } finally {
                 reader.close();
             }
@@ -63,7 +64,7 @@ public final class HistoryReader {
     }
 
     private void queueNext(HistoryFile file, HistoryVisitor visitor) throws IOException, CommandException {
-        if (file.advance(visitor)) {
+        if (file.advance(clientNames)) {
             queue.add(file);
             return;
         }
@@ -87,33 +88,5 @@ public final class HistoryReader {
     private void close() throws IOException {
         for (HistoryFile each : files)
             each.close();
-    }
-
-    /** Refuses a history in which two processes have clients of the same number. */
-    private record UniqueClients(HistoryVisitor visitor,
-            Map<Integer, String> names) implements HistoryVisitor {
-        UniqueClients(HistoryVisitor visitor) {
-            this(visitor, new HashMap<>());
-        }
-
-        @Override
-        public void client(HistoryClient client) throws CommandException {
-            String other = names.put(client.number(), client.name());
-            if (other != null)
-                throw new CommandException("The history cannot be checked: its clients " + other + " and "
-                        + client.name() + " have the same number, " + client.number()
-                        + "; give each run a directory of its own.");
-            visitor.client(client);
-        }
-
-        @Override
-        public void begun(Operation operation) throws CommandException {
-            visitor.begun(operation);
-        }
-
-        @Override
-        public void ended(Operation operation) throws CommandException {
-            visitor.ended(operation);
-        }
     }
 }

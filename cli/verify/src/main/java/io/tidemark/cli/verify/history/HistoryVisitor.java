@@ -4,9 +4,6 @@ import io.tidemark.cli.CommandException;
 
 /** Receives a history in the order of time. */
 public interface HistoryVisitor {
-    /** Called before the first operation of the client. */
-    default void client(HistoryClient client) throws CommandException {}
-
     /** Called when an operation begins, with the steps that were known then. Its result is still unknown. */
     default void begun(Operation operation) throws CommandException {}
 

@@ -28,10 +28,6 @@ final class RecordSend implements Callback {
         operation = history.begin(OperationKind.SEND, "", List.of(sent));
     }
 
-    void run(Producer<byte[], byte[]> producer, int recordBytes) {
-        run(producer, null, recordBytes);
-    }
-
     void run(Producer<byte[], byte[]> producer, byte @Nullable [] key, int recordBytes) {
         try {
             var _ = producer.send(new ProducerRecord<>(sent.topic(), sent.partition(), key,

@@ -43,7 +43,7 @@ class RecordSendTest {
 
     private void send(long value) {
         new RecordSend(history.client(), new Sent("t", 0, value, OperationStep.UNKNOWN_OFFSET), ended::add)
-                .run(producer, 20);
+                .run(producer, null, 20);
     }
 
     /** Completes the record on another thread, as a real producer does. */

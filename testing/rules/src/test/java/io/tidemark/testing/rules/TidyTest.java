@@ -39,8 +39,10 @@ class TidyTest {
                             "Kafka's own ids never begin with a dash, so that they can follow an option")),
             new Ban("sleeping", "a shard never blocks, and a simulation does not wait; schedule a task",
                     Set.of("Thread.sleep", "LockSupport.parkNanos", "LockSupport.parkUntil",
-                            "TimeUnit.sleep"),
-                    Set.of()),
+                            "MILLISECONDS.sleep", "SECONDS.sleep"),
+                    Set.of(),
+                    Map.of("cli/PollingPause", "a command's own thread waits between two polls",
+                            "cli/cluster/RepeatableRequest", "and between two attempts")),
             new Ban("a lock", "state is owned by one thread; send it a task", Set.of("synchronized.*"),
                     Set.of("ReentrantLock", "ReentrantReadWriteLock", "StampedLock"),
                     Map.of("common/config/PropertiesText",
@@ -77,7 +79,7 @@ class TidyTest {
     /** Calls that tests must not make either. */
     private static final List<Ban> BANS_IN_TESTS = List.of(new Ban("sleeping",
             "a test that waits is slow or flaky; step a simulated clock, or wait for a condition",
-            Set.of("Thread.sleep", "TimeUnit.sleep"), Set.of()));
+            Set.of("Thread.sleep", "MILLISECONDS.sleep", "SECONDS.sleep"), Set.of()));
 
     private static final Pattern BANNED_NAME = Pattern
             .compile("(Base|Abstract)[A-Z].*|.*(Utils?|Helpers?|Manager|Impl)");

@@ -75,8 +75,7 @@ public final class ClusterClient implements AutoCloseable {
                 AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, false), settings);
         try {
             RequestedRight requested = new RequestedRight();
-            return new ClusterClient(settings, servers, NotingAdmin.wrap(Admin.create(forAdmin), requested),
-                    requested);
+            return new ClusterClient(settings, servers, new NotingAdmin(forAdmin, requested), requested);
         } catch (KafkaException e) {
             throw ClientErrors.toCommandException(servers, e);
         }

@@ -20,6 +20,7 @@ import io.tidemark.replication.repair.RepairSource;
 import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.PartitionFetch;
+import io.tidemark.replication.throttle.ReplicationThrottles;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
@@ -80,7 +81,8 @@ final class CoordinatorFixture {
                     _ -> owner, _ -> config, 1), List.of(Path.of("/data")), SELF, "cluster");
             PartitionLog log = store.create(ID.topicPartition(), ID.topicId());
             ReplicaContext context = new ReplicaContext(SELF, shard, scheduler.clock(), io, faults,
-                    (_, _) -> {}, new BothAlive(), _ -> {}, ReplicationLimits.DEFAULT)
+                    (_, _) -> {}, new BothAlive(), _ -> {}, ReplicationLimits.DEFAULT,
+                    new ReplicationThrottles(scheduler.clock(), 1, 1))
                     .with((request, response) -> repairs.fetch(request, response), DamageListener.NONE);
             Partition opened = new Partition(context, ID, log,
                     Objects.requireNonNull(store.directoryOf(ID.topicPartition())), MIN_INSYNC);

@@ -25,7 +25,7 @@ class FindCoordinatorApiTest {
     private static final Uuid TOPIC = new Uuid(1, 1);
     private static final String KEY = "crew:" + TOPIC + ":0";
 
-    private final MetadataCache images = new MetadataCache(NodeConfigs.of());
+    private final MetadataCache images = new MetadataCache(NodeConfigs.of(), null);
     private final List<String> created = new ArrayList<>();
     private final DirectRequests requests = new DirectRequests();
 

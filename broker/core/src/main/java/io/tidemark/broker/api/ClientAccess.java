@@ -21,11 +21,6 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
  */
 public record ClientAccess(KafkaPrincipal principal, InetAddress host, Authorizer authorizer,
         Supplier<Authorizer> newest, Consumer<AccessRight> onDenied) {
-    /** Creates the access of a client whose missing rights are not logged. */
-    public ClientAccess(KafkaPrincipal principal, InetAddress host, Authorizer authorizer) {
-        this(principal, host, authorizer, () -> authorizer, _ -> {});
-    }
-
     /**
      * Returns the same access for questions that refuse nothing: which operations a client may do, which resources a
      * list contains, or whether one of two rights is there.

@@ -1,7 +1,8 @@
 /**
  * The router of client requests, and the parts that their handlers share. The handlers are in the packages below and in
- * the feature modules, one class for each key of Kafka's protocol. The Javadoc of a handler lists its versions and
- * the deliberate gaps. ApiVersions is computed from the registered handlers, so nothing is announced that is not served.
+ * the feature modules, one class for each key of Kafka's protocol that has logic of its own. The Javadoc of a handler
+ * lists its versions and the deliberate gaps. ApiVersions is computed from the registered handlers, so nothing
+ * is announced that is not served.
  *
  * <pre>
  *   net -> ApiRouter -> quotas -> access control -> ApiHandler of the key -> Responder -> net

@@ -33,9 +33,4 @@ public final class FetchSessionSlots {
     int nextId() {
         return lastId.updateAndGet(last -> last == Integer.MAX_VALUE ? 1 : last + 1);
     }
-
-    /** Returns the current number of sessions. */
-    public int taken() {
-        return taken.get();
-    }
 }

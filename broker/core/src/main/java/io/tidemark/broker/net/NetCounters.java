@@ -4,6 +4,7 @@ import io.tidemark.broker.metrics.request.RequestMeters;
 import io.tidemark.common.port.Shard;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -43,7 +44,7 @@ public final class NetCounters {
     }
 
     void closed(CloseReason why) {
-        counter(why).increment();
+        Objects.requireNonNull(closed.get(why)).increment();
     }
 
     void opened() {
@@ -57,7 +58,7 @@ public final class NetCounters {
 
     /** Returns how many connections the broker has closed for that reason. */
     public long count(CloseReason why) {
-        return counter(why).sum();
+        return Objects.requireNonNull(closed.get(why)).sum();
     }
 
     /** Returns the number of open connections. */
@@ -73,12 +74,5 @@ public final class NetCounters {
     /** Returns the requests of the shard's connections. Owned by the shard. */
     public RequestMeters requestsOf(Shard shard) {
         return requests.computeIfAbsent(shard, _ -> new RequestMeters());
-    }
-
-    private LongAdder counter(CloseReason why) {
-        LongAdder counter = closed.get(why);
-        if (counter == null)
-            throw new IllegalStateException("no counter for " + why);
-        return counter;
     }
 }

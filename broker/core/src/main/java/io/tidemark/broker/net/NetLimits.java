@@ -54,10 +54,6 @@ public record NetLimits(int maxFrameBytes, long requestMemoryBytes, long maxIdle
     /** How long one frame may take to arrive; a slower client would hold memory that others need. */
     static final long SLOWEST_FRAME_MS = 60_000;
 
-    NetLimits(int maxFrameBytes, long requestMemoryBytes, long maxIdleMs, long maxFrameMs) {
-        this(maxFrameBytes, requestMemoryBytes, maxIdleMs, maxFrameMs, LONGEST_LOGIN_MS);
-    }
-
     public NetLimits {
         if (maxFrameBytes < 1 || requestMemoryBytes < maxFrameBytes || maxIdleMs < 0 || maxFrameMs < 1
                 || maxLoginMs < 1)

@@ -42,7 +42,7 @@ public final class RequestQuotas {
     /** @param windows that rates are taken over */
     public RequestQuotas(RateWindows windows, Clock clock) {
         this.clock = clock;
-        long nowMs = MeteredLimit.nowMs(clock);
+        long nowMs = clock.monotonicMs();
         meters.put(QuotaKind.PRODUCED_BYTES, new UsageMeters<>(windows, Integer.MAX_VALUE, nowMs));
         meters.put(QuotaKind.CONSUMED_BYTES, new UsageMeters<>(windows, Integer.MAX_VALUE, nowMs));
         meters.put(QuotaKind.REQUEST_TIME, new UsageMeters<>(windows, windows.lengthMs(), nowMs));
@@ -65,7 +65,7 @@ public final class RequestQuotas {
     private void forgive(QuotaKind kind, ClientLimits before, @Nullable ClientLimits now) {
         Objects.requireNonNull(meters.get(kind))
                 .forgive(clients -> now == null || now.isRelaxedSince(before, clients),
-                        MeteredLimit.nowMs(clock));
+                        clock.monotonicMs());
     }
 
     /** Returns whether nobody has a limit. */
@@ -83,7 +83,7 @@ public final class RequestQuotas {
             return null;
         double perSecond = kind == QuotaKind.REQUEST_TIME ? limit.value() * NANOS_PER_PERCENT : limit.value();
         return new MeteredLimit(perSecond,
-                ofClients.of(limit.clients(), limit.isByName(), MeteredLimit.nowMs(clock)), clock);
+                ofClients.of(limit.clients(), limit.isByName(), clock.monotonicMs()), clock);
     }
 
     /**
@@ -124,13 +124,13 @@ public final class RequestQuotas {
 
     /** Forgets clients that were not seen for an hour. */
     public void forgetUnused() {
-        long nowMs = MeteredLimit.nowMs(clock);
+        long nowMs = clock.monotonicMs();
         meters.values().forEach(each -> each.forgetUnused(nowMs));
     }
 
     /** Passes on all clients that are throttled. */
     public void forEachThrottled(ThrottledClientConsumer action) {
-        long nowMs = MeteredLimit.nowMs(clock);
+        long nowMs = clock.monotonicMs();
         meters.forEach((kind, ofClients) -> ofClients.forEachThrottled(nowMs,
                 (clients, usage) -> action.accept(kind, clients,
                         kind == QuotaKind.REQUEST_TIME ? inPercent(usage) : usage)));

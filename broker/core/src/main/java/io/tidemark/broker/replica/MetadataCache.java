@@ -24,11 +24,6 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
     private volatile ClusterImage image = ClusterImage.EMPTY;
     private volatile TopicSettings settings;
 
-    /** Creates the cache of a broker that does not track the responses of the controllers. */
-    public MetadataCache(NodeConfig node) {
-        this(node, null);
-    }
-
     /** @param contact tracks the responses of the controllers, or null */
     public MetadataCache(NodeConfig node, @Nullable ControllerContact contact) {
         this.node = node;

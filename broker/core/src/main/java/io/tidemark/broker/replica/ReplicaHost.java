@@ -71,15 +71,7 @@ public final class ReplicaHost {
             Clock clock,
             FaultHandler faults, MetadataCache cache, IntFunction<FetchSchedule> fetches,
             AlterPartitionSender.ControllerChannel proposals, IntFunction<RepairSource> repairs,
-            DamageListener damages, ContextExtension extension) {
-        /** Creates the dependencies of a host that repairs nothing. */
-        public Dependencies(NodeConfig node, List<? extends Shard> shards, LogStore store, Executor io,
-                Clock clock, FaultHandler faults, MetadataCache cache, IntFunction<FetchSchedule> fetches,
-                AlterPartitionSender.ControllerChannel proposals) {
-            this(node, shards, store, io, clock, faults, cache, fetches, proposals, _ -> RepairSource.NONE,
-                    DamageListener.NONE, (context, _) -> context);
-        }
-    }
+            DamageListener damages, ContextExtension extension) {}
 
     /** Adds to the context of the replicas of a shard. */
     public interface ContextExtension {

@@ -110,7 +110,7 @@ public final class ClientTelemetry implements MetricSource {
     private GetTelemetrySubscriptionsResponseData ask(ClientDescription description) {
         Uuid id = description.instanceId().equals(Uuid.ZERO_UUID) ? newId() : description.instanceId();
         TelemetryClient client = client(description.withInstanceId(id));
-        Errors error = client.ask(nowMs());
+        Errors error = client.ask(clock.monotonicMs());
         if (error != Errors.NONE)
             return new GetTelemetrySubscriptionsResponseData().setErrorCode(error.code());
         return new GetTelemetrySubscriptionsResponseData().setClientInstanceId(id)
@@ -131,7 +131,7 @@ public final class ClientTelemetry implements MetricSource {
         if (Uuid.RESERVED.contains(description.instanceId()))
             return Errors.INVALID_REQUEST;
         TelemetryClient client = client(description);
-        Errors error = client.push(request.subscriptionId(), request.terminating(), nowMs());
+        Errors error = client.push(request.subscriptionId(), request.terminating(), clock.monotonicMs());
         if (error == Errors.NONE)
             error = take(client, request);
         client.responded(error);
@@ -185,15 +185,11 @@ public final class ClientTelemetry implements MetricSource {
             if (subscriptions != before)
                 clients.values().forEach(each -> each.resubscribe(subscriptions.of(each.description())));
         }
-        long nowMs = nowMs();
+        long nowMs = clock.monotonicMs();
         if (nowMs - sweptMs >= SWEEP_MS) {
             sweptMs = nowMs;
             clients.values().removeIf(each -> each.isGone(nowMs));
         }
-    }
-
-    private long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
     }
 
     // ---- metrics

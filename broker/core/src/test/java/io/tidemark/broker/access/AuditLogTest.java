@@ -6,7 +6,6 @@ import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.net.SimulatedClient;
 import io.tidemark.common.access.AccessRight;
-import io.tidemark.common.access.Authorizer;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.DelegationTokenChanged;
 import io.tidemark.common.metadata.record.MetadataRecord;
@@ -57,8 +56,8 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Test;
 
 class AuditLogTest {
-    private static final ClientAccess ANN = new ClientAccess(new KafkaPrincipal("User", "ann"),
-            InetAddress.ofLiteral("10.1.2.3"), Authorizer.ALLOW_ALL);
+    private static final ClientAccess ANN = TestAccess.of(new KafkaPrincipal("User", "ann"),
+            InetAddress.ofLiteral("10.1.2.3"), TestAccess.ALLOW_ALL);
 
     private final SimulatedClock clock = new SimulatedClock();
     private final List<String> refusals = new ArrayList<>();

@@ -3,7 +3,6 @@ package io.tidemark.broker.access;
 import io.tidemark.broker.api.AccessDecision;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiRequest;
-import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.net.SimulatedClient;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.Authorizer;
@@ -46,6 +45,6 @@ public record GrantedRights(Set<AccessRight> rights) implements Authorizer {
         RequestHeaderData header = new RequestHeaderData().setRequestApiKey(request.apiKey())
                 .setRequestApiVersion((short) version);
         return rule.admit(new ApiRequest<>(SimulatedClient.connection(), header, request),
-                new ClientAccess(ANN, InetAddress.getLoopbackAddress(), authorizer));
+                TestAccess.of(ANN, InetAddress.getLoopbackAddress(), authorizer));
     }
 }

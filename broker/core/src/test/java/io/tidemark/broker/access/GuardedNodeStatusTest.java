@@ -2,7 +2,6 @@ package io.tidemark.broker.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.net.SimulatedClient;
 import io.tidemark.common.access.AccessRight;
@@ -53,7 +52,7 @@ class GuardedNodeStatusTest {
         new GuardedNodeStatus((_, permitted, responder) -> {
             handled = permitted;
             responder.respond(new NodeStatusBody(complete.build()));
-        }, _ -> new ClientAccess(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(),
+        }, _ -> TestAccess.of(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(),
                 GrantedRights.of(rights)), () -> IMAGE,
                 new AuditLog(new SimulatedClock(), audited::add, audited::add))
                 .handle(SimulatedClient.connection(), request, new Responder<>() {

@@ -42,6 +42,8 @@ import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.repair.DamageListener;
+import io.tidemark.replication.repair.RepairSource;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.SeededRandomness;
 import java.io.IOException;
@@ -129,10 +131,11 @@ public final class TestBroker implements AutoCloseable {
                 new FailingFaultHandler(), _ -> environment, _ -> LogConfig.DEFAULT, 1), config.logDirs(),
                 SELF,
                 "cluster");
-        images = new MetadataCache(config);
+        images = new MetadataCache(config, null);
         host = new ReplicaHost(
                 new ReplicaHost.Dependencies(config, shards.all(), store, io, SystemClock.INSTANCE,
-                        new FailingFaultHandler(), images, _ -> _ -> {}, (_, _) -> {}));
+                        new FailingFaultHandler(), images, _ -> _ -> {}, (_, _) -> {}, _ -> RepairSource.NONE,
+                        DamageListener.NONE, (context, _) -> context));
         network = new ClientNetwork(config, shards, SystemClock.INSTANCE,
                 new ConnectionSecurity(NodeTls.load(config),
                         NodeAuthentication.load(config, () -> images.get().access(), SystemClock.INSTANCE),

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the order of responses, the limits of a connection, and that it closes when a client violates them. */
 class ClientConnectionTest {
-    private static final NetLimits LIMITS = new NetLimits(1 << 20, 4 << 20, 0, 60_000);
+    private static final NetLimits LIMITS = new NetLimits(1 << 20, 4 << 20, 0, 60_000, 30_000);
     private static final int MANY = Integer.MAX_VALUE;
 
     private static byte[] metadata(int correlationId) {
@@ -194,7 +194,7 @@ class ClientConnectionTest {
 
     @Test
     void requestsWaitInTheirSocketsWhenMemoryIsUsedUp() throws Exception {
-        NetLimits limits = new NetLimits(100_000, 150_000, 0, 60_000);
+        NetLimits limits = new NetLimits(100_000, 150_000, 0, 60_000, 30_000);
         try (TestNetwork network = new TestNetwork(limits, MANY);
                 RawClient one = network.client();
                 RawClient two = network.client()) {
@@ -231,7 +231,7 @@ class ClientConnectionTest {
 
     @Test
     void incompleteFrameTimesOut() throws Exception {
-        NetLimits limits = new NetLimits(1 << 20, 4 << 20, 0, 50);
+        NetLimits limits = new NetLimits(1 << 20, 4 << 20, 0, 50, 30_000);
         try (TestNetwork network = new TestNetwork(limits, MANY); RawClient client = network.client()) {
             client.send(Arrays.copyOf(produce(1, 90_000), 60_000));
             assertThat(client.isClosed()).isTrue();
@@ -242,7 +242,7 @@ class ClientConnectionTest {
 
     @Test
     void idleConnectionIsClosedUnlessARequestIsPending() throws Exception {
-        NetLimits limits = new NetLimits(1 << 20, 4 << 20, 1000, 60_000);
+        NetLimits limits = new NetLimits(1 << 20, 4 << 20, 1000, 60_000, 30_000);
         try (TestNetwork network = new TestNetwork(limits, MANY); RawClient pending = network.client()) {
             pending.send(metadata(1));
             network.request(0);

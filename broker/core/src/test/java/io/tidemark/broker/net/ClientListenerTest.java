@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a listener's address before the listener accepts connections. */
 class ClientListenerTest {
-    private static final NetLimits LIMITS = new NetLimits(1 << 20, 4 << 20, 0, 60_000);
+    private static final NetLimits LIMITS = new NetLimits(1 << 20, 4 << 20, 0, 60_000, 30_000);
     private static final int BACKLOG = 50;
 
     private final ShardGroup shards = ShardGroup.start(1, new FailingFaultHandler());

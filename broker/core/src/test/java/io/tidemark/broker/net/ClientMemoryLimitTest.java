@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the limits on memory that idle clients hold, and that other clients are still served. */
 class ClientMemoryLimitTest {
-    private static final NetLimits LIMITS = new NetLimits(1 << 20, 4 << 20, 0, 60_000);
+    private static final NetLimits LIMITS = new NetLimits(1 << 20, 4 << 20, 0, 60_000, 30_000);
     private static final int MANY = Integer.MAX_VALUE;
     private static final int TOPICS = 2_000;
     private static final int NAME_BYTES = 10_000;
@@ -100,7 +100,7 @@ class ClientMemoryLimitTest {
 
     @Test
     void incompleteFramesAreEvictedForCompleteOnes() throws Exception {
-        NetLimits limits = new NetLimits(100_000, 200_000, 0, 60_000);
+        NetLimits limits = new NetLimits(100_000, 200_000, 0, 60_000, 30_000);
         try (TestNetwork network = new TestNetwork(limits, MANY);
                 RawClient one = network.client();
                 RawClient two = network.client();

@@ -29,7 +29,7 @@ class ConnectionLoginTest {
     private static final short VERSION = 1;
     private static final int DELAY_MS = 50;
     private static final int MAX_TOKEN_BYTES = 1_000;
-    private static final NetLimits LIMITS = new NetLimits(1 << 20, 1 << 20, 0, 60_000);
+    private static final NetLimits LIMITS = new NetLimits(1 << 20, 1 << 20, 0, 60_000, 30_000);
 
     private static TestNetwork network(NetLimits limits, String... settings) throws IOException {
         return new TestNetwork(limits, Integer.MAX_VALUE, 1, SystemClock.INSTANCE, """

@@ -112,7 +112,7 @@ class ConnectionQuotaTest {
     /** Connections above the rate are delayed, not refused. One may be accepted before the listener has paused. */
     @Test
     void listenerKeepsToTheRate() throws Exception {
-        try (TestNetwork network = new TestNetwork(new NetLimits(1 << 20, 4 << 20, 0, 60_000), ANY)) {
+        try (TestNetwork network = new TestNetwork(new NetLimits(1 << 20, 4 << 20, 0, 60_000, 30_000), ANY)) {
             network.quota.limit(TestNetwork.limits(ANY, 4));
             long begin = System.nanoTime();
             for (int i = 1; i <= 8; i++) {

@@ -132,7 +132,7 @@ class GatheredResponseTest {
     }
 
     private TestNetwork encrypted(TestAuthority authority) throws IOException {
-        return TestNetwork.encrypted(new NetLimits(1 << 20, 4 << 20, 0, 60_000), authority
+        return TestNetwork.encrypted(new NetLimits(1 << 20, 4 << 20, 0, 60_000, 30_000), authority
                 .settings(Files.createDirectories(directory.resolve("tls")), authority.issue("CN=node")));
     }
 
@@ -154,7 +154,7 @@ class GatheredResponseTest {
     }
 
     private static TestNetwork network() throws IOException {
-        return new TestNetwork(new NetLimits(1 << 20, 4 << 20, 0, 60_000), Integer.MAX_VALUE);
+        return new TestNetwork(new NetLimits(1 << 20, 4 << 20, 0, 60_000, 30_000), Integer.MAX_VALUE);
     }
 
     private static byte[] fetch(int correlationId) {

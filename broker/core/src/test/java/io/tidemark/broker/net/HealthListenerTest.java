@@ -17,7 +17,7 @@ import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.tls.NodeTls;
 import io.tidemark.common.wire.DecodedRequest;
 import io.tidemark.common.wire.NodeStatusBody;
-import io.tidemark.common.wire.ServedVersions;
+import io.tidemark.common.wire.TestVersions;
 import io.tidemark.sim.FailingFaultHandler;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -72,7 +72,7 @@ class HealthListenerTest {
                         NodeAuthentication.load(config, ClusterImage.EMPTY::access, SystemClock.INSTANCE),
                         handshakes, new RefusalLog(shards.shard(0), SystemClock.INSTANCE, requests::add)))) {
             network.bind();
-            network.accept(ServedVersions.allStable(), node, ApiVersionsResponseData::new);
+            network.accept(TestVersions.STABLE, node, ApiVersionsResponseData::new);
             assertThat(network.listeners()).hasSize(1);
 
             try (RawClient client = new RawClient(port)) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests connections between brokers whose listener speaks TLS. */
 class LinkSecurityTest {
     private static final TestAuthority AUTHORITY = new TestAuthority("authority");
-    private static final NetLimits LIMITS = new NetLimits(1 << 20, 4 << 20, 0, 60_000);
+    private static final NetLimits LIMITS = new NetLimits(1 << 20, 4 << 20, 0, 60_000, 30_000);
     private static final int PATIENCE_S = 20;
 
     @TempDir

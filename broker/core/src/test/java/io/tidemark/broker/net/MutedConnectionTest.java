@@ -16,7 +16,7 @@ class MutedConnectionTest {
 
     /** So short that an idle connection would be closed while this one is muted. */
     private static final int MAX_IDLE_MS = 200;
-    private static final NetLimits LIMITS = new NetLimits(1 << 20, 4 << 20, 0, 60_000);
+    private static final NetLimits LIMITS = new NetLimits(1 << 20, 4 << 20, 0, 60_000, 30_000);
 
     private static byte[] metadata(int correlationId) {
         return RawClient.frame(ApiKeys.METADATA, (short) 12, correlationId, new MetadataRequestData());
@@ -69,7 +69,7 @@ class MutedConnectionTest {
     @Test
     void theMuteDoesNotCountAsIdle() throws Exception {
         SimulatedClock clock = new SimulatedClock();
-        NetLimits limits = new NetLimits(1 << 20, 4 << 20, MAX_IDLE_MS, 60_000);
+        NetLimits limits = new NetLimits(1 << 20, 4 << 20, MAX_IDLE_MS, 60_000, 30_000);
         try (TestNetwork network = new TestNetwork(limits, Integer.MAX_VALUE, 1, clock);
                 RawClient client = network.client()) {
             client.send(metadata(1));

@@ -23,7 +23,7 @@ import io.tidemark.common.wire.DecodedRequest;
 import io.tidemark.common.wire.NodeStatusBody;
 import io.tidemark.common.wire.RequestDecoder;
 import io.tidemark.common.wire.ResponseEncoder;
-import io.tidemark.common.wire.ServedVersions;
+import io.tidemark.common.wire.TestVersions;
 import io.tidemark.common.wire.WireLimits;
 import io.tidemark.sim.FailingFaultHandler;
 import java.io.IOException;
@@ -113,7 +113,7 @@ final class TestNetwork implements AutoCloseable {
         };
         ListenerContext context = new ListenerContext(listenerConfig.name(), clock, limits, memory, unsent,
                 new RequestDecoder(WireLimits.REQUESTS.withMaxFrameBytes(limits.maxFrameBytes()),
-                        ServedVersions.allStable()),
+                        TestVersions.STABLE),
                 new ResponseEncoder(PooledByteBufAllocator.DEFAULT), listener, counters,
                 () -> new ApiVersionsResponseData().setErrorCode(Errors.UNSUPPORTED_VERSION.code()),
                 ListenerSecurity.of(config, listenerConfig, new ConnectionSecurity(NodeTls.load(config),

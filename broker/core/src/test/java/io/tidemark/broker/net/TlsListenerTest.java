@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TlsListenerTest {
     private static final TestAuthority AUTHORITY = new TestAuthority("authority");
     private static final X509Bundle NODE = AUTHORITY.issue("CN=node");
-    private static final NetLimits LIMITS = new NetLimits(1 << 20, 4 << 20, 0, 60_000);
+    private static final NetLimits LIMITS = new NetLimits(1 << 20, 4 << 20, 0, 60_000, 30_000);
 
     private static final int FLOOD = 1_000;
 

@@ -13,6 +13,8 @@ import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.repair.DamageListener;
+import io.tidemark.replication.repair.RepairSource;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
@@ -56,7 +58,7 @@ class ReplicaHostTest {
         host = new ReplicaHost(new ReplicaHost.Dependencies(node, List.of(process.shard("shard")), store,
                 process.pool("io", 1, 10, 1), scheduler.clock(), faults,
                 new MetadataCache(node, new ControllerContact(scheduler.clock(), 1_000)), _ -> _ -> {},
-                (_, _) -> {}));
+                (_, _) -> {}, _ -> RepairSource.NONE, DamageListener.NONE, (context, _) -> context));
     }
 
     @Test

@@ -12,9 +12,10 @@ import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.ReplicaContext;
+import io.tidemark.replication.partition.UnscrubbedPartitions;
 import io.tidemark.replication.replica.ReplicationLimits;
-import io.tidemark.replication.shard.ShardPartitions;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
+import io.tidemark.replication.throttle.ReplicationThrottles;
 import io.tidemark.replication.throttle.Throttled;
 import io.tidemark.sim.DiskOperation;
 import io.tidemark.sim.FailingFaultHandler;
@@ -64,8 +65,8 @@ class ShardReplicasTest {
     private ShardReplicas newReplicas() {
         ReplicaContext context = new ReplicaContext(SELF, shard, scheduler.clock(),
                 process.pool("io", 1, 10, IO_MS), faults, (_, _) -> {}, new OnlyBroker(), _ -> {},
-                ReplicationLimits.DEFAULT);
-        return new ShardReplicas(store, context, new ShardPartitions(context, 300_000),
+                ReplicationLimits.DEFAULT, new ReplicationThrottles(scheduler.clock(), 1, 1));
+        return new ShardReplicas(store, context, UnscrubbedPartitions.of(context, 300_000, null),
                 new BackgroundCopyThrottle(1, () -> Long.MAX_VALUE, 0));
     }
 

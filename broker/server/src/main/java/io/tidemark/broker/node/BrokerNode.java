@@ -87,7 +87,7 @@ final class BrokerNode {
     private volatile @Nullable BrokerServices services;
     private volatile boolean isStopping;
 
-    BrokerNode(NodeConfig config, NodeEnvironment environment) throws NodeStartException {
+    BrokerNode(NodeConfig config, NodeEnvironment environment) throws IOException {
         this.config = config;
         this.environment = environment;
         shards = ShardGroup.start(ShardGroup.defaultShards(), environment.faults());
@@ -104,31 +104,15 @@ final class BrokerNode {
                 config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS));
         registration = new BrokerRegistrationState(this::onEpoch, contact);
         images = new MetadataCache(config, contact);
-        security = new ConnectionSecurity(tls.listeners(), authentication(images), handshakes,
+        security = new ConnectionSecurity(tls.listeners(),
+                NodeAuthentication.load(config, () -> images.get().access(), environment.clock()), handshakes,
                 new RefusalLog(shard(), environment.clock()));
         network = new ClientNetwork(config, shards, environment.clock(), security);
         networkMetrics = new NetworkMetrics(shards.all(), network, environment.clock());
-        RpcTransport transport = new RpcTransport(shard().eventLoop(), workers, RpcCallServer.TYPES,
-                tls.controllers(), logins(), handshake, new RpcCounters()).with(TlsTransition.of(config))
-                .withLookups(lookups);
+        RpcTransport transport = new RpcTransport(shard().eventLoop(), workers, lookups, RpcCallServer.TYPES,
+                tls.controllers(), PeerLogins.of(config), handshake, new RpcCounters(),
+                TlsTransition.of(config));
         calls = new RpcControllerCalls(shard(), transport, voters, CONNECT_TIMEOUT_MS);
-    }
-
-    /** Returns how this node logs in to controllers. */
-    private PeerLogins logins() throws NodeStartException {
-        try {
-            return PeerLogins.of(config);
-        } catch (IOException e) {
-            throw new NodeStartException(String.valueOf(e.getMessage()), e);
-        }
-    }
-
-    private NodeAuthentication authentication(MetadataCache metadata) throws NodeStartException {
-        try {
-            return NodeAuthentication.load(config, () -> metadata.get().access(), environment.clock());
-        } catch (IOException e) {
-            throw new NodeStartException(String.valueOf(e.getMessage()), e);
-        }
     }
 
     /** Returns the shard that applies the metadata. */
@@ -140,12 +124,8 @@ final class BrokerNode {
      * Reserves the addresses of the listeners, so that an operator learns immediately if one is in use. Connections
      * are refused until the broker serves.
      */
-    void bind() throws NodeStartException {
-        try {
-            network.bind();
-        } catch (IOException e) {
-            throw new NodeStartException(String.valueOf(e.getMessage()), e);
-        }
+    void bind() throws IOException {
+        network.bind();
     }
 
     /**
@@ -154,7 +134,7 @@ final class BrokerNode {
      *
      * @throws NodeStartException if it cannot start
      */
-    void serve() throws NodeStartException, InterruptedException {
+    void serve() throws IOException, NodeStartException, InterruptedException {
         if (voters.ids().isEmpty())
             voters.setBootstrapVoters(
                     await(BootstrapSearch
@@ -175,17 +155,17 @@ final class BrokerNode {
                 network::limit, network.addressQuotas(), () -> isStopping);
         services = created;
         created.begin();
-        shard().execute(() -> start(started, opened, io, created));
+        shard().execute(() -> start(started, opened, io, created.replicas()));
         await(registration.registered());
         ApiRouter router = created.router();
         shard().execute(started::ready);
         await(registration.unfenced());
         applyDynamicSecurity();
-        accept(router);
+        network.accept(router, router, router::unservedApiVersions);
         StaticConfigMismatch.warn(config, images.get());
     }
 
-    private void start(ControllerClient created, LogStore logs, Executor pool, BrokerServices reporting) {
+    private void start(ControllerClient created, LogStore logs, Executor pool, ReplicaService reporting) {
         created.watch(new LogStoreStatus(logs, reporting.damaged(), reporting.logEnds(), pool));
         created.compare(environment.clock(), environment.clock()::onCompared);
         created.balance(reporting.loadReporter());
@@ -213,14 +193,6 @@ final class BrokerNode {
                     + " To delete them instead, start the node once with other names for its listeners.", e);
         }
         security.authentication().reconfigure(() -> images.settings().broker());
-    }
-
-    private void accept(ApiRouter router) throws NodeStartException {
-        try {
-            network.accept(router, router, router::unservedApiVersions);
-        } catch (IOException e) {
-            throw new NodeStartException(String.valueOf(e.getMessage()), e);
-        }
     }
 
     private void onEpoch(long epoch) {

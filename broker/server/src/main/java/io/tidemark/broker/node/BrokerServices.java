@@ -6,13 +6,10 @@ import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.api.cluster.ClusterService;
 import io.tidemark.broker.api.records.RecordService;
 import io.tidemark.broker.api.telemetry.TelemetryService;
-import io.tidemark.broker.balance.LoadReporter;
 import io.tidemark.broker.coordinator.CoordinatorService;
 import io.tidemark.broker.group.api.GroupService;
 import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.admission.ConnectionLimits;
-import io.tidemark.broker.repair.DamagedReplicas;
-import io.tidemark.broker.replica.LogEndReporter;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.share.api.ShareService;
@@ -31,7 +28,6 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** The list of the broker's services. Created and closed by the thread that runs the node. */
 final class BrokerServices {
-
     private final NodeContext context;
     private final ReplicaService replicas;
     private final StatusService status;
@@ -93,19 +89,9 @@ final class BrokerServices {
         return ConnectionLimits.of(newest, context.config().listeners());
     }
 
-    /** Returns which replicas are damaged. */
-    DamagedReplicas damaged() {
-        return replicas.damaged();
-    }
-
-    /** Returns what reports the ends of this broker's logs to the controllers. */
-    LogEndReporter logEnds() {
-        return replicas.logEnds();
-    }
-
-    /** Returns what reports this broker's load to the controllers. */
-    LoadReporter loadReporter() {
-        return replicas.loadReporter();
+    /** Returns the replicas, whose damage, log ends and load are reported to the controllers. */
+    ReplicaService replicas() {
+        return replicas;
     }
 
     /** Starts the periodic tasks. */

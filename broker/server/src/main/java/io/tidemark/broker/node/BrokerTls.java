@@ -21,14 +21,10 @@ record BrokerTls(NodeTls listeners, @Nullable ListenerTls controllers) {
     /**
      * Loads the key and trust stores.
      *
-     * @throws NodeStartException if they cannot be used, with a sentence for the operator
+     * @throws IOException if they cannot be used, with a sentence for the operator
      */
-    static BrokerTls load(NodeConfig config) throws NodeStartException {
-        try {
-            return new BrokerTls(NodeTls.load(config), ConfiguredTls.of(config));
-        } catch (IOException e) {
-            throw new NodeStartException(String.valueOf(e.getMessage()), e);
-        }
+    static BrokerTls load(NodeConfig config) throws IOException {
+        return new BrokerTls(NodeTls.load(config), ConfiguredTls.of(config));
     }
 
     /** Returns whether any connection is encrypted. */

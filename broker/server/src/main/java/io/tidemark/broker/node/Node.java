@@ -40,8 +40,16 @@ public final class Node {
      * @throws NodeStartException if it cannot start; {@link #stop} must be called nevertheless
      * @throws CancellationException if it is asked to stop before it serves; likewise
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // The future never fails.
     public String start() throws NodeStartException, InterruptedException {
+        try {
+            return startParts();
+        } catch (IOException e) {
+            throw new NodeStartException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // The future never fails.
+    private String startParts() throws IOException, NodeStartException, InterruptedException {
         Optional<String> foreign = KafkaDirectories.refusal(environment.disk(),
                 Stream.concat(config.logDirs().stream(), Stream.of(config.metadataLogDir())).toList());
         if (foreign.isPresent())

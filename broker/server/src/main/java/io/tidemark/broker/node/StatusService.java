@@ -2,19 +2,19 @@ package io.tidemark.broker.node;
 
 import io.tidemark.broker.catalog.RemoteStorage;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.repair.DamagedReplicas;
 import io.tidemark.broker.repair.RequestedScrubs;
 import io.tidemark.broker.service.BrokerService;
-import io.tidemark.broker.status.CertificateStatus;
 import io.tidemark.broker.status.ClusterStatus;
-import io.tidemark.broker.status.DamageStatus;
-import io.tidemark.broker.status.DiskStatuses;
 import io.tidemark.broker.status.OwnStatus;
+import io.tidemark.broker.status.ResourceStatus;
 import io.tidemark.broker.status.ThrottleStatus;
 import io.tidemark.broker.status.TierStatuses;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.wire.NodeStatusBody;
+import io.tidemark.replication.directory.LogDirectory;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -25,9 +25,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
 final class StatusService implements BrokerService {
     private final OwnStatus own;
     private final ClusterStatus cluster;
-    private final DamageStatus damage;
-    private final DiskStatuses disks;
-    private final CertificateStatus certificates;
+    private final NodeContext context;
+    private final DamagedReplicas damaged;
+    private final List<LogDirectory> directories;
     private final RequestedScrubs scrubs;
     private final ThrottleStatus throttled;
     private final List<BrokerService> features;
@@ -40,6 +40,7 @@ final class StatusService implements BrokerService {
      */
     StatusService(NodeContext context, ReplicaService replicas, ThrottleStatus throttled,
             List<BrokerService> features, BooleanSupplier isStopping) {
+        this.context = context;
         this.throttled = throttled;
         this.features = features;
         balance = replicas.loadReporter()::status;
@@ -48,9 +49,8 @@ final class StatusService implements BrokerService {
         cluster = new ClusterStatus(context.firstShard(), context.images(), replicas.host(),
                 replicas.leaderContact(),
                 context.environment().clock());
-        damage = new DamageStatus(replicas.damaged());
-        disks = new DiskStatuses(context.store().directories());
-        certificates = new CertificateStatus(context.tls()::expiries, context.environment().clock());
+        damaged = replicas.damaged();
+        directories = context.store().directories();
         tiers = new TierStatuses(replicas.host().shards(),
                 replicas.remoteStorage().map(RemoteStorage::health).orElse(null),
                 replicas.remoteStorage().map(RemoteStorage::writer).orElse(null),
@@ -77,11 +77,12 @@ final class StatusService implements BrokerService {
     void handle(NodeStatusRequest request, Responder<ApiMessage> responder) {
         NodeStatusResponse.Builder response = own.describe();
         if (request.getIncludeCluster() || request.hasScrub())
-            damage.addTo(response, request.getTopicsList());
-        if (request.getIncludeCluster())
-            disks.addTo(response.setAutomaticBalance(balance.get()));
-        if (request.getIncludeCluster())
-            certificates.addTo(response);
+            ResourceStatus.addDamage(response, damaged, request.getTopicsList());
+        if (request.getIncludeCluster()) {
+            ResourceStatus.addDisks(response.setAutomaticBalance(balance.get()), directories);
+            ResourceStatus.addCertificates(response, context.tls().expiries(),
+                    context.environment().clock().wallMs());
+        }
         if (request.getIncludeThrottled())
             throttled.addTo(response);
         addFeatures(features.iterator(), request, response,
@@ -118,20 +119,10 @@ final class StatusService implements BrokerService {
 
     private void respond(NodeStatusRequest request, NodeStatusResponse.Builder response,
             Responder<ApiMessage> responder) {
-        if (!request.getIncludeCluster()) {
-            responder.respond(new NodeStatusBody(response.build()));
-            return;
-        }
-        cluster.addTo(response, request.getTopicsList(), new ClusterStatus.Callback() {
-            @Override
-            public void done(NodeStatusResponse complete) {
-                responder.respond(new NodeStatusBody(complete));
-            }
-
-            @Override
-            public void failed() {
-                responder.closeConnection();
-            }
-        });
+        Runnable send = () -> responder.respond(new NodeStatusBody(response.build()));
+        if (request.getIncludeCluster())
+            cluster.addTo(response, request.getTopicsList(), send, responder::closeConnection);
+        else
+            send.run();
     }
 }

@@ -41,14 +41,6 @@ public final class ClusterStatus {
     private final ProblemTimes times;
     private long ownEpoch = -1;
 
-    /** Receives the end of a description, on any thread. */
-    public interface Callback {
-        void done(NodeStatusResponse response);
-
-        /** Called when the node is overloaded or has stopped. */
-        void failed();
-    }
-
     /** A partition in trouble, with its description so far. */
     private record Described(TopicIdPartition id, TroubledPartition.Builder status) {}
 
@@ -79,11 +71,14 @@ public final class ClusterStatus {
      * Adds the state of the cluster to a response.
      *
      * @param topics the names of the topics that are wanted; all if empty
+     * @param done called on any thread when the response is complete
+     * @param failed called instead when the node is overloaded or has stopped
      */
-    public void addTo(NodeStatusResponse.Builder response, Collection<String> topics, Callback callback) {
+    public void addTo(NodeStatusResponse.Builder response, Collection<String> topics, Runnable done,
+            Runnable failed) {
         shard.dispatch(() -> step(
                 new TroubleScan(trouble(), wanted(images.get(), topics), NodeStatusApi.MAX_PARTITIONS),
-                response, callback), callback::failed);
+                response, done, failed), failed);
     }
 
     /**
@@ -101,20 +96,20 @@ public final class ClusterStatus {
                         .iterator();
     }
 
-    private void step(TroubleScan scan, NodeStatusResponse.Builder response, Callback callback) {
+    private void step(TroubleScan scan, NodeStatusResponse.Builder response, Runnable done, Runnable failed) {
         if (scan.step()) {
-            describe(scan, response, callback);
+            describe(scan, response, done);
             return;
         }
         try {
-            shard.execute(() -> step(scan, response, callback));
+            shard.execute(() -> step(scan, response, done, failed));
         } catch (RejectedExecutionException overloaded) {
-            callback.failed();
+            failed.run();
         }
     }
 
     /** Describes what the scan has found, as far as the newest metadata still has it. */
-    private void describe(TroubleScan scan, NodeStatusResponse.Builder response, Callback callback) {
+    private void describe(TroubleScan scan, NodeStatusResponse.Builder response, Runnable done) {
         ClusterImage image = images.get();
         PartitionTrouble trouble = scan.trouble();
         for (BrokerImage broker : image.brokers().all()) {
@@ -136,7 +131,7 @@ public final class ClusterStatus {
         response.setTroubledPartitionCount(scan.count() - scan.found().size() + all.size());
         addLeadersView(ledHere, () -> {
             all.forEach(each -> response.addTroubledPartitions(each.status()));
-            callback.done(response.build());
+            done.run();
         });
     }
 

@@ -62,7 +62,7 @@ class CatalogJobTest {
 
     private final class Cluster {
         private final MetadataCache images = new MetadataCache(
-                NodeConfigs.of("node.id=1", "log.retention.ms=-1"));
+                NodeConfigs.of("node.id=1", "log.retention.ms=-1"), null);
         private final TopicIdPartition coordinator;
         private final StoreRegistration writer;
         private final CatalogJob job;

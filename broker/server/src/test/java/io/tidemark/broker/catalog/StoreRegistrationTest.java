@@ -51,7 +51,7 @@ class StoreRegistrationTest {
 
     /** Starts a process of broker 1 in a cluster of its own. */
     private StoreRegistration start(Catalog catalog, WriterFiles files, boolean hasTieredTopic) {
-        MetadataCache images = new MetadataCache(NodeConfigs.of("node.id=1"));
+        MetadataCache images = new MetadataCache(NodeConfigs.of("node.id=1"), null);
         MetadataRecord.Builder registered = Events.registered(1, 0).toBuilder();
         registered.getBrokerRegisteredBuilder().setIncarnationId(UuidValues.of(new Uuid(9, ++processes)));
         images.set(images.get().replay(List.of(Events.clusterFormed("same"), registered.build(),
@@ -67,7 +67,7 @@ class StoreRegistrationTest {
     /** Starts one of the three brokers of a cluster. */
     private StoreRegistration startOneOfThree(int brokerId, Catalog catalog, MetadataRecord... topics)
             throws IOException {
-        MetadataCache images = new MetadataCache(NodeConfigs.of("node.id=" + brokerId));
+        MetadataCache images = new MetadataCache(NodeConfigs.of("node.id=" + brokerId), null);
         images.set(images.get().replay(List.of(Events.clusterFormed("same"), Events.registered(1, 0),
                 Events.registered(2, 1), Events.registered(3, 2)), 4).after());
         images.set(images.get().replay(List.of(topics), 8).after());

@@ -14,6 +14,7 @@ import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.controller.decision.DecisionContext;
+import io.tidemark.controller.decision.StepSize;
 import io.tidemark.controller.decision.config.IncrementalAlterConfigs;
 import io.tidemark.sim.SeededRandomness;
 import java.io.IOException;
@@ -78,7 +79,7 @@ class FeatureKeysTest {
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(group);
         DecisionContext context = new DecisionContext(0, new SeededRandomness(1),
-                NodeConfigs.of("group.consumer.min.session.timeout.ms=1000"), Set.of());
+                NodeConfigs.of("group.consumer.min.session.timeout.ms=1000"), Set.of(), StepSize.DEFAULT);
         assertThat(new IncrementalAlterConfigs().decide(ClusterImage.EMPTY, request, context).response()
                 .responses()).singleElement().satisfies(response -> {
                     assertThat(response.errorMessage()).contains(problem);

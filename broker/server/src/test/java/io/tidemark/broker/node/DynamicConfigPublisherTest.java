@@ -3,13 +3,11 @@ package io.tidemark.broker.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.net.admission.ConnectionLimits;
-import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.port.OsDisk;
 import io.tidemark.sim.SimulatedScheduler;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -20,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class DynamicConfigPublisherTest {
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
-    private final NodeConfig node = new ConfigLoader(OsDisk.INSTANCE, Path.of("/opt/tidemark")).defaults();
+    private final NodeConfig node = NodeConfigs.of("");
     private final Deque<Runnable> lookups = new ArrayDeque<>();
     private final List<Integer> published = new ArrayList<>();
     private DynamicBrokerConfig inForce = config(Map.of());

@@ -7,21 +7,6 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** Decides what a principal may do, at one version of the metadata. Immutable; safe on any thread. */
 public interface Authorizer {
-    /** Allows everything: the authorizer of a cluster without {@code authorizer.class.name}. */
-    Authorizer ALLOW_ALL = new Authorizer() {
-        @Override
-        public boolean isAllowed(KafkaPrincipal principal, InetAddress host, AclOperation operation,
-                ResourceType type, String name) {
-            return true;
-        }
-
-        @Override
-        public boolean isAllowedOnAny(KafkaPrincipal principal, InetAddress host, AclOperation operation,
-                ResourceType type) {
-            return true;
-        }
-    };
-
     /**
      * Returns whether the principal may do this with the resource.
      *

@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -70,17 +69,8 @@ public final class ConfigLoader {
     }
 
     /** Parses the content of a file. */
-    Loaded parse(ByteBuffer text) throws ConfigException {
+    public Loaded parse(ByteBuffer text) throws ConfigException {
         return read(PropertiesText.parse(text));
-    }
-
-    /** The configuration of a node without a file. */
-    public NodeConfig defaults() {
-        try {
-            return read(new PropertiesText(Map.of(), Set.of())).config();
-        } catch (ConfigException e) {
-            throw new IllegalStateException("the defaults are inconsistent", e);
-        }
     }
 
     private ByteBuffer bytes(Path file) throws ConfigException {

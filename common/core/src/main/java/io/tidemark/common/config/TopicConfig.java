@@ -38,16 +38,6 @@ public final class TopicConfig {
         return new TopicConfig(defaults, Map.copyOf(own));
     }
 
-    /** All problems with the requested configs of a topic, one sentence each. */
-    public static List<String> problems(Map<String, String> texts) {
-        List<String> problems = new ArrayList<>();
-        texts.forEach((name, text) -> DynamicConfigKeys.TOPIC.find(name).ifPresentOrElse(key -> {
-            if (key.parse(text) instanceof Parsed.Bad<?> bad)
-                problems.add(bad.inRequest());
-        }, () -> problems.add(DynamicConfigKeys.TOPIC.unknownKeyMessage(name))));
-        return problems;
-    }
-
     /**
      * A value of a key and its source.
      *

@@ -7,14 +7,4 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public interface ServedVersions {
     /** Whether requests of {@code version} are served; a version that kafka-clients cannot read never is. */
     boolean serves(ApiKeys apiKey, short version);
-
-    /** Serves all stable versions that kafka-clients can read. */
-    static ServedVersions allStable() {
-        return (apiKey, version) -> apiKey.isVersionEnabled(version, false);
-    }
-
-    /** Serves all versions that kafka-clients can read. */
-    static ServedVersions all() {
-        return ApiKeys::isVersionSupported;
-    }
 }

@@ -26,7 +26,6 @@ package io.tidemark.common.wire;
  */
 public record WireLimits(int maxFrameBytes, int maxArrayElements, int maxStringBytes, int maxTaggedFields,
         int maxValues, long maxProbes) {
-
     /** The largest heap use per value, in bytes. */
     public static final int HEAP_BYTES_PER_VALUE = 256;
 
@@ -57,17 +56,6 @@ public record WireLimits(int maxFrameBytes, int maxArrayElements, int maxStringB
     /** These limits with another frame size, from 1 byte. */
     public WireLimits withMaxFrameBytes(int bytes) {
         return new WireLimits(bytes, maxArrayElements, maxStringBytes, maxTaggedFields, maxValues, maxProbes);
-    }
-
-    /** These limits with another number of values, from 1. */
-    public WireLimits withMaxValues(int values) {
-        return new WireLimits(maxFrameBytes, maxArrayElements, maxStringBytes, maxTaggedFields, values,
-                maxProbes);
-    }
-
-    /** These limits with another array length, from 1. */
-    public WireLimits withMaxArrayElements(int elements) {
-        return new WireLimits(maxFrameBytes, elements, maxStringBytes, maxTaggedFields, maxValues, maxProbes);
     }
 
     private static void requirePositive(String name, long value) {

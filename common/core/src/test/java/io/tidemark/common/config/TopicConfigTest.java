@@ -5,9 +5,13 @@ import static io.tidemark.common.config.key.TopicKeys.RETENTION_MS;
 import static io.tidemark.common.config.key.TopicKeys.SEGMENT_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.config.key.DynamicConfigKeys;
 import io.tidemark.common.config.key.ListenerKeys;
+import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -122,9 +126,9 @@ class TopicConfigTest {
 
     @Test
     void whatATopicIsToBeGivenIsCheckedWithASentenceEach() {
-        assertThat(TopicConfig.problems(Map.of("retention.ms", "7d", "cleanup.policy", "compact,delete")))
+        assertThat(problems(Map.of("retention.ms", "7d", "cleanup.policy", "compact,delete")))
                 .isEmpty();
-        assertThat(TopicConfig.problems(Map.of("retention.ms", "-2", "segment.byte", "1",
+        assertThat(problems(Map.of("retention.ms", "-2", "segment.byte", "1",
                 "leader.replication.throttled.replicas", "1:x"))).satisfiesExactlyInAnyOrder(
                         p -> assertThat(p)
                                 .startsWith("retention.ms is \"-2\", but must be a number of milliseconds"),
@@ -132,5 +136,15 @@ class TopicConfigTest {
                                 "\"segment.byte\" is not a topic's key: did you mean segment.bytes?"),
                         p -> assertThat(p)
                                 .contains("a list of PARTITION:BROKER (with commas), or * for all"));
+    }
+
+    /** All problems with the requested configs of a topic, one sentence each. */
+    private static List<String> problems(Map<String, String> texts) {
+        List<String> problems = new ArrayList<>();
+        texts.forEach((name, text) -> DynamicConfigKeys.TOPIC.find(name).ifPresentOrElse(key -> {
+            if (key.parse(text) instanceof Parsed.Bad<?> bad)
+                problems.add(bad.inRequest());
+        }, () -> problems.add(DynamicConfigKeys.TOPIC.unknownKeyMessage(name))));
+        return problems;
     }
 }

@@ -11,7 +11,7 @@ final class Decoding {
 
     static ApiMessage decode(MessageVersion of, ByteBuf frame, WireLimits limits) {
         return of.isRequest()
-                ? ((DecodedRequest.Request) new RequestDecoder(limits, ServedVersions.all()).decode(frame))
+                ? ((DecodedRequest.Request) new RequestDecoder(limits, TestVersions.ALL).decode(frame))
                         .body()
                 : new ResponseDecoder(limits).decode(of.apiKey(), of.version(), frame).body();
     }

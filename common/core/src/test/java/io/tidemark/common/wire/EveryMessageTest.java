@@ -83,12 +83,13 @@ class EveryMessageTest {
             for (int i = 0; i < SAMPLES; i++) {
                 byte[] bytes = Frames.byKafka(of, of.header(1, ""), messages.next(of));
                 if (messages.elements() > 0) {
-                    assertRejected(of, bytes, WireLimits.REQUESTS.withMaxValues(messages.elements()),
+                    assertRejected(of, bytes,
+                            limits(WireLimits.REQUESTS.maxArrayElements(), messages.elements()),
                             Reason.TOO_MANY_VALUES);
                 }
                 if (messages.longestArray() > 1) {
                     assertRejected(of, bytes,
-                            WireLimits.REQUESTS.withMaxArrayElements(messages.longestArray() - 1),
+                            limits(messages.longestArray() - 1, WireLimits.REQUESTS.maxValues()),
                             Reason.ARRAY_TOO_LONG);
                 }
             }
@@ -137,7 +138,7 @@ class EveryMessageTest {
     private static void assertReadBack(MessageVersion of, Message header, ApiMessage body, ByteBuf frame) {
         int readerIndex = frame.readerIndex();
         if (of.isRequest()) {
-            DecodedRequest decoded = new RequestDecoder(WireLimits.REQUESTS, ServedVersions.all())
+            DecodedRequest decoded = new RequestDecoder(WireLimits.REQUESTS, TestVersions.ALL)
                     .decode(frame);
             assertThat(decoded).as("%s", of)
                     .isEqualTo(new DecodedRequest.Request(of.apiKey(), (RequestHeaderData) header, body));
@@ -158,5 +159,11 @@ class EveryMessageTest {
                 .isInstanceOfSatisfying(MalformedFrame.class,
                         malformed -> assertThat(malformed.reason()).isEqualTo(reason));
         frame.release();
+    }
+
+    private static WireLimits limits(int maxArrayElements, int maxValues) {
+        WireLimits usual = WireLimits.REQUESTS;
+        return new WireLimits(usual.maxFrameBytes(), maxArrayElements, usual.maxStringBytes(),
+                usual.maxTaggedFields(), maxValues, usual.maxProbes());
     }
 }

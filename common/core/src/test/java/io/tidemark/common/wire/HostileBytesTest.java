@@ -77,7 +77,7 @@ class HostileBytesTest {
     private static Object decode(MessageVersion of, ByteBuf frame) {
         try {
             return of.isRequest()
-                    ? new RequestDecoder(WireLimits.REQUESTS, ServedVersions.all()).decode(frame)
+                    ? new RequestDecoder(WireLimits.REQUESTS, TestVersions.ALL).decode(frame)
                     : new ResponseDecoder(WireLimits.RESPONSES).decode(of.apiKey(), of.version(), frame);
         } catch (MalformedFrame e) {
             return e.reason();

@@ -26,7 +26,7 @@ class RequestDecoderTest {
     private static final MessageVersion METADATA = new MessageVersion(ApiKeys.METADATA, true, (short) 13);
 
     private final RequestDecoder decoder = new RequestDecoder(WireLimits.REQUESTS,
-            ServedVersions.allStable());
+            TestVersions.STABLE);
 
     @Test
     void apiVersionsThatIsTooNewCanStillBeAnsweredWhateverFollowsItsHeader() {
@@ -125,7 +125,7 @@ class RequestDecoderTest {
     }
 
     private static void assertReason(byte[] bytes, WireLimits limits, Reason reason) {
-        RequestDecoder limited = new RequestDecoder(limits, ServedVersions.all());
+        RequestDecoder limited = new RequestDecoder(limits, TestVersions.ALL);
         assertThatThrownBy(() -> limited.decode(Unpooled.wrappedBuffer(bytes))).isInstanceOfSatisfying(
                 MalformedFrame.class, malformed -> assertThat(malformed.reason()).isEqualTo(reason));
     }

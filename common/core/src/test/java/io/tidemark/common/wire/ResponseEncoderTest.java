@@ -128,7 +128,7 @@ class ResponseEncoderTest {
         FetchRequestData body = new FetchRequestData().setMaxWaitMs(500).setMinBytes(1);
         byte[] bytes = Frames.joined(new RequestEncoder(allocator).encode((short) 18, 3, null, body));
         ByteBuf frame = Unpooled.wrappedBuffer(bytes).skipBytes(4);
-        DecodedRequest decoded = new RequestDecoder(WireLimits.REQUESTS, ServedVersions.allStable())
+        DecodedRequest decoded = new RequestDecoder(WireLimits.REQUESTS, TestVersions.STABLE)
                 .decode(frame);
         assertThat(decoded).isInstanceOfSatisfying(DecodedRequest.Request.class, request -> {
             assertThat(request.body()).isEqualTo(body);

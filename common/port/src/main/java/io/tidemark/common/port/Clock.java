@@ -1,5 +1,7 @@
 package io.tidemark.common.port;
 
+import java.util.concurrent.TimeUnit;
+
 /** Reads the wall clock and a monotonic clock. Safe on any thread. */
 public interface Clock {
     /** Milliseconds since the epoch by the machine's clock, which may jump in either direction. For timestamps. */
@@ -15,4 +17,9 @@ public interface Clock {
 
     /** Nanoseconds since some fixed moment; never goes back. For measuring how long something took. */
     long monotonicNanos();
+
+    /** As {@link #monotonicNanos}, in milliseconds. */
+    default long monotonicMs() {
+        return TimeUnit.NANOSECONDS.toMillis(monotonicNanos());
+    }
 }

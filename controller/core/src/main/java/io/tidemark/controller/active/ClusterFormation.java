@@ -22,11 +22,6 @@ public record ClusterFormation(String clusterId, SortedMap<String, Integer> feat
             throw new IllegalArgumentException("a cluster needs an id");
     }
 
-    /** Creates the records of a cluster without users. */
-    public ClusterFormation(String clusterId, SortedMap<String, Integer> featureLevels) {
-        this(clusterId, featureLevels, List.of());
-    }
-
     List<MetadataRecord> records() {
         List<MetadataRecord> records = new ArrayList<>();
         records.add(MetadataRecord.newBuilder()

@@ -21,15 +21,7 @@ public record ControllerLimits(int inFlightBatches, int inFlightBytes, int defer
         int queuedCommands, int queuedBytes, int sweeps, int sweepBatches, int commandsBeforeSweepStep,
         int batchesUntilRebased, StepSize stepSize) {
     public static final ControllerLimits DEFAULT = new ControllerLimits(1024, 32 << 20, 4096, 8192, 64 << 20,
-            1024, 4, 16, 10_000);
-
-    /** Limits with the default step size. */
-    public ControllerLimits(int inFlightBatches, int inFlightBytes, int deferredResponses, int queuedCommands,
-            int queuedBytes, int sweeps, int sweepBatches, int commandsBeforeSweepStep,
-            int batchesUntilRebased) {
-        this(inFlightBatches, inFlightBytes, deferredResponses, queuedCommands, queuedBytes, sweeps,
-                sweepBatches, commandsBeforeSweepStep, batchesUntilRebased, StepSize.DEFAULT);
-    }
+            1024, 4, 16, 10_000, StepSize.DEFAULT);
 
     public ControllerLimits {
         requireAtLeast(1, inFlightBatches, "inFlightBatches");

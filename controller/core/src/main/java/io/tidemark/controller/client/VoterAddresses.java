@@ -40,16 +40,6 @@ public final class VoterAddresses implements ControllerLocator {
      * Creates the book with the addresses of the configuration file.
      *
      * @param voters controller.quorum.voters
-     * @param listenerNames controller.listener.names
-     */
-    public VoterAddresses(List<Voter> voters, List<String> listenerNames) {
-        this(voters, List.of(), listenerNames);
-    }
-
-    /**
-     * Creates the book with the addresses of the configuration file.
-     *
-     * @param voters controller.quorum.voters
      * @param servers controller.quorum.bootstrap.servers, where the voters are not given
      * @param listenerNames controller.listener.names
      */

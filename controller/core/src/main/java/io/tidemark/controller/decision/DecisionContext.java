@@ -32,11 +32,6 @@ public record DecisionContext(long nowMs, Randomness randomness, NodeConfig conf
                 ReportedLogEnds.NONE);
     }
 
-    /** Creates a context with the default step size. */
-    public DecisionContext(long nowMs, Randomness randomness, NodeConfig config, Set<Integer> leaving) {
-        this(nowMs, randomness, config, leaving, StepSize.DEFAULT);
-    }
-
     /** Returns the same context with the quota of a client. */
     public DecisionContext with(PartitionQuota ofClient) {
         return new DecisionContext(nowMs, randomness, config, leaving, stepSize, ofClient, principal,

@@ -2,16 +2,19 @@ package io.tidemark.controller.lifecycle;
 
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.QuorumKeys;
+import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
 import io.tidemark.controller.active.ControllerActivationListener;
+import io.tidemark.controller.active.PeriodicSweep;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.call.CallerConnection;
 import io.tidemark.controller.call.PortProbe;
 import io.tidemark.controller.decision.ControllerResult;
+import io.tidemark.controller.decision.partition.PreferredLeaderSweep;
 import io.tidemark.controller.decision.partition.UncleanElectionSweep;
 import io.tidemark.controller.decision.partition.UnregisterBrokerSweep;
 import io.tidemark.controller.lifecycle.BrokerSweeps.Kind;
@@ -38,7 +41,8 @@ public final class BrokerLifecycle implements ControllerActivationListener {
     private final Fencing fencing;
     private final Registrations registrations;
     private final Heartbeats heartbeats;
-    private final LeaderRebalance rebalance;
+    private final PeriodicSweep rebalance;
+    private final boolean rebalancesLeaders;
     private final LogEndReports logEnds;
     private boolean isElecting;
 
@@ -62,7 +66,11 @@ public final class BrokerLifecycle implements ControllerActivationListener {
         registrations = new Registrations(clock, controller, tracker, sweeps, fencing);
         logEnds = new LogEndReports(shard, clock, controller::newest, this::electLeaders);
         heartbeats = new Heartbeats(clock, controller, tracker, sweeps, fencing, registrations, logEnds);
-        rebalance = new LeaderRebalance(shard, config, controller);
+        rebalancesLeaders = config.get(ReplicationKeys.AUTO_LEADER_REBALANCE_ENABLE);
+        rebalance = new PeriodicSweep(shard, controller,
+                TimeUnit.SECONDS
+                        .toMillis(config.get(ReplicationKeys.LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS)),
+                PreferredLeaderSweep::new);
     }
 
     /**
@@ -74,7 +82,8 @@ public final class BrokerLifecycle implements ControllerActivationListener {
         controller.use(logEnds);
         fencing.begin(image);
         controller.start(UncleanElectionSweep.ofAllTopics(), Set.of(), _ -> {});
-        rebalance.begin();
+        if (rebalancesLeaders)
+            rebalance.onActive(epoch, image);
     }
 
     private void electLeaders() {
@@ -86,7 +95,7 @@ public final class BrokerLifecycle implements ControllerActivationListener {
 
     @Override
     public void onInactive(int epoch) {
-        rebalance.end();
+        rebalance.onInactive(epoch);
         fencing.end();
         heartbeats.forget();
         logEnds.forget();

@@ -5,9 +5,6 @@ import java.util.OptionalLong;
 /** The last contact of a new active controller with the previous one. Called on the controller's shard. */
 @FunctionalInterface
 public interface FormerController {
-    /** For a node without a known previous controller. */
-    FormerController UNKNOWN = _ -> OptionalLong.empty();
-
     /**
      * Returns when this node last had contact with a node as the active controller, by the monotonic clock; empty if
      * that node was not the previous active controller, or this is not known.

@@ -8,25 +8,20 @@ import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.call.PullRequest;
 import io.tidemark.controller.lifecycle.BrokerLifecycle;
-import io.tidemark.controller.pull.PullService;
+import io.tidemark.controller.pull.MetadataPullService;
 import io.tidemark.controller.service.ForwardService;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Dispatches calls by their type. Confined to the controller's shard. */
 public final class ControllerCallServer implements CallServer {
-    /** Handles hellos. */
-    @FunctionalInterface
-    public interface HelloResponder {
-        /** Returns the response to a hello; called on the controller's shard. */
-        HelloResponse respond(HelloRequest request);
-    }
-
-    private final HelloResponder helloResponder;
+    private final Function<HelloRequest, HelloResponse> helloResponder;
     private final ForwardService forwards;
-    private final PullService pulls;
+    private final MetadataPullService pulls;
     private final BrokerLifecycle lifecycle;
 
-    public ControllerCallServer(HelloResponder helloResponder, ForwardService forwards, PullService pulls,
+    public ControllerCallServer(Function<HelloRequest, HelloResponse> helloResponder, ForwardService forwards,
+            MetadataPullService pulls,
             BrokerLifecycle lifecycle) {
         this.helloResponder = helloResponder;
         this.forwards = forwards;
@@ -37,7 +32,7 @@ public final class ControllerCallServer implements CallServer {
     @Override
     public void onCall(CallerConnection connection, Message request, Consumer<Message> reply) {
         switch (request) {
-            case HelloRequest hello -> reply.accept(helloResponder.respond(hello));
+            case HelloRequest hello -> reply.accept(helloResponder.apply(hello));
             case ForwardRequest forward -> forwards.onForward(connection, forward, reply::accept);
             case PullRequest pull -> pulls.onPull(connection, pull, reply::accept);
             default -> throw new IllegalArgumentException("no call: " + request.getClass());

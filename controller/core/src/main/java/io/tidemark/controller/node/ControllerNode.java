@@ -3,6 +3,7 @@ package io.tidemark.controller.node;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.Voter;
+import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.KnownFeatures;
@@ -23,8 +24,10 @@ import io.tidemark.common.tls.StoreExchange;
 import io.tidemark.controller.active.ClusterFormation;
 import io.tidemark.controller.active.ControllerActivationListener;
 import io.tidemark.controller.active.ControllerLimits;
+import io.tidemark.controller.active.PeriodicSweep;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.balance.AutomaticBalance;
+import io.tidemark.controller.decision.token.ExpiredTokensSweep;
 import io.tidemark.controller.identity.AddressExchange;
 import io.tidemark.controller.identity.BootstrapSearch;
 import io.tidemark.controller.identity.ControllerAddresses;
@@ -154,9 +157,9 @@ public final class ControllerNode implements AutoCloseable {
     }
 
     private RpcTransport transport(NodeConfig config, Handshake handshake) throws IOException {
-        return new RpcTransport(shard().eventLoop(), workers, RpcCallServer.TYPES, ConfiguredTls.of(config),
-                PeerLogins.of(config), handshake, counters).with(TlsTransition.of(config))
-                .withLookups(lookups);
+        return new RpcTransport(shard().eventLoop(), workers, lookups, RpcCallServer.TYPES,
+                ConfiguredTls.of(config),
+                PeerLogins.of(config), handshake, counters, TlsTransition.of(config));
     }
 
     /** Exchanges the key and trust stores of the port when their files or settings change. */
@@ -200,7 +203,7 @@ public final class ControllerNode implements AutoCloseable {
                 forwards, pulls, lifecycle)).serveOn(port);
         shard().execute(() -> pulls.balance(balance));
         observe(pulls, lifecycle, quorum.registrar(), new BootstrapConfigWriter(config, active),
-                new TokenExpiry(shard(), config, active), balance);
+                tokenExpiry(config, active), balance);
     }
 
     private static LogEnvironment logs(Environment environment) {
@@ -354,5 +357,12 @@ public final class ControllerNode implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Removes expired delegation tokens. */
+    private PeriodicSweep tokenExpiry(NodeConfig config, QuorumController active) {
+        return new PeriodicSweep(shard(), active,
+                config.get(SecurityKeys.DELEGATION_TOKEN_EXPIRY_CHECK_INTERVAL_MS),
+                () -> active.committed().access().tokens().isEmpty() ? null : new ExpiredTokensSweep());
     }
 }

@@ -4,7 +4,6 @@ import io.tidemark.common.port.Clock;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Compares the clocks of the nodes that pull, by the times in their requests. The time that a request is under way makes
@@ -29,10 +28,6 @@ final class ClockOffsets {
         this.clock = clock;
     }
 
-    private long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
-    }
-
     /**
      * Records the time of a node's clock.
      *
@@ -44,13 +39,13 @@ final class ClockOffsets {
         boolean isNew = byNode.remove(nodeId) == null;
         if (byNode.size() >= PullProgressTracker.MAX_NODES)
             byNode.remove(byNode.keySet().iterator().next());
-        byNode.put(nodeId, new Reading(wallMs - clock.wallMs(), nowMs()));
-        if (isNew || nowMs() - computedAtMs >= MIDDLE_MS)
+        byNode.put(nodeId, new Reading(wallMs - clock.wallMs(), clock.monotonicMs()));
+        if (isNew || clock.monotonicMs() - computedAtMs >= MIDDLE_MS)
             compute();
     }
 
     private void compute() {
-        long nowMs = nowMs();
+        long nowMs = clock.monotonicMs();
         byNode.values().removeIf(each -> nowMs - each.atMs >= FORGOTTEN_AFTER_MS);
         long[] sorted = byNode.values().stream().mapToLong(Reading::aheadMs).sorted().toArray();
         middleMs = sorted[(sorted.length - 1) / 2];

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * <p>A pull without new entries is held until the next commit, its timeout, or the end of the node's active time. All
  * entries that are committed during one task of the shard are sent in one response.
  */
-public final class MetadataPullService implements PullService {
+public final class MetadataPullService {
     /** The maximum time for which a pull is held, in milliseconds. */
     public static final int MAX_WAIT_MS = 10_000;
 
@@ -144,7 +144,11 @@ public final class MetadataPullService implements PullService {
         return tracker.all();
     }
 
-    @Override
+    /**
+     * Handles a pull.
+     *
+     * @param reply called on the shard, once: before this method returns, or when there are new entries
+     */
     public void onPull(CallerConnection connection, PullRequest received, Consumer<PullResponse> reply) {
         shard.requireOwner(this);
         PullRequest request = withoutLoad(received);
@@ -186,7 +190,7 @@ public final class MetadataPullService implements PullService {
         return complete.build();
     }
 
-    @Override
+    /** Called when a connection has closed: its held pull gets no response. */
     public void onClosed(CallerConnection connection) {
         shard.requireOwner(this);
         HeldPull removed = held.remove(connection);

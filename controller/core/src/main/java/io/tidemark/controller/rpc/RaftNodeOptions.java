@@ -28,11 +28,6 @@ public final class RaftNodeOptions extends NodeOptions {
     private final @Nullable HeartbeatSettings heartbeatSettings;
     private volatile boolean isStarted;
 
-    /** Options of a node that sends only JRaft's own heartbeats. */
-    public RaftNodeOptions(RpcTransport transport) {
-        this(transport, VoterRoutes.BY_NAME, AppendObserver.NONE, null);
-    }
-
     /**
      * Options of a node that sends additional heartbeats.
      *

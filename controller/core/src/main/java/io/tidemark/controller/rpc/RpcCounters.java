@@ -2,6 +2,7 @@ package io.tidemark.controller.rpc;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts bytes, requests and, by reason, closed connections between nodes. Safe on any thread. */
@@ -80,18 +81,11 @@ public final class RpcCounters {
     }
 
     void add(Refusal refusal) {
-        adder(refusal).increment();
+        Objects.requireNonNull(counts.get(refusal)).increment();
     }
 
     /** The number of connections that were closed for a reason. */
     public long count(Refusal refusal) {
-        return adder(refusal).sum();
-    }
-
-    private LongAdder adder(Refusal refusal) {
-        LongAdder adder = counts.get(refusal);
-        if (adder == null)
-            throw new IllegalStateException("no counter for " + refusal);
-        return adder;
+        return Objects.requireNonNull(counts.get(refusal)).sum();
     }
 }

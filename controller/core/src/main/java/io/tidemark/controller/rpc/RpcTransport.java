@@ -56,34 +56,10 @@ public record RpcTransport(EventLoop eventLoop, Executor workers, Executor looku
 
     private static final int FLUSH_AFTER = 256;
 
-    /** Creates a transport that requires TLS if there is any, and whose workers resolve host names. */
-    public RpcTransport(EventLoop eventLoop, Executor workers, MessageTypes types, @Nullable ListenerTls tls,
-            PeerLogins logins, Handshake handshake, RpcCounters counters) {
-        this(eventLoop, workers, workers, types, tls, logins, handshake, counters, TlsTransition.REQUIRED);
-    }
-
-    /** Returns a copy for a cluster that adopts TLS. */
-    public RpcTransport with(TlsTransition newTransition) {
-        return new RpcTransport(eventLoop, workers, lookups, types, tls, logins, handshake, counters,
-                newTransition);
-    }
-
-    /** Returns a copy that resolves host names on other threads. */
-    public RpcTransport withLookups(Executor pool) {
-        return new RpcTransport(eventLoop, workers, pool, types, tls, logins, handshake, counters,
-                transition);
-    }
-
     /** The TLS of the connections that this node opens; null for plaintext. */
     @Nullable
     ListenerTls clientTls() {
         return transition == TlsTransition.ACCEPTED ? null : tls;
-    }
-
-    /** Creates the resources of a node without logins. */
-    public RpcTransport(EventLoop eventLoop, Executor workers, MessageTypes types, @Nullable ListenerTls tls,
-            Handshake handshake, RpcCounters counters) {
-        this(eventLoop, workers, types, tls, PeerLogins.NONE, handshake, counters);
     }
 
     private boolean isEpoll() {

@@ -104,13 +104,13 @@ public final class ImageFile {
     private static void checkHeader(Path path, ByteBuffer header) throws MalformedImageFile {
         int common = Math.min(header.remaining(), MAGIC.length);
         if (!header.slice(0, common).equals(ByteBuffer.wrap(MAGIC, 0, common)))
-            throw new MalformedImageFile(MalformedImageFile.Flaw.NO_IMAGE,
-                    path + " is not a metadata image: it does not begin with TMIMAGE", null);
+            throw new MalformedImageFile(path + " is not a metadata image: it does not begin with TMIMAGE",
+                    null);
         if (header.remaining() < HEADER_BYTES)
             throw truncated(path, header.remaining());
         int version = header.getInt(MAGIC.length);
         if (version != VERSION)
-            throw new MalformedImageFile(MalformedImageFile.Flaw.UNKNOWN_VERSION,
+            throw new MalformedImageFile(
                     "%s has image format version %d, but only version %d is supported".formatted(
                             path,
                             version, VERSION),
@@ -118,7 +118,7 @@ public final class ImageFile {
     }
 
     private static MalformedImageFile truncated(Path path, long size) {
-        return new MalformedImageFile(MalformedImageFile.Flaw.CUT_SHORT, path
+        return new MalformedImageFile(path
                 + " is truncated or incomplete: the end of its " + size + " bytes is not that of an image",
                 null);
     }
@@ -139,12 +139,10 @@ public final class ImageFile {
         CRC32C checksum = in.drain();
         checksum.update(trailer.slice(0, Long.BYTES));
         if (trailer.getInt(Long.BYTES) != (int) checksum.getValue())
-            throw new MalformedImageFile(MalformedImageFile.Flaw.CHECKSUM,
-                    path + " is damaged: its checksum is wrong", parseError);
+            throw new MalformedImageFile(path + " is damaged: its checksum is wrong", parseError);
         if (image == null)
-            throw new MalformedImageFile(MalformedImageFile.Flaw.RECORDS,
-                    path + " has a valid checksum, but contains no valid image"
-                            + (parseError == null ? "" : ": " + parseError.getMessage()),
+            throw new MalformedImageFile(path + " has a valid checksum, but contains no valid image"
+                    + (parseError == null ? "" : ": " + parseError.getMessage()),
                     parseError);
         return image;
     }

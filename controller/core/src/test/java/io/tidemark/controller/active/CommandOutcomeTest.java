@@ -11,6 +11,7 @@ import io.tidemark.common.port.Outcome.Answered;
 import io.tidemark.common.port.Outcome.NotDone;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
+import io.tidemark.controller.decision.StepSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.Test;
 
 /** Commands between their decision and their response. */
 class CommandOutcomeTest {
-    private static final ControllerLimits SMALL = new ControllerLimits(3, 10_000, 4, 2, 1_000, 2, 2, 2, 5);
+    private static final ControllerLimits SMALL = new ControllerLimits(3, 10_000, 4, 2, 1_000, 2, 2, 2, 5,
+            StepSize.DEFAULT);
 
     /** Registers a broker with the next epoch, so that each decision depends on the one before it. */
     private static Function<ClusterImage, MetadataRecord> broker(int id) {

@@ -40,7 +40,7 @@ public final class ControllerFixture {
         TreeMap<String, Integer> levels = new TreeMap<>();
         levels.put("metadata.version", 1);
         controller = new QuorumController(shard, scheduler.clock(), new SeededRandomness(1), config, quorum,
-                faults, new ClusterFormation(CLUSTER_ID, levels), controllerLimits);
+                faults, new ClusterFormation(CLUSTER_ID, levels, List.of()), controllerLimits);
         quorum.setListener(controller);
     }
 

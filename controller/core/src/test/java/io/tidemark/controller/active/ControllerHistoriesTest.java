@@ -10,6 +10,7 @@ import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Outcome.Answered;
 import io.tidemark.common.port.Outcome.Unknown;
 import io.tidemark.controller.decision.ControllerResult;
+import io.tidemark.controller.decision.StepSize;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
 import java.util.ArrayList;
@@ -29,7 +30,8 @@ import org.junit.jupiter.api.Test;
  */
 class ControllerHistoriesTest {
     private static final int STEPS = 120;
-    private static final ControllerLimits TIGHT = new ControllerLimits(6, 4_000, 8, 4, 1_000, 2, 2, 2, 9);
+    private static final ControllerLimits TIGHT = new ControllerLimits(6, 4_000, 8, 4, 1_000, 2, 2, 2, 9,
+            StepSize.DEFAULT);
 
     /** One history. */
     private static final class History {

@@ -11,6 +11,7 @@ import io.tidemark.common.port.Outcome.Answered;
 import io.tidemark.common.port.Outcome.NotDone;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
+import io.tidemark.controller.decision.StepSize;
 import io.tidemark.controller.decision.Sweep;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,7 @@ class RunningSweepsTest {
     }
 
     private static final ControllerLimits SMALL = new ControllerLimits(8, 10_000, 100, 100, 1_000, 2, 2, 2,
-            1_000);
+            1_000, StepSize.DEFAULT);
 
     private final ControllerFixture fixture = new ControllerFixture(SMALL);
 

@@ -50,7 +50,8 @@ class SweepsOnALoopTest {
         CommittingQuorum quorum = new CommittingQuorum(shard);
         QuorumController controller = new QuorumController(shard, new SimulatedClock(),
                 new SeededRandomness(1), NodeConfigs.of("node.id=1"), quorum,
-                new FailingFaultHandler(), new ClusterFormation(ControllerFixture.CLUSTER_ID, levels()),
+                new FailingFaultHandler(),
+                new ClusterFormation(ControllerFixture.CLUSTER_ID, levels(), List.of()),
                 ControllerLimits.DEFAULT);
         quorum.listener = controller;
         Steps sweep = new Steps();

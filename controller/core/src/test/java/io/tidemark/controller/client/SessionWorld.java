@@ -37,7 +37,7 @@ final class SessionWorld extends ClientWorld implements SessionListener {
                 List.of(DIRECTORY, OTHER_DIRECTORY), BrokerDescription.UNCLEAN_SHUTDOWN);
         List<Voter> voters = List.of(new Voter(1, "c1", 9093), new Voter(2, "c2", 9093),
                 new Voter(3, "c3", 9093));
-        voterAddresses = new VoterAddresses(voters, List.of("CONTROLLER"));
+        voterAddresses = new VoterAddresses(voters, List.of(), List.of("CONTROLLER"));
         client = new ControllerClient(environment, broker, clusterId, voterAddresses,
                 new SessionTiming(HEARTBEAT_MS, REGISTRATION_TIMEOUT_MS), deltas::add, this);
         for (int id = 1; id <= 3; id++)

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class VoterAddressesTest {
     private final VoterAddresses addresses = new VoterAddresses(
-            List.of(new Voter(1, "old", 1), new Voter(2, "two", 2)),
-            List.of("CONTROLLER"));
+            List.of(new Voter(1, "old", 1), new Voter(2, "two", 2)), List.of(), List.of("CONTROLLER"));
 
     private static HelloResponse helloResponse(int epoch, int id, String host) {
         return HelloResponse.newBuilder().setStatus(CallStatus.ANSWERED).setClusterId("ours")

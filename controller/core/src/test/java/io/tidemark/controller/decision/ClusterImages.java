@@ -62,6 +62,7 @@ public final class ClusterImages {
     }
 
     public static DecisionContext context(long seed, Set<Integer> leaving, String... lines) {
-        return new DecisionContext(1_000, new SeededRandomness(seed), NodeConfigs.of(lines), leaving);
+        return new DecisionContext(1_000, new SeededRandomness(seed), NodeConfigs.of(lines), leaving,
+                StepSize.DEFAULT);
     }
 }

@@ -40,8 +40,7 @@ class RandomAccessRequestsTest {
         SeededRandomness random = new SeededRandomness(seed);
         RandomHistory history = new RandomHistory(random.fork("history"));
         DecisionContext context = new DecisionContext(1_000, random.fork("decisions"),
-                ClusterImages.context().config(),
-                Set.of());
+                ClusterImages.context().config(), Set.of(), StepSize.DEFAULT);
         ClusterImage image = ClusterImage.EMPTY;
         int done = 0;
         for (int i = 0; i < REQUESTS; i++) {

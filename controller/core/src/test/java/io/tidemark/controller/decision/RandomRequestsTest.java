@@ -67,7 +67,8 @@ class RandomRequestsTest {
 
         void surround() {
             Set<Integer> leaving = random.oneIn(3) ? Set.of(random.nextInt(8)) : Set.of();
-            around = new DecisionContext(DEFAULTS.nowMs(), ofDecisions, DEFAULTS.config(), leaving);
+            around = new DecisionContext(DEFAULTS.nowMs(), ofDecisions, DEFAULTS.config(), leaving,
+                    StepSize.DEFAULT);
         }
 
         void happen() {

@@ -66,7 +66,7 @@ final class ModelBroker implements FaultTarget {
             ClientEnvironment on = new ClientEnvironment(shard, calls, clock, its.fork("client"),
                     process.pool(name + "-pool", 1, 10, 20), world.brokenInvariants);
             client = new ControllerClient(on, description, clusterId,
-                    new VoterAddresses(ModelWorld.VOTERS, List.of("CONTROLLER")),
+                    new VoterAddresses(ModelWorld.VOTERS, List.of(), List.of("CONTROLLER")),
                     new SessionTiming(HEARTBEAT_MS, REGISTRATION_TIMEOUT_MS), this, this);
             shard.run(() -> {
                 client.watch(damage.of(() -> image));

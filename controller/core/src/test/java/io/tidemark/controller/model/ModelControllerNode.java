@@ -15,7 +15,6 @@ import io.tidemark.controller.identity.HelloHandler;
 import io.tidemark.controller.identity.MetadataLogDirectory;
 import io.tidemark.controller.identity.VoterFile;
 import io.tidemark.controller.lifecycle.BrokerLifecycle;
-import io.tidemark.controller.lifecycle.FormerController;
 import io.tidemark.controller.node.CommittedFanOut;
 import io.tidemark.controller.node.ControllerCallServer;
 import io.tidemark.controller.node.ServedCommands;
@@ -33,6 +32,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +58,7 @@ final class ModelControllerNode implements FaultTarget {
             TreeMap<String, Integer> levels = new TreeMap<>();
             levels.put("metadata.version", 1);
             controller = new QuorumController(shard, clock, randomness.fork(name), config, quorum,
-                    world.brokenInvariants, new ClusterFormation(ModelWorld.CLUSTER_ID, levels),
+                    world.brokenInvariants, new ClusterFormation(ModelWorld.CLUSTER_ID, levels, List.of()),
                     controllerLimits);
             pulls = new MetadataPullService(shard, clock, this::whoIsActive);
             identity = new ControllerIdentity(new VoterFile(id, directoryId, clusterId), disk, DIRECTORY,
@@ -72,7 +72,7 @@ final class ModelControllerNode implements FaultTarget {
 
         private void serve() {
             BrokerLifecycle lifecycle = new BrokerLifecycle(shard, clock, config, controller,
-                    new SimulatedPortProbe(world.network, host(), shard), FormerController.UNKNOWN);
+                    new SimulatedPortProbe(world.network, host(), shard), _ -> OptionalLong.empty());
             controller.addActivationListener(this);
             controller.addActivationListener(lifecycle);
             controller.addActivationListener(balance);

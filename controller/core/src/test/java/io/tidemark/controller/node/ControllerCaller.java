@@ -12,10 +12,12 @@ import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.rpc.Handshake;
+import io.tidemark.controller.rpc.PeerLogins;
 import io.tidemark.controller.rpc.RpcCallServer;
 import io.tidemark.controller.rpc.RpcControllerCalls;
 import io.tidemark.controller.rpc.RpcCounters;
 import io.tidemark.controller.rpc.RpcTransport;
+import io.tidemark.controller.rpc.TlsTransition;
 import io.tidemark.sim.FailingFaultHandler;
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -51,8 +53,10 @@ final class ControllerCaller {
                 return null;
             }
         };
-        calls = new RpcControllerCalls(shards.shard(0), new RpcTransport(shards.shard(0).eventLoop(), workers,
-                RpcCallServer.TYPES, null, handshake, new RpcCounters()), this::address, 1_000);
+        calls = new RpcControllerCalls(shards.shard(0),
+                new RpcTransport(shards.shard(0).eventLoop(), workers, workers, RpcCallServer.TYPES, null,
+                        PeerLogins.NONE, handshake, new RpcCounters(), TlsTransition.REQUIRED),
+                this::address, 1_000);
     }
 
     void addVoter(Voter voter) {

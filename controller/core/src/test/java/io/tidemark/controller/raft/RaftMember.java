@@ -8,10 +8,12 @@ import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.controller.identity.ControllerAddresses;
 import io.tidemark.controller.rpc.AcceptAllCallServer;
+import io.tidemark.controller.rpc.PeerLogins;
 import io.tidemark.controller.rpc.RaftRpcServer;
 import io.tidemark.controller.rpc.RpcCallServer;
 import io.tidemark.controller.rpc.RpcCounters;
 import io.tidemark.controller.rpc.RpcTransport;
+import io.tidemark.controller.rpc.TlsTransition;
 import io.tidemark.controller.storage.SegmentLogStorage;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.segment.LogEnvironment;
@@ -47,8 +49,9 @@ final class RaftMember implements AutoCloseable {
     RaftMember(Path directory, Voter self, List<Voter> voters, RaftSettings.Elections elections,
             long bytesBetweenSnapshots) throws IOException, RaftRefused {
         RaftRuntime.prepare();
-        RpcTransport transport = new RpcTransport(shards.shard(1).eventLoop(), workers, RpcCallServer.TYPES,
-                null, AcceptAllCallServer.handshakeOf(self.nodeId()), new RpcCounters());
+        RpcTransport transport = new RpcTransport(shards.shard(1).eventLoop(), workers, workers,
+                RpcCallServer.TYPES, null, PeerLogins.NONE, AcceptAllCallServer.handshakeOf(self.nodeId()),
+                new RpcCounters(), TlsTransition.REQUIRED);
         port = new RaftRpcServer(new InetSocketAddress(self.host(), self.port()), transport, snapshots);
         new RpcCallServer(shards.shard(0), new AcceptAllCallServer(self.nodeId())).serveOn(port);
         if (!port.init(null))

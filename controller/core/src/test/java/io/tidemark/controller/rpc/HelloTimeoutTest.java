@@ -32,8 +32,9 @@ class HelloTimeoutTest {
     @BeforeEach
     void connect() {
         LOG.setLevel(Level.OFF);
-        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, RpcCallServer.TYPES,
-                null, AcceptAllCallServer.handshakeOf(0), counters);
+        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers,
+                RpcCallServer.TYPES, null, PeerLogins.NONE, AcceptAllCallServer.handshakeOf(0), counters,
+                TlsTransition.REQUIRED);
         RaftRpcServer server = new RaftRpcServer(InetSocketAddress.createUnresolved("nowhere", 0), transport,
                 workers);
         new RpcCallServer(shards.shard(0), new AcceptAllCallServer(0)).serveOn(server);

@@ -49,8 +49,8 @@ class PeerCertificateTest {
     private volatile ClusterImage image = ClusterImage.EMPTY.replay(Events.clusterFormed("cluster"));
 
     private RpcTransport transport(int shard, ListenerTls tls) {
-        return new RpcTransport(shards.shard(shard).eventLoop(), workers, RpcCallServer.TYPES, tls,
-                new Caller(), counters);
+        return new RpcTransport(shards.shard(shard).eventLoop(), workers, workers, RpcCallServer.TYPES, tls,
+                PeerLogins.NONE, new Caller(), counters, TlsTransition.REQUIRED);
     }
 
     @AfterEach

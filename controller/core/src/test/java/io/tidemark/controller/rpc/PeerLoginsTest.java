@@ -52,10 +52,9 @@ class PeerLoginsTest {
     /** Connects to a controller that requires logins, and sends a hello. */
     private void connect(HelloRequest hello) throws IOException {
         LOG.setLevel(Level.OFF);
-        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, RpcCallServer.TYPES,
-                null,
-                PeerLogins.of(config("SASL_PLAINTEXT", "secret")), AcceptAllCallServer.handshakeOf(0),
-                counters);
+        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers,
+                RpcCallServer.TYPES, null, PeerLogins.of(config("SASL_PLAINTEXT", "secret")),
+                AcceptAllCallServer.handshakeOf(0), counters, TlsTransition.REQUIRED);
         RaftRpcServer server = new RaftRpcServer(InetSocketAddress.createUnresolved("nowhere", 0), transport,
                 workers);
         new RpcCallServer(shards.shard(0), new AcceptAllCallServer(0)).serveOn(server);

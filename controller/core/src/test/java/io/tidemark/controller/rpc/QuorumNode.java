@@ -49,9 +49,11 @@ final class QuorumNode {
     private final RaftGroupService service;
 
     QuorumNode(Path directory, String self, String peers, @Nullable ListenerTls tls) throws IOException {
-        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, RpcCallServer.TYPES,
-                tls, AcceptAllCallServer.handshakeOf(0), counters);
-        RaftNodeOptions options = new RaftNodeOptions(transport);
+        RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers,
+                RpcCallServer.TYPES, tls, PeerLogins.NONE, AcceptAllCallServer.handshakeOf(0), counters,
+                TlsTransition.REQUIRED);
+        RaftNodeOptions options = new RaftNodeOptions(transport, VoterRoutes.BY_NAME, AppendObserver.NONE,
+                null);
         LogEnvironment environment = new LogEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
                 SystemRandomness.INSTANCE, faults, 16);
         new RaftStorage(directory.resolve(SegmentLogStorage.DIRECTORY_NAME), environment, SMALL_SEGMENTS)

@@ -36,8 +36,9 @@ class RaftRpcServerTest {
 
     private RaftRpcServer start(@Nullable ListenerTls tls) {
         RaftRpcServer started = new RaftRpcServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new RpcTransport(shards.shard(0).eventLoop(), workers, MessageTypes.RAFT, tls,
-                        AcceptAllCallServer.handshakeOf(0), counters),
+                new RpcTransport(shards.shard(0).eventLoop(), workers, workers, MessageTypes.RAFT, tls,
+                        PeerLogins.NONE, AcceptAllCallServer.handshakeOf(0), counters,
+                        TlsTransition.REQUIRED),
                 workers);
         assertThat(started.init(null)).isTrue();
         server = started;

@@ -85,8 +85,8 @@ class RpcControllerCallsTest {
     }
 
     private RpcTransport transport(int shard) {
-        return new RpcTransport(shards.shard(shard).eventLoop(), workers, RpcCallServer.TYPES, null,
-                new Handshake() {
+        return new RpcTransport(shards.shard(shard).eventLoop(), workers, workers, RpcCallServer.TYPES, null,
+                PeerLogins.NONE, new Handshake() {
                     @Override
                     public HelloRequest hello() {
                         return HelloRequest.getDefaultInstance();
@@ -96,7 +96,7 @@ class RpcControllerCallsTest {
                     public @Nullable String rejectionReason(String peer, HelloResponse response) {
                         return response.getStatus() == CallStatus.ANSWERED ? null : response.getRefusal();
                     }
-                }, counters);
+                }, counters, TlsTransition.REQUIRED);
     }
 
     private void listen() {

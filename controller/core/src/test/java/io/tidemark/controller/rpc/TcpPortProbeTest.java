@@ -39,8 +39,9 @@ class TcpPortProbeTest {
     }
 
     private ProbeResult probe(String host, int port, Executor lookingUp) throws Exception {
-        PortProbe probe = new TcpPortProbe(new RpcTransport(shard.eventLoop(), lookingUp, MessageTypes.RAFT,
-                null, AcceptAllCallServer.handshakeOf(0), new RpcCounters()), shard);
+        PortProbe probe = new TcpPortProbe(new RpcTransport(shard.eventLoop(), lookingUp, lookingUp,
+                MessageTypes.RAFT, null, PeerLogins.NONE, AcceptAllCallServer.handshakeOf(0),
+                new RpcCounters(), TlsTransition.REQUIRED), shard);
         CompletableFuture<ProbeResult> answer = new CompletableFuture<>();
         shard.execute(() -> probe.probe(host, port, answer::complete));
         return answer.get(20, TimeUnit.SECONDS);

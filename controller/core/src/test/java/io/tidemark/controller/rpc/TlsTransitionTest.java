@@ -39,10 +39,9 @@ class TlsTransitionTest {
     private RpcTransport transport(int shard, String step) throws Exception {
         @Nullable
         ListenerTls tls = step.equals("NONE") ? null : certificates.node("node-" + shard);
-        RpcTransport transport = new RpcTransport(shards.shard(shard).eventLoop(), workers,
-                RpcCallServer.TYPES,
-                tls, AcceptAllCallServer.handshakeOf(CONTROLLER), new RpcCounters());
-        return tls == null ? transport : transport.with(TlsTransition.valueOf(step));
+        return new RpcTransport(shards.shard(shard).eventLoop(), workers, workers, RpcCallServer.TYPES, tls,
+                PeerLogins.NONE, AcceptAllCallServer.handshakeOf(CONTROLLER), new RpcCounters(),
+                tls == null ? TlsTransition.REQUIRED : TlsTransition.valueOf(step));
     }
 
     @ParameterizedTest

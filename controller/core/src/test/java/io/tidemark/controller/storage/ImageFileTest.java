@@ -13,7 +13,6 @@ import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.RecordCodec;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
-import io.tidemark.controller.storage.MalformedImageFile.Flaw;
 import io.tidemark.sim.DiskOperation;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
@@ -28,6 +27,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,7 +102,7 @@ class ImageFileTest {
         Set<Flaw> flaws = EnumSet.noneOf(Flaw.class);
         for (long bit = 0; bit < bits; bit++) {
             disk.flipBit(FILE, bit);
-            flaws.add(refused().flaw());
+            flaws.add(Flaw.of(refused()));
             disk.flipBit(FILE, bit);
         }
         assertThat(flaws).containsExactlyInAnyOrder(Flaw.NO_IMAGE, Flaw.UNKNOWN_VERSION, Flaw.CUT_SHORT,
@@ -115,7 +115,7 @@ class ImageFileTest {
         ImageFile.write(disk, FILE, image);
         for (long size = disk.size(FILE) - 1; size >= 0; size--) {
             disk.truncateExternally(FILE, size);
-            assertThat(refused().flaw()).isEqualTo(Flaw.CUT_SHORT);
+            assertThat(Flaw.of(refused())).isEqualTo(Flaw.CUT_SHORT);
         }
     }
 
@@ -152,7 +152,7 @@ class ImageFileTest {
         records.add(records.indexOf(broker), broker);
         put(sealed(1, stream(records)));
         MalformedImageFile refused = refused();
-        assertThat(refused.flaw()).isEqualTo(Flaw.RECORDS);
+        assertThat(Flaw.of(refused)).isEqualTo(Flaw.RECORDS);
         assertThat(refused)
                 .hasMessageStartingWith(
                         "/snapshot/image has a valid checksum, but contains no valid image: record ")
@@ -184,7 +184,7 @@ class ImageFileTest {
             try {
                 ImageFile.read(disk, FILE);
             } catch (MalformedImageFile e) {
-                assertThat(e.flaw()).isEqualTo(Flaw.RECORDS);
+                assertThat(Flaw.of(e)).isEqualTo(Flaw.RECORDS);
                 refused++;
             }
         }
@@ -253,5 +253,26 @@ class ImageFileTest {
         CRC32C checksum = new CRC32C();
         checksum.update(bytes, 0, count);
         return (int) checksum.getValue();
+    }
+
+    /** The kinds of damage, by the words of their messages. */
+    private enum Flaw {
+        NO_IMAGE("is not a metadata image"),
+        UNKNOWN_VERSION("has image format version"),
+        CUT_SHORT("is truncated or incomplete"),
+        CHECKSUM("its checksum is wrong"),
+        RECORDS("contains no valid image");
+
+        private final String words;
+
+        Flaw(String words) {
+            this.words = words;
+        }
+
+        static Flaw of(MalformedImageFile refusal) {
+            return Stream.of(values())
+                    .filter(each -> String.valueOf(refusal.getMessage()).contains(each.words))
+                    .findFirst().orElseThrow();
+        }
     }
 }

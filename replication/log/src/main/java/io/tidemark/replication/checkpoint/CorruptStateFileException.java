@@ -14,13 +14,11 @@ public final class CorruptStateFileException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final String file;
-    private final int line;
 
     /** Creates an exception for a line, counted from 1, or for the whole file ({@link #NO_LINE}). */
     public CorruptStateFileException(Path file, int line, String what) {
         super(file + (line == NO_LINE ? "" : ", line " + line) + ": " + what);
         this.file = file.toString();
-        this.line = line;
     }
 
     /** Creates an exception for the whole file. */
@@ -30,10 +28,5 @@ public final class CorruptStateFileException extends Exception {
 
     public String file() {
         return file;
-    }
-
-    /** The line number, from 1; {@link #NO_LINE} if the error is not in one line. */
-    public int line() {
-        return line;
     }
 }

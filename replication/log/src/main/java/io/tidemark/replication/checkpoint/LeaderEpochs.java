@@ -253,12 +253,6 @@ public final class LeaderEpochs {
         size++;
     }
 
-    /** Whether both have the same entries; ignores {@link #isDirty}. */
-    public boolean hasSameEntriesAs(LeaderEpochs other) {
-        return Arrays.equals(epochs, 0, size, other.epochs, 0, other.size)
-                && Arrays.equals(startOffsets, 0, size, other.startOffsets, 0, other.size);
-    }
-
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("leader epochs");

@@ -314,13 +314,12 @@ public final class LogDirectory implements AutoCloseable {
         ends.forEach((log, end) -> new LogTruncation(log).truncateTo(end));
     }
 
-    /** Removes all records of a log, which then begins at {@code offset}; otherwise as {@link #truncate}. */
-    public void truncateFullyAndStartAt(PartitionLog log, long offset) throws IOException {
-        truncateFullyAndStartAt(log, offset, null);
-    }
-
-    /** @param producers the snapshot of the producers' states at that offset; null if there are none */
-    void truncateFullyAndStartAt(PartitionLog log, long offset, @Nullable ByteBuffer producers)
+    /**
+     * Removes all records of a log, which then begins at {@code offset}; otherwise as {@link #truncate}.
+     *
+     * @param producers the snapshot of the producers' states at that offset; null if there are none
+     */
+    public void truncateFullyAndStartAt(PartitionLog log, long offset, @Nullable ByteBuffer producers)
             throws IOException {
         LogTruncation truncation = new LogTruncation(log);
         truncation.prepareFullTruncation(offset);

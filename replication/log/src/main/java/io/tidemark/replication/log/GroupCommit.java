@@ -35,14 +35,6 @@ public final class GroupCommit {
     /**
      * @param io runs the flushes; if it rejects one, the flush is retried after the next append or a little later
      * @param onFlushed called on the shard with the recovery point after each successful flush
-     */
-    public GroupCommit(PartitionLog log, Shard shard, Executor io, LongConsumer onFlushed) {
-        this(log, shard, io, onFlushed, () -> {}, ms -> ms);
-    }
-
-    /**
-     * As {@link #GroupCommit(PartitionLog, Shard, Executor, LongConsumer)}, with a callback for failures.
-     *
      * @param onFailed called on the shard when a flush has failed, which has taken the log offline
      * @param untilCheckMs maps the time in milliseconds that records may stay unflushed to the delay of the timer,
      *     which may be longer

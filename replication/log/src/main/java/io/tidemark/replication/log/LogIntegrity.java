@@ -1,6 +1,6 @@
 package io.tidemark.replication.log;
 
-import io.tidemark.replication.checkpoint.GaplessMarker;
+import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.log.segment.SegmentList;
@@ -25,7 +25,7 @@ final class LogIntegrity {
     /** Whether records are lost for good, so that their gaps are no longer damage. */
     private boolean areGapsAccepted;
 
-    /** Whether the {@link GaplessMarker} is known to be absent. */
+    /** Whether the {@linkplain LogMarker#GAPLESS marker of a gapless log} is known to be absent. */
     private boolean mayHaveGaps;
 
     private List<Damage> recoveredDamage = List.of();
@@ -97,7 +97,7 @@ final class LogIntegrity {
     void allowGaps() throws IOException {
         if (mayHaveGaps)
             return;
-        new GaplessMarker(files.environment().disk(), files.directory()).clear();
+        LogMarker.GAPLESS.clear(files.environment().disk(), files.directory());
         unsynced.directoryChanged();
         mayHaveGaps = true;
     }

@@ -4,10 +4,9 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.DeletionMarker;
-import io.tidemark.replication.checkpoint.GaplessMarker;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
+import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.checkpoint.OffsetFileName;
-import io.tidemark.replication.checkpoint.TruncationMarker;
 import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.log.segment.SegmentList;
@@ -161,7 +160,7 @@ public final class LogRecovery {
     private void createFiles(Segment first) throws IOException {
         files.producerSnapshots().deleteAll();
         newestSnapshot = ProducerSnapshots.NONE;
-        new GaplessMarker(disk, files.directory()).set();
+        LogMarker.GAPLESS.set(disk, files.directory());
         isMarkedGapless = true;
         if (deletedBelow > first.baseOffset())
             files.deletionMarker().resetTo(first.baseOffset());
@@ -171,7 +170,7 @@ public final class LogRecovery {
 
     private void syncTruncation(Segment active) throws IOException {
         active.openLog(true).file().force();
-        new TruncationMarker(disk, files.directory()).clear();
+        LogMarker.TRUNCATING.clear(disk, files.directory());
     }
 
     /**
@@ -257,8 +256,8 @@ public final class LogRecovery {
             if (base >= 0)
                 logs.add(base);
         }
-        wasBeingTruncated = names.contains(TruncationMarker.FILE_NAME);
-        isMarkedGapless = names.contains(GaplessMarker.FILE_NAME);
+        wasBeingTruncated = names.contains(LogMarker.TRUNCATING.fileName);
+        isMarkedGapless = names.contains(LogMarker.GAPLESS.fileName);
         deletedBelow = DeletionMarker.offsetIn(names);
         for (String name : names) classify(name, logs);
         List<Segment> segments = new ArrayList<>(logs.size() + 1);

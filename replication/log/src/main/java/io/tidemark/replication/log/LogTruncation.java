@@ -1,7 +1,7 @@
 package io.tidemark.replication.log;
 
 import io.tidemark.replication.checkpoint.LeaderEpochs;
-import io.tidemark.replication.checkpoint.TruncationMarker;
+import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.log.segment.SegmentList;
@@ -112,11 +112,10 @@ public final class LogTruncation {
         deleteAll(segments.removeFrom(index + 1));
         Segment segment = segments.get(index);
         OffsetPosition end = endIn(segment, offset);
-        TruncationMarker mark = new TruncationMarker(files.environment().disk(), files.directory());
-        mark.set();
+        LogMarker.TRUNCATING.set(files.environment().disk(), files.directory());
         segment.truncate(end.position(), end.offset());
         segment.openLog(true).file().force();
-        mark.clear();
+        LogMarker.TRUNCATING.clear(files.environment().disk(), files.directory());
         finish(end.offset());
         producers.restore(end.offset());
         producers.onHighWatermark(); // or what has ended would wait for it to move

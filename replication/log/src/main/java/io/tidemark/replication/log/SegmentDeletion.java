@@ -48,11 +48,6 @@ public final class SegmentDeletion {
         return baseOffsets.isEmpty();
     }
 
-    /** The base offsets of the segments, in the order of their deletion. */
-    public List<Long> baseOffsets() {
-        return baseOffsets;
-    }
-
     /**
      * Renames the files, one segment after the other, and syncs each rename before the next, so that the log never has
      * a gap. Does nothing the second time, or if the log was truncated, emptied or retired meanwhile, since other files

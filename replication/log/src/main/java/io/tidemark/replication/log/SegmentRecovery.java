@@ -4,7 +4,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
-import io.tidemark.replication.checkpoint.TruncationMarker;
+import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.log.segment.IndexBuilder;
 import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentList;
@@ -248,12 +248,10 @@ final class SegmentRecovery {
                 segment.path(),
                 position, next, cutBytes);
         DiskFile file = segment.openLog(true).file();
-        TruncationMarker marker = new TruncationMarker(segment.files().environment().disk(),
-                segment.files().directory());
-        marker.set();
+        LogMarker.TRUNCATING.set(segment.files().environment().disk(), segment.files().directory());
         file.truncate(position);
         file.force();
-        marker.clear();
+        LogMarker.TRUNCATING.clear(segment.files().environment().disk(), segment.files().directory());
         segment.applyTruncation(position);
     }
 

@@ -1,7 +1,7 @@
 package io.tidemark.replication.log;
 
 import io.tidemark.common.port.Disk;
-import io.tidemark.replication.checkpoint.GaplessMarker;
+import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.checkpoint.OffsetFileName;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.log.segment.SegmentFiles;
@@ -48,7 +48,7 @@ final class SegmentSwap {
      * Commits the replacement; all bytes of the new segment must be on disk. No crash reverts it after this returns.
      */
     void commit() throws IOException {
-        new GaplessMarker(disk, directory).clear();
+        LogMarker.GAPLESS.clear(disk, directory);
         disk.syncDirectory(directory);
         for (String suffix : OTHER_SUFFIXES) rename(suffix, SegmentFiles.CLEANED, SegmentFiles.SWAP);
         disk.syncDirectory(directory);

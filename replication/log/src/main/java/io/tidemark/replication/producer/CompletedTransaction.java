@@ -11,9 +11,4 @@ package io.tidemark.replication.producer;
  *     the marker if there is none: up to there the transaction index is complete
  */
 public record CompletedTransaction(long producerId, long firstOffset, long lastOffset, boolean isAborted,
-        long lastStableOffset) {
-    /** The entry of the transaction index, if the transaction was aborted. */
-    public AbortedTransaction asAborted() {
-        return new AbortedTransaction(producerId, firstOffset, lastOffset, lastStableOffset);
-    }
-}
+        long lastStableOffset) {}

@@ -197,15 +197,6 @@ public final class ProducerState {
         producerEpoch = epoch;
     }
 
-    /** Compares everything except {@link #passed}, which a snapshot may have only in part. */
-    boolean hasSameStateAs(ProducerState other) {
-        int used = batchCount * LONGS_PER_BATCH;
-        return producerId == other.producerId && producerEpoch == other.producerEpoch
-                && coordinatorEpoch == other.coordinatorEpoch && lastTimestampMs == other.lastTimestampMs
-                && transactionFirstOffset == other.transactionFirstOffset && batchCount == other.batchCount
-                && Arrays.equals(batches, 0, used, other.batches, 0, used);
-    }
-
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("producer ").append(producerId).append(" epoch ")

@@ -350,23 +350,6 @@ public final class ProducerStates {
         return transactions;
     }
 
-    /**
-     * Whether both have the same producers with the same states, including open transactions. Ignores completed
-     * transactions that the high watermark has not passed: they are not part of the log's state.
-     */
-    public boolean hasSameStateAs(ProducerStates other) {
-        if (producerIdCount() != other.producerIdCount())
-            return false;
-        if (states == null)
-            return true;
-        for (ProducerState state : states.values()) {
-            ProducerState same = other.state(state.producerId());
-            if (same == null || !state.hasSameStateAs(same))
-                return false;
-        }
-        return true;
-    }
-
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

@@ -4,7 +4,6 @@ import io.tidemark.common.port.DiskFile;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.WritableByteChannel;
 
 /**
  * A range of a segment's file that contains record batches; the last one may be partial, as Kafka's protocol allows.
@@ -21,15 +20,6 @@ public record LogRegion(SharedFile file, int position, int bytes, long endOffset
     /** The open file; the network sends from the channel of its source, an {@code OsDiskFile}. */
     public DiskFile openFile() {
         return file.file();
-    }
-
-    /**
-     * Sends the bytes of the region from {@code done} on.
-     *
-     * @return the number of bytes that the channel accepted
-     */
-    public long transferTo(WritableByteChannel target, int done) throws IOException {
-        return file.file().transferTo((long) position + done, bytes - done, target);
     }
 
     /**

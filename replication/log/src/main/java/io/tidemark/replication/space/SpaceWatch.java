@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,7 +62,7 @@ public final class SpaceWatch {
     }
 
     private void next(long ms) {
-        long nowMs = nowMs();
+        long nowMs = clock.monotonicMs();
         boolean isFull = disks.stream().anyMatch(each -> each.room() != Room.FOR_ALL);
         if (isFull && (lastFullMs == Long.MIN_VALUE || nowMs - lastFullMs >= FULL_MS)) {
             lastFullMs = nowMs;
@@ -74,15 +73,11 @@ public final class SpaceWatch {
         shard.schedule(ms, this::begin);
     }
 
-    private long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
-    }
-
     private long look() {
         long nextMs = LONGEST_MS;
         for (DiskSpace each : disks) {
             try {
-                nextMs = Math.min(nextMs, each.look(nowMs()).freeBytes() / 2 / MOST_BYTES_PER_MS);
+                nextMs = Math.min(nextMs, each.look(clock.monotonicMs()).freeBytes() / 2 / MOST_BYTES_PER_MS);
             } catch (IOException e) {
                 // Reads and writes of the logs report a failed disk.
                 LOG.debug("Failed to read the free space of a log directory", e);

@@ -57,15 +57,11 @@ public final class ReplicationThrottle {
         return bytesPerSecond;
     }
 
-    private long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
-    }
-
     /** Counts bytes that were sent or received. */
     public void record(long bytes) {
         if (bytes <= 0)
             return;
-        long window = Math.floorDiv(nowMs(), windowMs);
+        long window = Math.floorDiv(clock.monotonicMs(), windowMs);
         newest.updateAndGet(last -> {
             if (last == null)
                 return new Sample(window, bytes, null);
@@ -81,7 +77,7 @@ public final class ReplicationThrottle {
         long limit = bytesPerSecond;
         if (limit == UNLIMITED)
             return 0;
-        long nowMs = nowMs();
+        long nowMs = clock.monotonicMs();
         long first = Math.floorDiv(nowMs, windowMs) - windows + 1;
         double bytes = 0;
         long sinceMs = nowMs;

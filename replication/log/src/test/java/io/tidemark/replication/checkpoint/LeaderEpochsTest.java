@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.port.OsDisk;
+import io.tidemark.replication.log.LogStates;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -139,7 +140,7 @@ class LeaderEpochsTest {
 
         assertThat(directory.resolve("leader-epoch-checkpoint")).hasContent("0\n2\n1 0\n2 10\n");
         LeaderEpochs read = LeaderEpochs.read(OsDisk.INSTANCE, directory);
-        assertThat(read.hasSameEntriesAs(epochs)).isTrue();
+        assertThat(LogStates.same(read, epochs)).isTrue();
         assertThat(read.isDirty()).isFalse();
         assertThat(directory.resolve("leader-epoch-checkpoint.tmp")).doesNotExist();
     }
@@ -170,7 +171,8 @@ class LeaderEpochsTest {
         Files.writeString(directory.resolve(LeaderEpochs.FILE_NAME), text);
         assertThatThrownBy(() -> LeaderEpochs.read(OsDisk.INSTANCE, directory))
                 .isInstanceOfSatisfying(CorruptStateFileException.class,
-                        e -> assertThat(e.line()).isEqualTo(line))
+                        e -> assertThat(e).hasMessageStartingWith(
+                                e.file() + (line == 0 ? ": " : ", line " + line + ": ")))
                 .hasMessageContaining(LeaderEpochs.FILE_NAME + ", line " + line).hasMessageContaining(what);
     }
 

@@ -173,7 +173,8 @@ class LogDirectoryFilesTest {
         Files.writeString(recoveryPoints().path(), text);
         assertThatThrownBy(() -> recoveryPoints().read())
                 .isInstanceOfSatisfying(CorruptStateFileException.class,
-                        e -> assertThat(e.line()).isEqualTo(line))
+                        e -> assertThat(e).hasMessageStartingWith(
+                                e.file() + (line == 0 ? ": " : ", line " + line + ": ")))
                 .hasMessageContaining(what);
     }
 
@@ -187,6 +188,7 @@ class LogDirectoryFilesTest {
     private void assertPartitionDamage(String text, int line) throws Exception {
         Files.writeString(directory.resolve("partition.metadata"), text);
         assertThatThrownBy(() -> PartitionMetadata.read(DISK, directory)).isInstanceOfSatisfying(
-                CorruptStateFileException.class, e -> assertThat(e.line()).isEqualTo(line));
+                CorruptStateFileException.class, e -> assertThat(e)
+                        .hasMessageStartingWith(e.file() + (line == 0 ? ": " : ", line " + line + ": ")));
     }
 }

@@ -143,8 +143,8 @@ class LogBitRotTest {
                     requireServed(log, 0, model.nextOffset());
                     assertThat(log.logEndOffset()).isEqualTo(model.nextOffset());
                     List<AbortedTransaction> aborted = new ArrayList<>();
-                    assertThat(log.parts().producers().states()
-                            .hasSameStateAs(model.producersAt(log.logEndOffset(), aborted)))
+                    assertThat(LogStates.same(log.parts().producers().states(),
+                            model.producersAt(log.logEndOffset(), aborted)))
                             .isTrue();
                     assertThat(log.abortedTransactions(0, log.logEndOffset())).isEqualTo(aborted);
                 } catch (AssertionError | RuntimeException e) {

@@ -3,7 +3,7 @@ package io.tidemark.replication.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.replication.checkpoint.GaplessMarker;
+import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.compaction.KeyOffsets;
 import io.tidemark.replication.compaction.LogCleaning;
 import io.tidemark.replication.compaction.LogCleaning.Stage;
@@ -318,7 +318,7 @@ class LogCleaningTest {
         it.replicate(0, "a=0").log.flush();
         it.store.checkpoint();
         it.replicate(19, "a=19");
-        new GaplessMarker(it.disk, it.log.directory()).clear();
+        LogMarker.GAPLESS.clear(it.disk, it.log.directory());
         it.restart(LogConfig.DEFAULT);
         assertThat(it.log.logEndOffset()).isEqualTo(20);
     }
@@ -329,7 +329,7 @@ class LogCleaningTest {
         long position = it.log.sizeInBytes();
         it.replicate(1, "a=1").log.flush();
         it.store.checkpoint();
-        new GaplessMarker(it.disk, it.log.directory()).clear();
+        LogMarker.GAPLESS.clear(it.disk, it.log.directory());
         it.disk.flipBit(it.log.directory().resolve("00000000000000000000.log"), 8 * (position + 6));
         it.restart(LogConfig.DEFAULT);
         assertThat(it.log.logEndOffset()).isEqualTo(1);
@@ -338,9 +338,9 @@ class LogCleaningTest {
     @Test
     void recoveryDeletesAMarkerThatAnEarlierReleaseHasLeftInALogWithGaps() throws Exception {
         it.replicate(0, "a=0").replicate(5, "a=5").replicate(6, "b=6");
-        new GaplessMarker(it.disk, it.log.directory()).set();
+        LogMarker.GAPLESS.set(it.disk, it.log.directory());
         it.restart(LogConfig.DEFAULT);
-        assertThat(it.disk.names(it.log.directory())).doesNotContain(GaplessMarker.FILE_NAME);
+        assertThat(it.disk.names(it.log.directory())).doesNotContain(LogMarker.GAPLESS.fileName);
     }
 
     @Test

@@ -103,7 +103,7 @@ class LogDiskFailureTest {
         Executor pool = process.pool("io", 1, 1, 10);
         List<Long> flushed = new ArrayList<>();
         PartitionLog log = log(ON_A);
-        GroupCommit groupCommit = new GroupCommit(log, shard, pool, flushed::add);
+        GroupCommit groupCommit = new GroupCommit(log, shard, pool, flushed::add, () -> {}, ms -> ms);
         shard.run(() -> appendSome(log, ON_A));
         shard.run(groupCommit::flushIfDue);
         scheduler.runUntilIdle(1000);
@@ -124,7 +124,8 @@ class LogDiskFailureTest {
         SimulatedProcess process = scheduler.process("node");
         SimulatedShard shard = process.shard("shard-0");
         PartitionLog log = log(ON_A);
-        GroupCommit groupCommit = new GroupCommit(log, shard, process.pool("io", 1, 1, 10), _ -> {});
+        GroupCommit groupCommit = new GroupCommit(log, shard, process.pool("io", 1, 1, 10), _ -> {}, () -> {},
+                ms -> ms);
         shard.run(() -> appendSome(log, ON_A));
         shard.run(groupCommit::flushIfDue);
         shard.run(log::retire);
@@ -159,7 +160,7 @@ class LogDiskFailureTest {
         createAll();
         log(ON_A).append(Batches.ofSize(1, 1), 7, AppendOrigin.CLIENT);
         log(ON_A).write();
-        store.directories().getFirst().truncateFullyAndStartAt(log(ON_A), 100);
+        store.directories().getFirst().truncateFullyAndStartAt(log(ON_A), 100, null);
         assertThat(log(ON_A).highWatermark()).isEqualTo(100);
         assertThat(log(ON_A).appendAsFollower(Batches.placed(100, 3, 1, new byte[1])))
                 .isInstanceOf(Appended.class);

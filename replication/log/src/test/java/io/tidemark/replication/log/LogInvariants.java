@@ -194,10 +194,10 @@ final class LogInvariants {
             long end = it.log().logEndOffset();
             List<AbortedTransaction> aborted = new ArrayList<>();
             ProducerStates producers = it.model().producersAt(end, aborted);
-            it.require(parts.producers().states().hasSameStateAs(producers),
+            it.require(LogStates.same(parts.producers().states(), producers),
                     () -> "producers:\n" + parts.producers().states() + "instead of\n" + producers);
             LeaderEpochs epochs = it.model().epochs(start, end);
-            it.require(start == end || parts.epochs().hasSameEntriesAs(epochs),
+            it.require(start == end || LogStates.same(parts.epochs(), epochs),
                     () -> parts.epochs() + " instead of " + epochs);
             aborted.removeIf(transaction -> transaction.lastOffset() < start);
             List<AbortedTransaction> found = it.log().abortedTransactions(start, end);

@@ -249,7 +249,7 @@ final class LogUnderLoad {
         log.write();
         long offset = random.nextLong(1 + log.logEndOffset() + 20);
         model.beginRestart(log);
-        directory.truncateFullyAndStartAt(log, offset);
+        directory.truncateFullyAndStartAt(log, offset, null);
         require(log.logEndOffset() == offset && log.logStartOffset() == offset, "not restarted at " + offset);
         model.restartAt(offset);
         deletionsEnded();

@@ -196,7 +196,7 @@ final class ModelLog {
                 break;
             CompletedTransaction completed = states.append(batch.view());
             if (completed != null && completed.isAborted())
-                aborted.add(completed.asAborted());
+                aborted.add(LogStates.aborted(completed));
         }
         return states;
     }

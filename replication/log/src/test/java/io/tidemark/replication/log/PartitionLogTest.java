@@ -172,9 +172,9 @@ class PartitionLogTest {
         assertThat(again.logEndOffset()).isEqualTo(100);
         assertThat(again.highWatermark()).isEqualTo(60);
         assertThat(again.recoveryPoint()).isEqualTo(100);
-        assertThat(again.parts().producers().states().hasSameStateAs(log.parts().producers().states()))
+        assertThat(LogStates.same(again.parts().producers().states(), log.parts().producers().states()))
                 .isTrue();
-        assertThat(again.parts().epochs().hasSameEntriesAs(log.parts().epochs())).isTrue();
+        assertThat(LogStates.same(again.parts().epochs(), log.parts().epochs())).isTrue();
         assertThat(appendIdempotent(again, 7, 96, "v96")).isEqualTo(new Duplicate(96, 96, 1));
         assertThat(appendIdempotent(again, 7, 100, "v100")).isEqualTo(new Appended(100, 100, -1));
         for (int i = 0; i < 101; i++) assertThat(values(again, i)).first().isEqualTo("v" + i);
@@ -299,7 +299,7 @@ class PartitionLogTest {
         log.retire();
         PartitionLog again = open(SMALL_SEGMENTS, CheckpointedOffsets.NOTHING);
         assertThat(values(again, 0)).containsExactly("v0", "w1");
-        assertThat(again.parts().producers().states().hasSameStateAs(log.parts().producers().states()))
+        assertThat(LogStates.same(again.parts().producers().states(), log.parts().producers().states()))
                 .isTrue();
     }
 

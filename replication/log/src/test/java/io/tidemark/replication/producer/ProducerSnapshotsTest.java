@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.OffsetFileName;
+import io.tidemark.replication.log.LogStates;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ class ProducerSnapshotsTest {
                 if (batch.baseOffset() >= snapshotOffset)
                 recovered.append(batch);
             assertThat(recovered).as("seed %d", seed).hasToString(fromZero.toString());
-            assertThat(recovered.hasSameStateAs(fromZero)).isTrue();
+            assertThat(LogStates.same(recovered, fromZero)).isTrue();
             recovered.onHighWatermark(Long.MAX_VALUE);
             fromZero.onHighWatermark(Long.MAX_VALUE);
             assertThat(recovered.firstUnstableOffset()).isEqualTo(fromZero.firstUnstableOffset());
@@ -61,7 +62,7 @@ class ProducerSnapshotsTest {
         ProducerStates recovered = new ProducerStates();
         ProducerSnapshot.decode(directory, 28, ProducerSnapshot.encode(states), recovered);
 
-        assertThat(recovered.hasSameStateAs(states)).isTrue();
+        assertThat(LogStates.same(recovered, states)).isTrue();
         for (int sequence : List.of(1, 3, 9, 11, 19, 21)) {
             RecordBatch batch = ProducerBatches.idempotent(28, 7, 0, sequence, 2, 1_000);
             assertThat(recovered.check(batch)).as("%d", sequence).isEqualTo(states.check(batch));

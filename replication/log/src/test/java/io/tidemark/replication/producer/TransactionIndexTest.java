@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.log.LogStates;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,8 +105,8 @@ class TransactionIndexTest {
             for (RecordBatch batch : ProducerHistories.random(random, 400)) {
                 CompletedTransaction completed = states.append(batch);
                 if (completed != null && completed.isAborted()) {
-                    all.add(completed.asAborted());
-                    index.append(completed.asAborted());
+                    all.add(LogStates.aborted(completed));
+                    index.append(LogStates.aborted(completed));
                 }
             }
             index.check();

@@ -5,7 +5,6 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.IsrProposer;
 import io.tidemark.replication.replica.ReplicationLimits;
-import java.util.concurrent.TimeUnit;
 
 /**
  * What the leaders of one shard share to maintain their ISRs. Owned by the shard.
@@ -20,6 +19,6 @@ public record IsrContext(Shard shard, Clock clock, ReplicationLimits limits, Clu
     }
 
     long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
+        return clock.monotonicMs();
     }
 }

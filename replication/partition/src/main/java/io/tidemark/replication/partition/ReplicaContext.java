@@ -15,7 +15,6 @@ import io.tidemark.replication.throttle.ReplicationThrottles;
 import io.tidemark.replication.tier.ShardTier;
 import io.tidemark.replication.traffic.ShardTraffic;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,13 +43,6 @@ public record ReplicaContext(int brokerId, Shard shard, Clock clock, Executor io
                 null);
     }
 
-    /** Creates the context of a node without replication throttles. */
-    public ReplicaContext(int brokerId, Shard shard, Clock clock, Executor io, FaultHandler faults,
-            IsrProposer proposer, ClusterMetadata cluster, FetchSchedule fetches, ReplicationLimits limits) {
-        this(brokerId, shard, clock, io, faults, proposer, cluster, fetches, limits,
-                new ReplicationThrottles(clock, 1, 1));
-    }
-
     /** Returns this context with access to other replicas for repairs. */
     public ReplicaContext with(RepairSource otherReplicas, DamageListener damageListener) {
         return new ReplicaContext(brokerId, shard, clock, io, faults, proposer, cluster, fetches, limits,
@@ -71,6 +63,6 @@ public record ReplicaContext(int brokerId, Shard shard, Clock clock, Executor io
 
     /** The monotonic time in milliseconds, for deadlines and lags. */
     public long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
+        return clock.monotonicMs();
     }
 }

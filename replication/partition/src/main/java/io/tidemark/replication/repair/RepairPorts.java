@@ -2,7 +2,6 @@ package io.tidemark.replication.repair;
 
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
-import java.util.concurrent.TimeUnit;
 
 /**
  * What the repairs of one shard share. Owned by the shard.
@@ -19,6 +18,6 @@ public record RepairPorts(Shard shard, Clock clock, RepairSource source, DamageL
     }
 
     long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
+        return clock.monotonicMs();
     }
 }

@@ -6,7 +6,6 @@ import io.tidemark.replication.log.LogOfflineException;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +49,7 @@ public record JobContext(Shard shard, Clock clock, Executor io, ReplicationLimit
     }
 
     long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
+        return clock.monotonicMs();
     }
 
     /**

@@ -20,8 +20,8 @@ package io.tidemark.replication.replica;
 public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long replacedAfterMs,
         long isrRetryMs, long ioRetryMs,
         int maxWaitingProduces, int maxWaitingFetches, int maxWaitingDeletes, long flushCheckMs) {
-    public static final ReplicationLimits DEFAULT = new ReplicationLimits(10_000, 500, 1_150, 100, 20,
-            10_000, 10_000, 100);
+    public static final ReplicationLimits DEFAULT = new ReplicationLimits(10_000, 500, 1_150, 100, 20, 10_000,
+            10_000, 100, 1);
 
     public ReplicationLimits {
         if (quickLagMs < 1 || quickLagMs > replicaLagTimeMaxMs)
@@ -36,13 +36,5 @@ public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long 
             throw new IllegalArgumentException("the limit of waiting requests must be positive");
         if (flushCheckMs < 1)
             throw new IllegalArgumentException("the flush check interval must be positive");
-    }
-
-    /** Creates limits with which records are flushed exactly when they are due. */
-    public ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long replacedAfterMs,
-            long isrRetryMs, long truncationRetryMs, int maxWaitingProduces, int maxWaitingFetches,
-            int maxWaitingDeletes) {
-        this(replicaLagTimeMaxMs, quickLagMs, replacedAfterMs, isrRetryMs, truncationRetryMs,
-                maxWaitingProduces, maxWaitingFetches, maxWaitingDeletes, 1);
     }
 }

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
@@ -48,24 +49,10 @@ public final class ShardPartitions {
     private boolean isAnyBehind;
     private boolean stopped;
 
-    /** @param retentionCheckMs how often to check for expired segments and producers */
-    public ShardPartitions(ReplicaContext context, long retentionCheckMs) {
-        this(context, retentionCheckMs, null);
-    }
-
-    /**
-     * Creates the partitions of a node that may compact logs, and scrubs them only on demand.
-     *
-     * @param config the limits that all compactions of the node share; null to compact nothing
-     */
-    public ShardPartitions(ReplicaContext context, long retentionCheckMs, @Nullable CleanerConfig config) {
-        this(context, retentionCheckMs, config,
-                new BackgroundCopyThrottle(1, () -> 0, context.clock().monotonicNanos()));
-    }
-
     /**
      * Creates the partitions of a node that may compact logs.
      *
+     * @param retentionCheckMs how often to check for expired segments and producers
      * @param config the limits that all compactions of the node share; null to compact nothing
      * @param scrubs limits how many bytes per second all scrubs of the node read
      */
@@ -169,21 +156,16 @@ public final class ShardPartitions {
         sweep(Partition::applyRetention, () -> {});
     }
 
-    /** Visits one partition in a sweep. */
-    interface Visitor {
-        void visit(Partition partition);
-    }
-
     /** Visits all partitions, and then runs {@code then}. */
-    void sweep(Visitor visitor, Runnable then) {
+    void sweep(Consumer<Partition> visitor, Runnable then) {
         sweep(new ArrayList<>(partitions.values()), 0, visitor, then);
     }
 
-    private void sweep(List<Partition> all, int from, Visitor visitor, Runnable then) {
+    private void sweep(List<Partition> all, int from, Consumer<Partition> visitor, Runnable then) {
         int to = Math.min(all.size(), from + SLICE);
         for (Partition each : all.subList(from, to))
             if (partitions.get(each.id()) == each)
-            visitor.visit(each);
+            visitor.accept(each);
         if (to < all.size())
             context.shard().execute(() -> sweep(all, to, visitor, then));
         else

@@ -6,6 +6,7 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.partition.OneReplica;
 import io.tidemark.replication.partition.ReplicaContext;
+import io.tidemark.replication.throttle.ReplicationThrottles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -44,8 +45,8 @@ class ClosedShardTest {
     void aCheckpointOfTheLogStartOffsetEndsWithoutAFault() {
         OneReplica it = new OneReplica(LogConfig.DEFAULT, 1, List.of(Path.of("/data")),
                 (_, of) -> new ReplicaContext(of.brokerId(), new ClosingShard(of.shard()), of.clock(),
-                        of.io(), of.faults(),
-                        of.proposer(), of.cluster(), of.fetches(), of.limits()));
+                        of.io(), of.faults(), of.proposer(), of.cluster(), of.fetches(), of.limits(),
+                        new ReplicationThrottles(of.clock(), 1, 1)));
         it.lead(1, 1);
         it.produce(1);
         it.produce(1);

@@ -42,7 +42,7 @@ class IdlePartitionTest {
 
     /** @param cleanerConfig the limits for compaction, or null to disable it */
     private void begin(@Nullable CleanerConfig cleanerConfig) {
-        ShardPartitions partitions = new ShardPartitions(it.context(), CHECK_MS, cleanerConfig);
+        ShardPartitions partitions = UnscrubbedPartitions.of(it.context(), CHECK_MS, cleanerConfig);
         it.run(() -> {
             partitions.add(it.partition);
             partitions.begin();

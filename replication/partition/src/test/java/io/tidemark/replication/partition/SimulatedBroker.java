@@ -8,6 +8,7 @@ import io.tidemark.replication.metadata.IsrProposal;
 import io.tidemark.replication.metadata.IsrProposer;
 import io.tidemark.replication.shard.ShardPartitions;
 import io.tidemark.replication.space.DiskSpace;
+import io.tidemark.replication.throttle.ReplicationThrottles;
 import io.tidemark.sim.CrashKind;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
@@ -77,7 +78,8 @@ final class SimulatedBroker {
             fetcher = new SimulatedFetcher(this);
             repairs = new SimulatedRepairs(this);
             ReplicaContext context = new ReplicaContext(id, shard, simulation.scheduler.clock(), io,
-                    simulation.faults, this, this, fetcher, simulation.seed.limits())
+                    simulation.faults, this, this, fetcher, simulation.seed.limits(),
+                    new ReplicationThrottles(simulation.scheduler.clock(), 1, 1))
                     .with(repairs, (_, _) -> {});
             store = SimulatedReplicas.store(id, disk, simulation.scheduler.clock(), random, simulation.faults,
                     6,
@@ -85,7 +87,7 @@ final class SimulatedBroker {
             partition = SimulatedReplicas.open(context, store, simulation.partition,
                     simulation.seed.minInsync());
             sessions = new SimulatedFetchSessions(shard, partition);
-            partitions = new ShardPartitions(context, Long.MAX_VALUE);
+            partitions = UnscrubbedPartitions.of(context, Long.MAX_VALUE, null);
             shard.execute(() -> partitions.add(partition));
         }
 

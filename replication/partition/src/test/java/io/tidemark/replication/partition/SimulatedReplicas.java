@@ -9,6 +9,7 @@ import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.replica.ReplicationLimits;
+import io.tidemark.replication.throttle.ReplicationThrottles;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedShard;
@@ -67,7 +68,9 @@ public final class SimulatedReplicas {
     /** Opens the replica of broker 1, in a cluster whose brokers are all alive and whose controllers never answer. */
     public static Partition open(SimulatedShard shard, Clock clock, Executor io, FaultHandler faults,
             FetchSchedule schedule, LogStore store, TopicIdPartition id, int minInsync) {
-        return open(new ReplicaContext(1, shard, clock, io, faults, (_, _) -> {}, ALL_ALIVE, schedule,
-                ReplicationLimits.DEFAULT), store, id, minInsync);
+        return open(
+                new ReplicaContext(1, shard, clock, io, faults, (_, _) -> {}, ALL_ALIVE, schedule,
+                        ReplicationLimits.DEFAULT, new ReplicationThrottles(clock, 1, 1)),
+                store, id, minInsync);
     }
 }

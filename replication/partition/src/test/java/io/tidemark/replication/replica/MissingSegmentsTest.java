@@ -10,6 +10,7 @@ import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Tiering;
 import io.tidemark.replication.log.LogTruncation;
 import io.tidemark.replication.partition.OneReplica;
+import io.tidemark.replication.partition.UnscrubbedPartitions;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.repair.RepairSource;
@@ -169,7 +170,7 @@ class MissingSegmentsTest {
     void aScrubRestoresThem() {
         List<ByteBuffer> batches = replica.with(80).readAll();
         restartWithout(replica.segments().subList(0, 4));
-        ShardPartitions partitions = new ShardPartitions(replica.it.context(), 300_000);
+        ShardPartitions partitions = UnscrubbedPartitions.of(replica.it.context(), 300_000, null);
         replica.it.run(() -> {
             partitions.add(replica.it.partition);
             partitions.scrub(_ -> true, true);

@@ -13,6 +13,7 @@ import io.tidemark.replication.log.LogConfig.Retention;
 import io.tidemark.replication.log.LogConfig.Rolling;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.partition.OneReplica;
+import io.tidemark.replication.partition.UnscrubbedPartitions;
 import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.RecordBatch;
@@ -60,7 +61,7 @@ class ReplicaCleaningTest {
                 new BackgroundCopyThrottle(1, () -> bytesPerSecond, it.scheduler.clock().monotonicNanos()),
                 () -> 1 << 20,
                 () -> 1_000);
-        ShardPartitions begun = new ShardPartitions(it.context(), 300_000, config);
+        ShardPartitions begun = UnscrubbedPartitions.of(it.context(), 300_000, config);
         it.run(() -> {
             begun.add(it.partition);
             begun.begin();

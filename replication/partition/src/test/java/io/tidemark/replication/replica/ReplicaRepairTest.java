@@ -2,6 +2,7 @@ package io.tidemark.replication.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.replication.partition.UnscrubbedPartitions;
 import io.tidemark.replication.repair.RepairSource;
 import io.tidemark.replication.repair.ScrubProgress;
 import io.tidemark.replication.repair.ScrubRun;
@@ -98,7 +99,7 @@ class ReplicaRepairTest {
 
     @Test
     void aScrubFindsAllDamageAndHealsIt() throws IOException {
-        ShardPartitions partitions = new ShardPartitions(replica.it.context(), 300_000);
+        ShardPartitions partitions = UnscrubbedPartitions.of(replica.it.context(), 300_000, null);
         replica.it.run(() -> partitions.add(replica.it.partition));
         replica.it.disk.flipBit(segments.get(0), 8 * 100);
         replica.it.disk.flipBit(segments.get(0), 8 * 1_500);

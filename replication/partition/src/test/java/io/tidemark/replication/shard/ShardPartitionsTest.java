@@ -3,11 +3,12 @@ package io.tidemark.replication.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.partition.OneReplica;
+import io.tidemark.replication.partition.UnscrubbedPartitions;
 import org.junit.jupiter.api.Test;
 
 class ShardPartitionsTest {
     private final OneReplica it = new OneReplica();
-    private final ShardPartitions partitions = new ShardPartitions(it.context(), 300_000);
+    private final ShardPartitions partitions = UnscrubbedPartitions.of(it.context(), 300_000, null);
 
     @Test
     void sweepFindsLaggingFollowers() {

@@ -1,5 +1,6 @@
 package io.tidemark.testing.bench;
 
+import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.BrokerIds;
@@ -17,6 +18,7 @@ import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.controller.decision.DecisionContext;
+import io.tidemark.controller.decision.StepSize;
 import io.tidemark.controller.decision.Sweep;
 import io.tidemark.controller.decision.partition.ControlledShutdownSweep;
 import io.tidemark.controller.decision.partition.ElectLeaders;
@@ -25,6 +27,7 @@ import io.tidemark.controller.decision.partition.PreferredLeaderSweep;
 import io.tidemark.controller.decision.partition.RegisterBrokerSweep;
 import io.tidemark.controller.decision.partition.UnfenceSweep;
 import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -45,7 +48,7 @@ public final class SweepBench {
     private static final int FENCED = 3;
     private static final int STOPPED = 4;
 
-    private final NodeConfig config = new ConfigLoader(OsDisk.INSTANCE, Path.of("unused")).defaults();
+    private final NodeConfig config = defaults();
     private final Figures figures;
     private ClusterImage image;
 
@@ -119,7 +122,7 @@ public final class SweepBench {
     }
 
     private DecisionContext around(Set<Integer> leaving) {
-        return new DecisionContext(0, SystemRandomness.INSTANCE, config, leaving);
+        return new DecisionContext(0, SystemRandomness.INSTANCE, config, leaving, StepSize.DEFAULT);
     }
 
     private long epoch(int broker) {
@@ -177,5 +180,14 @@ public final class SweepBench {
             event.addDirectories(directory(replicas.get(i)).getHigh())
                     .addDirectories(directory(replicas.get(i)).getLow());
         return event.build();
+    }
+
+    private static NodeConfig defaults() {
+        try {
+            return new ConfigLoader(OsDisk.INSTANCE, Path.of("unused")).parse(ByteBuffer.allocate(0))
+                    .config();
+        } catch (ConfigException e) {
+            throw new IllegalStateException("the defaults are inconsistent", e);
+        }
     }
 }

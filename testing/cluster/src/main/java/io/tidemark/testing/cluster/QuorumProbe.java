@@ -8,10 +8,12 @@ import io.tidemark.common.port.ShardGroup;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.rpc.Handshake;
+import io.tidemark.controller.rpc.PeerLogins;
 import io.tidemark.controller.rpc.RpcCallServer;
 import io.tidemark.controller.rpc.RpcControllerCalls;
 import io.tidemark.controller.rpc.RpcCounters;
 import io.tidemark.controller.rpc.RpcTransport;
+import io.tidemark.controller.rpc.TlsTransition;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -38,9 +40,9 @@ public final class QuorumProbe implements AutoCloseable {
         HaltingFaultHandler faults = new HaltingFaultHandler();
         loop = ShardGroup.start("probe", 1, faults);
         workers = new BoundedPool("probe-worker", 1, 1_000, faults);
-        RpcTransport transport = new RpcTransport(loop.shard(0).eventLoop(), workers, RpcCallServer.TYPES,
-                null,
-                new AnonymousHandshake(), new RpcCounters());
+        RpcTransport transport = new RpcTransport(loop.shard(0).eventLoop(), workers, workers,
+                RpcCallServer.TYPES, null, PeerLogins.NONE, new AnonymousHandshake(), new RpcCounters(),
+                TlsTransition.REQUIRED);
         calls = new RpcControllerCalls(loop.shard(0), transport, this.controllers::get, TIMEOUT_MS);
     }
 

@@ -4,15 +4,12 @@ import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.broker.api.TopicCreator;
-import io.tidemark.broker.api.security.CreateAclsApi;
 import io.tidemark.broker.api.security.CreateDelegationTokenApi;
-import io.tidemark.broker.api.security.DelegationTokenChangeApi;
-import io.tidemark.broker.api.security.DeleteAclsApi;
 import io.tidemark.broker.api.security.DescribeAclsApi;
 import io.tidemark.broker.api.security.DescribeDelegationTokenApi;
 import io.tidemark.broker.api.security.DescribeUserScramCredentialsApi;
-import io.tidemark.broker.api.security.SaslAuthenticateApi;
-import io.tidemark.broker.api.security.SaslHandshakeApi;
+import io.tidemark.broker.api.security.SaslApis;
+import io.tidemark.broker.api.security.SecurityChangeApis;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.config.NodeConfig;
@@ -22,6 +19,7 @@ import io.tidemark.common.sasl.TokenSecret;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Serves the requests about the cluster as a whole: from the metadata, or by forwarding them to the active controller. */
@@ -32,22 +30,24 @@ public record ClusterService(NodeConfig config, MetadataCache images, Forwarding
     public List<ApiHandler<?, ?>> handlers() {
         LoggerConfigs loggers = new LoggerConfigs(config.nodeId(), logLevels);
         boolean hasAuthorizer = !config.get(SecurityKeys.AUTHORIZER_CLASS_NAME).isEmpty();
-        List<ApiHandler<?, ?>> handlers = new ArrayList<>(ForwardedApi.all(images, forwarding));
+        List<ApiHandler<?, ?>> handlers = new ArrayList<>(ForwardedApis.all(images, forwarding));
         Collections.addAll(handlers,
                 new MetadataApi(images, topics, config.get(ReplicationKeys.AUTO_CREATE_TOPICS_ENABLE)),
                 new DescribeClusterApi(images), new DescribeTopicPartitionsApi(config, images),
                 new DescribeConfigsApi(config, images, loggers),
                 new IncrementalAlterConfigsApi(controllers(), loggers), new ListConfigResourcesApi(images),
                 new DescribeClientQuotasApi(images), new DescribeUserScramCredentialsApi(images),
-                new DescribeAclsApi(hasAuthorizer, images), new CreateAclsApi(hasAuthorizer, controllers()),
-                new DeleteAclsApi(hasAuthorizer, controllers()), new CreateDelegationTokenApi(controllers()),
-                DelegationTokenChangeApi.renew(controllers()), DelegationTokenChangeApi.expire(controllers()),
-                new DescribeDelegationTokenApi(images, TokenSecret.of(config)), new SaslHandshakeApi(),
-                new SaslAuthenticateApi());
+                new DescribeAclsApi(hasAuthorizer, images),
+                SecurityChangeApis.changeAcls(ApiKeys.CREATE_ACLS, hasAuthorizer, controllers()),
+                SecurityChangeApis.changeAcls(ApiKeys.DELETE_ACLS, hasAuthorizer, controllers()),
+                new CreateDelegationTokenApi(controllers()),
+                SecurityChangeApis.renewToken(controllers()), SecurityChangeApis.expireToken(controllers()),
+                new DescribeDelegationTokenApi(images, TokenSecret.of(config)), SaslApis.handshake(),
+                SaslApis.authenticate());
         return handlers;
     }
 
     private <Q extends ApiMessage> RequestHandler<Q, ApiMessage> controllers() {
-        return ForwardedApi.controllers(forwarding);
+        return ForwardedApis.controllers(forwarding);
     }
 }

@@ -2,6 +2,8 @@ package io.tidemark.broker.api.telemetry;
 
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.ComposedApi;
+import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.telemetry.ClientDescription;
@@ -14,6 +16,11 @@ import io.tidemark.common.port.FaultHandler;
 import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.GetTelemetrySubscriptionsRequestData;
+import org.apache.kafka.common.message.GetTelemetrySubscriptionsResponseData;
+import org.apache.kafka.common.message.PushTelemetryRequestData;
+import org.apache.kafka.common.message.PushTelemetryResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * The metrics that clients push. Only a node with a page of metrics takes them; to the clients of others the requests
@@ -40,7 +47,8 @@ public final class TelemetryService implements BrokerService {
     @Override
     public List<ApiHandler<?, ?>> handlers() {
         return isServed
-                ? List.of(new GetTelemetrySubscriptionsApi(telemetry), new PushTelemetryApi(telemetry))
+                ? List.of(ComposedApi.unrestricted(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS, this::subscribe),
+                        ComposedApi.unrestricted(ApiKeys.PUSH_TELEMETRY, this::push))
                 : List.of();
     }
 
@@ -54,7 +62,20 @@ public final class TelemetryService implements BrokerService {
         thread.close(CLOSE_MS);
     }
 
-    static ClientDescription describe(ApiRequest<?> request, Uuid instanceId) {
+    /** GetTelemetrySubscriptions (key 71), version 0. */
+    private void subscribe(ApiRequest<GetTelemetrySubscriptionsRequestData> request,
+            Responder<GetTelemetrySubscriptionsResponseData> responder) {
+        telemetry.subscriptionsOf(describe(request, request.body().clientInstanceId()), responder::respond);
+    }
+
+    /** PushTelemetry (key 72), version 0. */
+    private void push(ApiRequest<PushTelemetryRequestData> request,
+            Responder<PushTelemetryResponseData> responder) {
+        telemetry.push(describe(request, request.body().clientInstanceId()), request.body(),
+                error -> responder.respond(new PushTelemetryResponseData().setErrorCode(error.code())));
+    }
+
+    private static ClientDescription describe(ApiRequest<?> request, Uuid instanceId) {
         return new ClientDescription(instanceId, Objects.requireNonNullElse(request.clientId(), ""),
                 request.connection().software(),
                 request.connection().remoteAddress().getHostAddress(),

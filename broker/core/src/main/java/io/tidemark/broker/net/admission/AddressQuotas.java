@@ -15,7 +15,6 @@ import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
@@ -71,11 +70,7 @@ public final class AddressQuotas {
     /** Creates quotas without any limit. */
     public AddressQuotas(RateWindows windows, Clock clock) {
         this.clock = clock;
-        meters = new UsageMeters<>(windows, windows.lengthMs(), nowMs());
-    }
-
-    private long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
+        meters = new UsageMeters<>(windows, windows.lengthMs(), clock.monotonicMs());
     }
 
     /** Replaces all limits. The connections so far count towards the new ones, except those that were raised. */
@@ -83,7 +78,7 @@ public final class AddressQuotas {
         AddressRates before = rates;
         AddressRates now = AddressRates.of(quotas);
         rates = now;
-        meters.forgive(address -> now.limit(address) > before.limit(address), nowMs());
+        meters.forgive(address -> now.limit(address) > before.limit(address), clock.monotonicMs());
     }
 
     /**
@@ -97,18 +92,18 @@ public final class AddressQuotas {
         Double limit = own == null ? now.ofOthers() : own;
         if (limit == null)
             return 0;
-        long nowMs = nowMs();
+        long nowMs = clock.monotonicMs();
         UsageMeter.Admission admission = meters.of(from, own != null, nowMs).admit(1, limit, nowMs);
         return admission.isAdmitted() ? 0 : admission.delayMs();
     }
 
     /** Forgets addresses that were not seen for an hour. */
     public void forgetUnused() {
-        meters.forgetUnused(nowMs());
+        meters.forgetUnused(clock.monotonicMs());
     }
 
     /** Passes on all addresses whose connections were refused lately. */
     public void forEachThrottled(BiConsumer<InetAddress, ThrottledUsage> action) {
-        meters.forEachThrottled(nowMs(), action);
+        meters.forEachThrottled(clock.monotonicMs(), action);
     }
 }

@@ -3,13 +3,13 @@ package io.tidemark.broker.api.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.access.GrantedRights;
+import io.tidemark.broker.access.TestAccess;
 import io.tidemark.broker.api.AccessDecision;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.replica.MetadataCache;
-import io.tidemark.common.access.Authorizer;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import java.util.List;
@@ -32,13 +32,12 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the rules that are the same for many keys. */
 class ClusterAccessRulesTest {
-
     private static final NodeConfig CONFIG = NodeConfigs.of();
     private static final Forwarding UNUSED = (key, _, _, _, _, _) -> {
         throw new AssertionError(key + " was forwarded");
     };
     private static final List<ApiHandler<?, ?>> HANDLERS = new ClusterService(CONFIG,
-            new MetadataCache(CONFIG), UNUSED,
+            new MetadataCache(CONFIG, null), UNUSED,
             new TopicCreator(UNUSED), LogLevels.NONE).handlers();
 
     @SuppressWarnings("unchecked")
@@ -118,7 +117,7 @@ class ClusterAccessRulesTest {
             AccessRule<ApiMessage, ApiMessage> rule = rule(key);
             if (!COMPLETES_EACH_RESPONSE.contains(key))
                 assertThat(GrantedRights.decide(rule, key.latestVersion(), key.messageType.newRequest(),
-                        Authorizer.ALLOW_ALL)).as(key.name).isInstanceOf(AccessDecision.Granted.class);
+                        TestAccess.ALLOW_ALL)).as(key.name).isInstanceOf(AccessDecision.Granted.class);
         }
     }
 }

@@ -4,6 +4,7 @@ import static io.tidemark.broker.access.GrantedRights.onTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.access.GrantedRights;
+import io.tidemark.broker.access.TestAccess;
 import io.tidemark.broker.access.TopicNames;
 import io.tidemark.broker.api.AccessDecision;
 import io.tidemark.broker.api.ApiRequest;
@@ -139,7 +140,7 @@ class FetchRuleTest {
 
     @Test
     void anotherFetchOfTheConnectionDoesNotRenewASession() {
-        begin(SESSION, fetch(0, 0, SECRET), Authorizer.ALLOW_ALL);
+        begin(SESSION, fetch(0, 0, SECRET), TestAccess.ALLOW_ALL);
         begin(SESSION + 1, fetch(0, 0, OPEN), ON_OPEN);
         granted(fetch(SESSION + 1, 1), ON_OPEN);
         assertSessionEnds(decide(fetch(SESSION, 1), ON_OPEN));
@@ -147,14 +148,14 @@ class FetchRuleTest {
 
     @Test
     void aFollowersSessionCannotBeContinuedAsAConsumer() {
-        begin(SESSION, ofFollower(fetch(0, 0, SECRET)), Authorizer.ALLOW_ALL);
+        begin(SESSION, ofFollower(fetch(0, 0, SECRET)), TestAccess.ALLOW_ALL);
         begin(SESSION + 1, fetch(0, 0, OPEN), ON_OPEN);
         assertSessionEnds(decide(fetch(SESSION, 1), ON_OPEN));
     }
 
     @Test
     void aFetchThatWaitsLosesTheRecordsOfARevokedTopic() {
-        UnaryOperator<FetchResponseData> waiting = granted(fetch(0, 0, OPEN, SECRET), Authorizer.ALLOW_ALL);
+        UnaryOperator<FetchResponseData> waiting = granted(fetch(0, 0, OPEN, SECRET), TestAccess.ALLOW_ALL);
         newest = ON_OPEN;
         FetchResponseData response = waiting.apply(withRecords(OPEN, SECRET));
         assertThat(errors(response))
@@ -167,7 +168,7 @@ class FetchRuleTest {
     @Test
     void aFollowersFetchThatWaitsLosesItsRecordsWithClusterAction() {
         UnaryOperator<FetchResponseData> waiting = granted(ofFollower(fetch(0, 0, OPEN)),
-                Authorizer.ALLOW_ALL);
+                TestAccess.ALLOW_ALL);
         assertThat(errors(waiting.apply(withRecords(OPEN)))).containsEntry(OPEN, Errors.NONE);
         newest = ON_OPEN;
         assertThat(errors(waiting.apply(withRecords(OPEN)))).containsEntry(OPEN,

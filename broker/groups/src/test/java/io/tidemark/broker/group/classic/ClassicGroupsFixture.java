@@ -49,7 +49,7 @@ final class ClassicGroupsFixture {
 
     /** Starts from the state of an earlier coordinator. */
     ClassicGroupsFixture(GroupSettings settings, GroupsState loaded, long nowMs) {
-        GroupStateMachine created = new GroupStateMachine(settings, new MetadataCache(NodeConfigs.of()),
+        GroupStateMachine created = new GroupStateMachine(settings, new MetadataCache(NodeConfigs.of(), null),
                 new SeededRandomness(nowMs + 1), _ -> {});
         this.groups = created.classic();
         this.machine = new SteppedMachine<>(new GroupLogFormat(), created, loaded, nowMs);

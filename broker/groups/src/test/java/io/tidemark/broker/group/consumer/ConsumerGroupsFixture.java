@@ -39,7 +39,7 @@ final class ConsumerGroupsFixture {
     Predicate<String> isVisible = _ -> true;
 
     ConsumerGroupsFixture(String... config) {
-        this(new MetadataCache(NodeConfigs.of(config)), GroupsState.EMPTY, 0);
+        this(new MetadataCache(NodeConfigs.of(config), null), GroupsState.EMPTY, 0);
     }
 
     /** Starts from the state of an earlier coordinator. */

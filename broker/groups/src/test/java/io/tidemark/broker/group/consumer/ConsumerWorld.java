@@ -25,7 +25,7 @@ final class ConsumerWorld extends GroupSimulation<Set<Integer>, ModelMember> {
     private int partitions;
 
     ConsumerWorld(long seed) {
-        super(new SeededRandomness(seed), new MetadataCache(NodeConfigs.of()));
+        super(new SeededRandomness(seed), new MetadataCache(NodeConfigs.of(), null));
         partitions = 1 + random().nextInt(8);
         TestTopics.createPartitions(metadata(), "a", 0, partitions);
         int count = 1 + random().nextInt(6);

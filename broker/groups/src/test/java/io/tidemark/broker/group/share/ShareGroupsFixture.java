@@ -52,7 +52,7 @@ final class ShareGroupsFixture {
 
     /** Starts with an empty log, and a store that answers at once. */
     ShareGroupsFixture(String... config) {
-        this(new MetadataCache(NodeConfigs.of(config)), GroupsState.EMPTY, 0, null);
+        this(new MetadataCache(NodeConfigs.of(config), null), GroupsState.EMPTY, 0, null);
     }
 
     /**

@@ -49,7 +49,7 @@ final class ShareWorld extends GroupSimulation<PartitionSet, ModelSharer> {
     private int assignments;
 
     ShareWorld(long seed) {
-        super(new SeededRandomness(seed), new MetadataCache(NodeConfigs.of()));
+        super(new SeededRandomness(seed), new MetadataCache(NodeConfigs.of(), null));
         coordinator().storeStates(request -> store().accept(request));
         TestTopics.createPartitions(metadata(), "a", 0, 1 + random().nextInt(6));
         int count = 1 + random().nextInt(6);

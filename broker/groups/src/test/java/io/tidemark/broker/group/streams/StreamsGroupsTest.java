@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 class StreamsGroupsTest {
     private static final int DELAY_MS = 3_000;
 
-    private final MetadataCache metadata = new MetadataCache(NodeConfigs.of());
+    private final MetadataCache metadata = new MetadataCache(NodeConfigs.of(), null);
     private SteppedGroups groups = SteppedGroups.start(metadata, GroupsState.EMPTY, 0);
     private short version = 1;
 

@@ -51,7 +51,7 @@ final class StreamsWorld extends GroupSimulation<Tasks, ModelStreamThread> {
 
     private StreamsWorld(SeededRandomness random, int standbys, boolean hasEmptyStore) {
         super(random, new MetadataCache(NodeConfigs.of("group.streams.num.standby.replicas=" + standbys,
-                "group.streams.initial.rebalance.delay.ms=" + random.nextInt(2) * 3_000)));
+                "group.streams.initial.rebalance.delay.ms=" + random.nextInt(2) * 3_000), null));
         this.standbys = standbys;
         this.hasEmptyStore = hasEmptyStore;
         repartitions = random.nextInt(5);

@@ -14,7 +14,7 @@ import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse.Status;
 import org.junit.jupiter.api.Test;
 
 class TopologyPlanTest {
-    private final MetadataCache metadata = new MetadataCache(NodeConfigs.of());
+    private final MetadataCache metadata = new MetadataCache(NodeConfigs.of(), null);
 
     private static InternalTopic topic(String name, int partitions) {
         return new InternalTopic(name, partitions, (short) 0, new TreeMap<>());

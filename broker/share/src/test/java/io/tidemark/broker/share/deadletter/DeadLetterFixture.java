@@ -126,7 +126,7 @@ final class DeadLetterFixture {
                 "remote.log.storage.url=file:///remote");
         FailingFaultHandler faults = new FailingFaultHandler();
         Executor io = process.pool("io", 1, 10, MAX_IO_MS);
-        images = new MetadataCache(config);
+        images = new MetadataCache(config, null);
         replicas = new ReplicaHost(new ReplicaHost.Dependencies(config,
                 List.of(shard, process.shard("other")),
                 SimulatedReplicas.store(SELF, disk, scheduler.clock(), new SeededRandomness(1), faults, 10,

@@ -35,7 +35,7 @@ class LetterAppendsTest {
     private final ShardGroup shards = ShardGroup.start(1, new FailingFaultHandler());
     private final MetadataCache images = new MetadataCache(NodeConfigs.of("process.roles=broker", "node.id=2",
             "listeners=PLAINTEXT://broker2:9092", "controller.quorum.voters=9@controller:9093",
-            "controller.listener.names=CONTROLLER"));
+            "controller.listener.names=CONTROLLER"), null);
     @TempDir
     private Path root;
     private TestBroker leader;

@@ -42,7 +42,7 @@ class CoordinatedStateStoreTest {
     private final NodeConfig config = NodeConfigs.of("process.roles=broker", "node.id=" + TestBroker.OTHER,
             "listeners=PLAINTEXT://127.0.0.1:0", "controller.quorum.voters=9@127.0.0.1:9",
             "controller.listener.names=CONTROLLER");
-    private final MetadataCache images = new MetadataCache(config);
+    private final MetadataCache images = new MetadataCache(config, null);
     private final TestShares shares = new TestShares();
     private TestBroker broker;
     private SharePartitionId id;

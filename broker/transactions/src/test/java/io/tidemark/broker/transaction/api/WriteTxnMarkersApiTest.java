@@ -9,6 +9,7 @@ import static io.tidemark.broker.api.TestRequests.transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.access.GrantedRights;
+import io.tidemark.broker.access.TestAccess;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.TestBroker;
@@ -16,7 +17,6 @@ import io.tidemark.broker.net.SimulatedClient;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.access.AccessRight;
-import io.tidemark.common.access.Authorizer;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -166,9 +166,9 @@ class WriteTxnMarkersApiTest {
 
     @Test
     void onlyTheMarkersOfBrokersAreRoutine() {
-        ClientAccess peer = new ClientAccess(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(),
-                Authorizer.ALLOW_ALL);
-        ClientAccess operator = new ClientAccess(peer.principal(), peer.host(),
+        ClientAccess peer = TestAccess.of(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(),
+                TestAccess.ALLOW_ALL);
+        ClientAccess operator = TestAccess.of(peer.principal(), peer.host(),
                 GrantedRights.of(AccessRight.onCluster(AclOperation.ALTER)));
         WriteTxnMarkersApi.MarkerAudit audit = new WriteTxnMarkersApi.MarkerAudit();
         assertThat(audit.isRoutine(sentBy(BrokerLink.CLIENT_ID), peer)).isTrue();

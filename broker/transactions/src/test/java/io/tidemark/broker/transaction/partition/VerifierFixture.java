@@ -21,6 +21,7 @@ import io.tidemark.replication.request.ProduceListener;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
+import io.tidemark.replication.throttle.ReplicationThrottles;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
@@ -102,7 +103,7 @@ final class VerifierFixture {
         PartitionLog log = store.create(ID.topicPartition(), ID.topicId());
         ReplicaContext context = new ReplicaContext(SELF, shard, scheduler.clock(),
                 process.pool("io", 1, 10, MAX_IO_MS), faults, (_, _) -> {}, new AllAlive(), _ -> {},
-                ReplicationLimits.DEFAULT);
+                ReplicationLimits.DEFAULT, new ReplicationThrottles(scheduler.clock(), 1, 1));
         return new Partition(context, ID, log, directory(), 1);
     }
 

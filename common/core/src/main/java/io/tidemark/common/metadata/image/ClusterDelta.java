@@ -14,7 +14,7 @@ public final class ClusterDelta {
     private final ClusterImage before;
     private final ClusterImage after;
     private final Map<Uuid, TopicDelta> topics;
-    private final ChangedKeys changed;
+    final ChangedKeys changed;
 
     /** Takes over the maps and sets; the caller must not modify them any more. */
     ClusterDelta(ClusterImage before, ClusterImage after, Map<Uuid, TopicDelta> topics, ChangedKeys changed) {
@@ -64,26 +64,9 @@ public final class ClusterDelta {
         return Collections.unmodifiableSet(changed.configs);
     }
 
-    public Set<QuotaEntity> quotas() {
-        return Collections.unmodifiableSet(changed.quotas);
-    }
-
-    public Set<ScramKey> scram() {
-        return Collections.unmodifiableSet(changed.scram);
-    }
-
     /** The ids of access rules that were added or removed. */
     public Set<Uuid> acls() {
         return Collections.unmodifiableSet(changed.acls);
-    }
-
-    /** The names of the features whose level changed. */
-    public Set<String> features() {
-        return Collections.unmodifiableSet(changed.features);
-    }
-
-    public boolean producerIdsChanged() {
-        return changed.producerIds;
     }
 
     /** Whether the active controller or the voters changed. */

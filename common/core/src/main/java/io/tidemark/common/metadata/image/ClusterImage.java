@@ -1,6 +1,5 @@
 package io.tidemark.common.metadata.image;
 
-import io.tidemark.common.id.OffsetAndEpoch;
 import io.tidemark.common.metadata.record.ClusterFormed;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.record.MetadataRecord;
@@ -46,11 +45,6 @@ public record ClusterImage(long endOffset, ClusterFormed formed, BrokersImage br
     /** The epoch of the last barrier; 0 before the first. */
     public int epoch() {
         return quorum.epoch();
-    }
-
-    /** The offset after the last replayed entry, and that entry's epoch. */
-    public OffsetAndEpoch position() {
-        return new OffsetAndEpoch(endOffset, epoch());
     }
 
     /**

@@ -38,16 +38,4 @@ public record TreeNode(String name, String text, Supplier<Stream<TreeNode>> list
     private boolean isOn(String path) {
         return path.startsWith(name) && (path.length() == name.length() || path.charAt(name.length()) == '/');
     }
-
-    /** This node and its descendants down to {@code depth}, one per line, indented by two spaces per level. */
-    public Stream<String> lines(int depth) {
-        return lines("", depth);
-    }
-
-    private Stream<String> lines(String indent, int depth) {
-        String line = indent + name + (text.isEmpty() ? "" : ": " + text);
-        Stream<String> below = depth <= 0 ? Stream.empty()
-                : children().flatMap(child -> child.lines(indent + "  ", depth - 1));
-        return Stream.concat(Stream.of(line), below);
-    }
 }

@@ -27,7 +27,8 @@ class ImageReaderTest {
     @Test
     void anImageOfASnapshotStandsWhereTheOriginalStood() throws Exception {
         ClusterImage read = RandomHistoriesTest.read(written);
-        assertThat(read.position()).isEqualTo(image.position());
+        assertThat(read.endOffset()).isEqualTo(image.endOffset());
+        assertThat(read.epoch()).isEqualTo(image.epoch());
         assertThat(read.replay(Events.barrier(read.epoch() + 1)).endOffset())
                 .isEqualTo(image.endOffset() + 1);
     }

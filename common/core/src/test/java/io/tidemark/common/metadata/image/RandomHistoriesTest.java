@@ -79,11 +79,11 @@ class RandomHistoriesTest {
         });
         assertThat(delta.brokers()).containsAll(compared.brokers());
         assertThat(delta.configs()).containsAll(compared.configs());
-        assertThat(delta.quotas()).containsAll(compared.quotas());
-        assertThat(delta.scram()).containsAll(compared.scram());
+        assertThat(delta.changed.quotas).containsAll(compared.changed.quotas);
+        assertThat(delta.changed.scram).containsAll(compared.changed.scram);
         assertThat(delta.acls()).containsAll(compared.acls());
-        assertThat(delta.features()).containsAll(compared.features());
-        assertThat(delta.producerIdsChanged() || !compared.producerIdsChanged()).isTrue();
+        assertThat(delta.changed.features).containsAll(compared.changed.features);
+        assertThat(delta.changed.producerIds || !compared.changed.producerIds).isTrue();
         assertThat(delta.quorumChanged() || !compared.quorumChanged()).isTrue();
         assertThat(delta.isEmpty()).isFalse();
     }

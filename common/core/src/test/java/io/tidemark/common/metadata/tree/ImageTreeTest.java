@@ -12,6 +12,7 @@ import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.sim.SeededRandomness;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
@@ -37,10 +38,10 @@ class ImageTreeTest {
 
     @Test
     void linesAreIndentedByLevelDownToADepth() {
-        assertThat(TREE.lines(1).toList()).startsWith("cluster: , offset 6, epoch 3",
+        assertThat(lines(TREE, 1).toList()).startsWith("cluster: , offset 6, epoch 3",
                 "  quorum: active controller 1", "  features", "  brokers",
                 "  topics: 1 topics, 1 partitions");
-        assertThat(TREE.lines(3).toList()).contains("    1: active", "      epoch: 1",
+        assertThat(lines(TREE, 3).toList()).contains("    1: active", "      epoch: 1",
                 "      listeners: PLAINTEXT broker1:9092 (PLAINTEXT)", "    TOPIC orders",
                 "      retention.ms: 5");
     }
@@ -73,7 +74,7 @@ class ImageTreeTest {
                         .setOperation(3)
                         .setPermissionType(3))
                 .build();
-        assertThat(ImageTree.of(IMAGE.replay(rule), (key, value) -> value).lines(2))
+        assertThat(lines(ImageTree.of(IMAGE.replay(rule), (key, value) -> value), 2))
                 .anyMatch(line -> line.endsWith("User:alice from *: allow read on topic 'orders' (literal)"));
     }
 
@@ -85,7 +86,15 @@ class ImageTreeTest {
             for (MetadataRecord each : history.next(image))
                 image = image.replay(each);
         }
-        assertThat(ImageTree.of(image, (key, value) -> value).lines(9)).hasSizeGreaterThan(100)
+        assertThat(lines(ImageTree.of(image, (key, value) -> value), 9)).hasSizeGreaterThan(100)
                 .noneMatch(line -> line.contains("secret"));
+    }
+
+    /** A node and its descendants down to {@code depth}, one per line, indented by two spaces per level. */
+    private static Stream<String> lines(TreeNode node, int depth) {
+        Stream<String> below = depth <= 0 ? Stream.empty()
+                : node.children().flatMap(child -> lines(child, depth - 1)).map(line -> "  " + line);
+        return Stream.concat(Stream.of(node.name() + (node.text().isEmpty() ? "" : ": " + node.text())),
+                below);
     }
 }

@@ -11,13 +11,12 @@ import java.util.List;
 abstract class BrokerSweep implements Sweep {
     protected final int brokerId;
     protected final long brokerEpoch;
-    protected final PartitionWalk walk;
+    protected final PartitionWalk walk = new PartitionWalk();
     private boolean isAbandoned;
 
-    BrokerSweep(int brokerId, long brokerEpoch, PartitionWalk walk) {
+    BrokerSweep(int brokerId, long brokerEpoch) {
         this.brokerId = brokerId;
         this.brokerEpoch = brokerEpoch;
-        this.walk = walk;
     }
 
     /** Whether the state of the broker still calls for the sweep. */

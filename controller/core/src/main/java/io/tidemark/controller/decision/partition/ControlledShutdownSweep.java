@@ -17,15 +17,10 @@ import org.jspecify.annotations.Nullable;
  * is unregistered, fenced, or re-registered.
  */
 public final class ControlledShutdownSweep extends BrokerSweep {
-    private int stillLeading;
     private int couldBeTakenOver;
 
     public ControlledShutdownSweep(int brokerId, long brokerEpoch) {
-        this(brokerId, brokerEpoch, new PartitionWalk());
-    }
-
-    ControlledShutdownSweep(int brokerId, long brokerEpoch, PartitionWalk walk) {
-        super(brokerId, brokerEpoch, walk);
+        super(brokerId, brokerEpoch);
     }
 
     @Override
@@ -54,20 +49,13 @@ public final class ControlledShutdownSweep extends BrokerSweep {
             return null;
         PartitionDecisions.Change change = partitions.decide(topic, partition, was,
                 RequestedChange.none(was));
-        if (change.state().leader() == brokerId) {
-            stillLeading++;
-            if (was.replicas().stream().anyMatch(partitions.eligibility()::mayLead))
-                couldBeTakenOver++;
-        }
+        if (change.state().leader() == brokerId
+                && was.replicas().stream().anyMatch(partitions.eligibility()::mayLead))
+            couldBeTakenOver++;
         return change.record().orElse(null);
     }
 
-    /** Returns how many partitions the broker still led when the sweep reached them. */
-    public int stillLeading() {
-        return stillLeading;
-    }
-
-    /** Returns how many of those another live replica could lead once it has caught up. */
+    /** Returns how many partitions that the broker still leads could go to a live replica once it has caught up. */
     public int couldBeTakenOver() {
         return couldBeTakenOver;
     }

@@ -14,11 +14,7 @@ import java.util.List;
  */
 public final class FenceBrokerSweep extends BrokerSweep {
     public FenceBrokerSweep(int brokerId, long brokerEpoch) {
-        this(brokerId, brokerEpoch, new PartitionWalk());
-    }
-
-    FenceBrokerSweep(int brokerId, long brokerEpoch, PartitionWalk walk) {
-        super(brokerId, brokerEpoch, walk);
+        super(brokerId, brokerEpoch);
     }
 
     @Override

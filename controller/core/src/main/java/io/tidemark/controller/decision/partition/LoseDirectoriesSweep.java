@@ -22,11 +22,7 @@ public final class LoseDirectoriesSweep extends BrokerSweep {
     private final Set<Uuid> offline;
 
     public LoseDirectoriesSweep(int brokerId, long brokerEpoch, Set<Uuid> offline) {
-        this(brokerId, brokerEpoch, offline, new PartitionWalk());
-    }
-
-    LoseDirectoriesSweep(int brokerId, long brokerEpoch, Set<Uuid> offline, PartitionWalk walk) {
-        super(brokerId, brokerEpoch, walk);
+        super(brokerId, brokerEpoch);
         this.offline = Set.copyOf(offline);
     }
 

@@ -30,31 +30,22 @@ final class PartitionWalk {
     private static final Uuid FIRST = new Uuid(Long.MIN_VALUE, Long.MIN_VALUE);
 
     private final boolean ofOneTopic;
-    private final int maxChanges;
-    private final int maxVisits;
     private Uuid topicId;
     private int partition;
     private boolean isAtEnd;
 
     PartitionWalk() {
-        this(Sweep.MAX_CHANGES, Sweep.MAX_VISITS);
+        this(FIRST, false);
     }
 
-    /** Creates a walk with another step size. */
-    PartitionWalk(int maxChanges, int maxVisits) {
-        this(FIRST, false, maxChanges, maxVisits);
-    }
-
-    private PartitionWalk(Uuid topicId, boolean ofOneTopic, int maxChanges, int maxVisits) {
+    private PartitionWalk(Uuid topicId, boolean ofOneTopic) {
         this.topicId = topicId;
         this.ofOneTopic = ofOneTopic;
-        this.maxChanges = maxChanges;
-        this.maxVisits = maxVisits;
     }
 
     /** Creates a walk over the partitions of one topic. */
     static PartitionWalk of(Uuid topicId) {
-        return new PartitionWalk(topicId, true, Sweep.MAX_CHANGES, Sweep.MAX_VISITS);
+        return new PartitionWalk(topicId, true);
     }
 
     /** Returns whether all partitions were visited. */
@@ -63,21 +54,17 @@ final class PartitionWalk {
     }
 
     /**
-     * Visits up to {@link Sweep#MAX_VISITS} partitions, until {@link Sweep#MAX_CHANGES} are changed.
+     * Takes one step of the context's size: at most {@link Sweep#MAX_VISITS} partitions are visited, and at most
+     * {@link Sweep#MAX_CHANGES} are changed.
      *
      * @return the visitor's events; the caller may add to the list
      */
-    List<MetadataRecord> step(TopicsImage topics, Visitor visitor) {
-        return step(topics, maxChanges, maxVisits, visitor);
-    }
-
-    /** As {@link #step(TopicsImage, Visitor)}, and within the sweep's step size. */
     List<MetadataRecord> step(TopicsImage topics, DecisionContext context, Visitor visitor) {
-        return step(topics, Math.min(maxChanges, context.stepSize().changes()),
-                Math.min(maxVisits, context.stepSize().visits()), visitor);
+        return step(topics, Math.min(Sweep.MAX_CHANGES, context.stepSize().changes()),
+                Math.min(Sweep.MAX_VISITS, context.stepSize().visits()), visitor);
     }
 
-    private List<MetadataRecord> step(TopicsImage topics, int changes, int mostVisits, Visitor visitor) {
+    List<MetadataRecord> step(TopicsImage topics, int changes, int mostVisits, Visitor visitor) {
         List<MetadataRecord> records = new ArrayList<>();
         Iterator<TopicImage> following = following(topics);
         for (int visits = 0; visits < mostVisits && following.hasNext(); visits++) {

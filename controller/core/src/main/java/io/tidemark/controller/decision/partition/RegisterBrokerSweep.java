@@ -45,7 +45,7 @@ public final class RegisterBrokerSweep implements Sweep {
     /** Whether all directories of the previous incarnation are missing. */
     private final boolean lacksAll;
 
-    private final PartitionWalk walk;
+    private final PartitionWalk walk = new PartitionWalk();
     private boolean done;
     private long brokerEpoch = NONE;
 
@@ -59,12 +59,6 @@ public final class RegisterBrokerSweep implements Sweep {
      *     cleanly, with all its log directories
      */
     public RegisterBrokerSweep(ClusterImage image, BrokerRegistered registration, boolean stoppedCleanly) {
-        this(image, registration, stoppedCleanly, new PartitionWalk());
-    }
-
-    RegisterBrokerSweep(ClusterImage image, BrokerRegistered registration, boolean stoppedCleanly,
-            PartitionWalk walk) {
-        this.walk = walk;
         this.registration = registration;
         this.stoppedCleanly = stoppedCleanly;
         brokerId = registration.getBrokerId();

@@ -17,7 +17,7 @@ public final class UncleanElectionSweep implements Sweep {
     private final Optional<Uuid> onlyTopic;
     private final PartitionWalk walk;
 
-    UncleanElectionSweep(Optional<Uuid> onlyTopic, PartitionWalk walk) {
+    private UncleanElectionSweep(Optional<Uuid> onlyTopic, PartitionWalk walk) {
         this.onlyTopic = onlyTopic;
         this.walk = walk;
     }

@@ -16,11 +16,7 @@ public final class UnfenceSweep extends BrokerSweep {
     private boolean started;
 
     public UnfenceSweep(int brokerId, long brokerEpoch) {
-        this(brokerId, brokerEpoch, new PartitionWalk());
-    }
-
-    UnfenceSweep(int brokerId, long brokerEpoch, PartitionWalk walk) {
-        super(brokerId, brokerEpoch, walk);
+        super(brokerId, brokerEpoch);
     }
 
     @Override

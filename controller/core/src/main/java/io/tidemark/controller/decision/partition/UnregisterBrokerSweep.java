@@ -21,11 +21,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public final class UnregisterBrokerSweep extends BrokerSweep {
     public UnregisterBrokerSweep(int brokerId, long brokerEpoch) {
-        this(brokerId, brokerEpoch, new PartitionWalk());
-    }
-
-    UnregisterBrokerSweep(int brokerId, long brokerEpoch, PartitionWalk walk) {
-        super(brokerId, brokerEpoch, walk);
+        super(brokerId, brokerEpoch);
     }
 
     /**

@@ -21,7 +21,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -133,10 +132,9 @@ class DecisionHistoriesTest {
                         history.failOver();
                 }
                 case 96 -> anyPartition(this::changeUnclean);
-                case 97 -> history.start(new PreferredLeaderSweep(DecisionHistory.smallSteps(),
-                        DecisionHistory.smallSteps()), -1, () -> {});
+                case 97 -> history.start(new PreferredLeaderSweep(), -1, () -> {});
                 case 98 -> history.start(
-                        new UncleanElectionSweep(Optional.empty(), DecisionHistory.smallSteps()), -1,
+                        UncleanElectionSweep.ofAllTopics(), -1,
                         () -> {});
                 default -> unregister(history.process(1 + random.nextInt(DecisionHistory.BROKERS)));
             }
@@ -165,8 +163,7 @@ class DecisionHistoriesTest {
                     .clearLogDirectories()
                     .addLogDirectories(UuidValues.of(directory(historyBroker)))
                     .build();
-            RegisterBrokerSweep sweep = new RegisterBrokerSweep(history.image, registration, clean,
-                    DecisionHistory.smallSteps());
+            RegisterBrokerSweep sweep = new RegisterBrokerSweep(history.image, registration, clean);
             history.start(sweep, historyBroker.id, () -> {
                 historyBroker.isUp = !sweep.isOvertaken();
                 historyBroker.epoch = sweep.brokerEpoch();
@@ -183,7 +180,7 @@ class DecisionHistoriesTest {
             if (known == null || known.isFenced() || history.isDeparting(historyBroker.id)
                     || (history.isAlive(historyBroker.id) && !falseAlarm))
                 return;
-            history.start(new FenceBrokerSweep(historyBroker.id, known.epoch(), DecisionHistory.smallSteps()),
+            history.start(new FenceBrokerSweep(historyBroker.id, known.epoch()),
                     historyBroker.id, () -> {});
         }
 
@@ -202,14 +199,14 @@ class DecisionHistoriesTest {
 
         private void shutDown(HistoryBroker historyBroker) {
             if (history.isAlive(historyBroker.id))
-                history.start(new ControlledShutdownSweep(historyBroker.id, historyBroker.epoch,
-                        DecisionHistory.smallSteps()), -1, () -> {});
+                history.start(new ControlledShutdownSweep(historyBroker.id, historyBroker.epoch), -1,
+                        () -> {});
         }
 
         private void unfence(HistoryBroker historyBroker) {
             BrokerImage known = history.image.brokers().broker(historyBroker.id);
             if (known != null && known.isFenced() && history.isAlive(historyBroker.id))
-                history.start(new UnfenceSweep(historyBroker.id, known.epoch(), DecisionHistory.smallSteps()),
+                history.start(new UnfenceSweep(historyBroker.id, known.epoch()),
                         -1, () -> {});
         }
 
@@ -220,8 +217,8 @@ class DecisionHistoriesTest {
                 return;
             historyBroker.crash();
             history.lose(historyBroker.id);
-            history.start(new UnregisterBrokerSweep(historyBroker.id, known.epoch(),
-                    DecisionHistory.smallSteps()), historyBroker.id, () -> {});
+            history.start(new UnregisterBrokerSweep(historyBroker.id, known.epoch()), historyBroker.id,
+                    () -> {});
         }
 
         private void createTopic() {

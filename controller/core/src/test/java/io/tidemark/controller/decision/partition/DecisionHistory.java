@@ -14,6 +14,7 @@ import io.tidemark.controller.decision.ClusterImages;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.Decision;
 import io.tidemark.controller.decision.DecisionContext;
+import io.tidemark.controller.decision.StepSize;
 import io.tidemark.controller.decision.Sweep;
 import io.tidemark.sim.SeededRandomness;
 import java.util.ArrayList;
@@ -22,7 +23,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
@@ -73,11 +73,7 @@ final class DecisionHistory {
         Set<Integer> leaving = new HashSet<>();
         sweeps.forEach(each -> leaving.add(each.departing()));
         leaving.remove(-1);
-        return new DecisionContext(0, random, TestCluster.DEFAULTS, leaving);
-    }
-
-    static PartitionWalk smallSteps() {
-        return new PartitionWalk(2, 3);
+        return new DecisionContext(0, random, TestCluster.DEFAULTS, leaving, new StepSize(2, 3));
     }
 
     int minInsyncReplicas(TopicImage topic, PartitionImage partition) {
@@ -121,7 +117,7 @@ final class DecisionHistory {
     /** Changes the active controller; the new one has no sweeps. */
     void failOver() {
         sweeps.clear();
-        start(new UncleanElectionSweep(Optional.empty(), smallSteps()), -1, () -> {});
+        start(UncleanElectionSweep.ofAllTopics(), -1, () -> {});
     }
 
     void runAll() {

@@ -28,11 +28,11 @@ class PartitionWalkTest {
     void everyPartitionIsVisitedOnceHoweverSmallTheSteps() {
         ClusterImage image = cluster();
         for (int visits = 1; visits <= 9; visits++) {
-            PartitionWalk walk = new PartitionWalk(10, visits);
+            PartitionWalk walk = new PartitionWalk();
             List<String> visited = new ArrayList<>();
             for (int steps = 0; !walk.isAtEnd(); steps++) {
                 assertThat(steps).as("steps of %s", visits).isLessThan(20);
-                walk.step(image.topics(), (topic, partition, _) -> {
+                walk.step(image.topics(), 10, visits, (topic, partition, _) -> {
                     visited.add(topic.name() + "-" + partition);
                     return null;
                 });

@@ -23,7 +23,7 @@ class ReturningBrokerSweepsTest {
         ControlledShutdownSweep sweep = new ControlledShutdownSweep(1, cluster.epoch(1));
         assertThat(cluster.step(sweep).getFirst().hasBrokerInControlledShutdown()).isTrue();
         assertThat(sweep.isDone()).isTrue();
-        assertThat(sweep.stillLeading()).isEqualTo(1);
+        assertThat(sweep.couldBeTakenOver()).isEqualTo(1);
         assertThat(cluster.describe("a", 0)).isEqualTo("1 2 3 / isr 2 3 / leader 2");
         assertThat(cluster.describe("a", 1)).isEqualTo("2 1 3 / isr 2 3 / leader 2");
         assertThat(cluster.describe("a", 2)).isEqualTo("1 2 3 / isr 1 / leader 1");
@@ -37,7 +37,7 @@ class ReturningBrokerSweepsTest {
         cluster.shutDown(1);
         ControlledShutdownSweep again = new ControlledShutdownSweep(1, cluster.epoch(1));
         cluster.run(again);
-        assertThat(again.stillLeading()).isEqualTo(0);
+        assertThat(again.couldBeTakenOver()).isEqualTo(0);
         assertThat(cluster.describe("a", 0)).isEqualTo("1 2 3 / isr 2 / elr 1 / leader 2");
     }
 

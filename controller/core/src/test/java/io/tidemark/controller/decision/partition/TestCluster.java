@@ -14,6 +14,7 @@ import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.PartitionCreated;
 import io.tidemark.controller.decision.ClusterImages;
 import io.tidemark.controller.decision.DecisionContext;
+import io.tidemark.controller.decision.StepSize;
 import io.tidemark.controller.decision.Sweep;
 import io.tidemark.sim.SeededRandomness;
 import java.util.HashSet;
@@ -42,7 +43,7 @@ final class TestCluster {
     }
 
     DecisionContext context() {
-        return new DecisionContext(0, random, DEFAULTS, leaving);
+        return new DecisionContext(0, random, DEFAULTS, leaving, StepSize.DEFAULT);
     }
 
     long epoch(int broker) {

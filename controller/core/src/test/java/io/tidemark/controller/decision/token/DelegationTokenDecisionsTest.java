@@ -9,6 +9,7 @@ import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.decision.ClusterImages;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
+import io.tidemark.controller.decision.StepSize;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -89,7 +90,8 @@ class DelegationTokenDecisionsTest {
                 context(ALICE, SECRET));
         ClusterImage image = after(after(LEVEL_2, created), shortened);
         DecisionContext later = new DecisionContext(NOW_MS + 1, context(ALICE, SECRET).randomness(),
-                context(ALICE, SECRET).config(), context(ALICE, SECRET).leaving()).forPrincipal(ALICE);
+                context(ALICE, SECRET).config(), context(ALICE, SECRET).leaving(), StepSize.DEFAULT)
+                .forPrincipal(ALICE);
         assertThat(error(new RenewDelegationToken().decide(image,
                 new RenewDelegationTokenRequestData().setHmac(hmac).setRenewPeriodMs(100), later).response()
                 .errorCode())).isEqualTo(Errors.DELEGATION_TOKEN_EXPIRED);

@@ -63,7 +63,7 @@ final class LogLoad {
         this.log = log;
         this.random = random;
         this.acknowledged = acknowledged;
-        this.groupCommit = new GroupCommit(log, shard, io, this::flushed);
+        this.groupCommit = new GroupCommit(log, shard, io, this::flushed, () -> {}, ms -> ms);
     }
 
     static LogEnvironment environment() {

@@ -62,7 +62,8 @@ final class FencingRound implements ControllerActivationListener {
         TreeMap<String, Integer> levels = new TreeMap<>();
         levels.put("metadata.version", 1);
         this.controller = new QuorumController(stage.shard, SystemClock.INSTANCE, SystemRandomness.INSTANCE,
-                config, quorum, new HaltingFaultHandler(), new ClusterFormation("a-cluster", levels),
+                config, quorum, new HaltingFaultHandler(),
+                new ClusterFormation("a-cluster", levels, List.of()),
                 ControllerLimits.DEFAULT);
         this.commands = new SteadyCommands(stage.shard, controller, stage.nanos, COMMANDS_PER_S);
         this.image = image;

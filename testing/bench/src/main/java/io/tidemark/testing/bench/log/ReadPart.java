@@ -1,5 +1,6 @@
 package io.tidemark.testing.bench.log;
 
+import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.PartitionLog;
@@ -90,7 +91,10 @@ public final class ReadPart implements Part {
             if (!(read instanceof Records(LogRegion region)))
                 throw new IllegalStateException(read.toString());
             int sent = 0;
-            while (sent < region.bytes()) sent += (int) region.transferTo(drain.sender(), sent);
+            DiskFile file = region.file().file();
+            while (sent < region.bytes())
+                sent += (int) file.transferTo((long) region.position() + sent, region.bytes() - sent,
+                        drain.sender());
             region.release();
             drain.awaitDrained(sent);
             int batches = sent / BATCH_BYTES;

@@ -1,26 +1,27 @@
-package io.tidemark.controller.node;
+package io.tidemark.controller.active;
 
-import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Shard;
-import io.tidemark.controller.active.ControllerActivationListener;
-import io.tidemark.controller.active.QuorumController;
-import io.tidemark.controller.decision.token.ExpiredTokensSweep;
+import io.tidemark.controller.decision.Sweep;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Removes expired delegation tokens at regular intervals. Owned by the controller's shard. */
-final class TokenExpiry implements ControllerActivationListener {
+/** Runs a sweep at regular intervals while this controller is active. Owned by the controller's shard. */
+public final class PeriodicSweep implements ControllerActivationListener {
     private final Shard shard;
     private final QuorumController controller;
     private final long intervalMs;
+    private final Supplier<@Nullable Sweep> sweeps;
     private Shard.@Nullable Timer next;
 
-    TokenExpiry(Shard shard, NodeConfig config, QuorumController controller) {
+    /** @param sweeps creates the next sweep; returns null if there is nothing to do this time */
+    public PeriodicSweep(Shard shard, QuorumController controller, long intervalMs,
+            Supplier<@Nullable Sweep> sweeps) {
         this.shard = shard;
         this.controller = controller;
-        intervalMs = config.get(SecurityKeys.DELEGATION_TOKEN_EXPIRY_CHECK_INTERVAL_MS);
+        this.intervalMs = intervalMs;
+        this.sweeps = sweeps;
     }
 
     @Override
@@ -42,11 +43,12 @@ final class TokenExpiry implements ControllerActivationListener {
     /** The interval until the next sweep begins when this one has ended. */
     private void sweep() {
         next = null;
-        if (controller.committed().access().tokens().isEmpty()) {
+        Sweep sweep = sweeps.get();
+        if (sweep == null) {
             schedule();
             return;
         }
-        controller.start(new ExpiredTokensSweep(), Set.of(), _ -> {
+        controller.start(sweep, Set.of(), _ -> {
             if (controller.isActive())
                 schedule();
         });

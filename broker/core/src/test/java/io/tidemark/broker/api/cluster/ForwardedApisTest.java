@@ -13,7 +13,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 /** Tests the forwarding of requests to the active controller. */
-class ForwardedApiTest {
+class ForwardedApisTest {
     private static final Forwarding NO_CONTROLLER = (_, _, _, _, _, _) -> {
         throw new AssertionError("nothing is sent on");
     };
@@ -21,7 +21,7 @@ class ForwardedApiTest {
     /** Each forwarded key is served in all its versions, so an error response must exist in each. */
     @Test
     void errorResponseExistsInEachVersion() {
-        for (ApiHandler<?, ?> handler : ForwardedApi.all(() -> ClusterImage.EMPTY, NO_CONTROLLER)) {
+        for (ApiHandler<?, ?> handler : ForwardedApis.all(() -> ClusterImage.EMPTY, NO_CONTROLLER)) {
             ApiKeys key = handler.key();
             for (short version = handler.oldestVersion(); version <= handler.latestVersion(); version++) {
                 ApiMessage request = key.messageType.newRequest();
@@ -35,7 +35,7 @@ class ForwardedApiTest {
 
     @Test
     void eachKeyHasOneHandler() {
-        assertThat(ForwardedApi.all(() -> ClusterImage.EMPTY, NO_CONTROLLER)).extracting(ApiHandler::key)
+        assertThat(ForwardedApis.all(() -> ClusterImage.EMPTY, NO_CONTROLLER)).extracting(ApiHandler::key)
                 .doesNotHaveDuplicates()
                 .contains(ApiKeys.UPDATE_FEATURES, ApiKeys.DESCRIBE_QUORUM, ApiKeys.REMOVE_RAFT_VOTER);
     }

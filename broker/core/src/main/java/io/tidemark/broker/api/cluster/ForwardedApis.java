@@ -6,7 +6,7 @@ import io.tidemark.broker.access.NamedResourcesRule.Answered;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
-import io.tidemark.broker.api.AuditRule;
+import io.tidemark.broker.api.ComposedApi;
 import io.tidemark.broker.api.ErrorResponses;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.api.RequestHandler;
@@ -36,42 +36,29 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * A key that the active controller serves: the broker forwards the request, and returns the response. Serves all
+ * The keys that the active controller serves: the broker forwards the request, and returns the response, in all
  * versions that kafka-clients supports. If no controller responds in time, the client gets an error response of the
  * request's own type.
- *
- * @param <Q> the request
  */
-public final class ForwardedApi<Q extends ApiMessage> implements ApiHandler<Q, ApiMessage> {
+final class ForwardedApis {
     /** Timeout of a request without a timeout field. */
     static final long DEFAULT_TIMEOUT_MS = 30_000;
 
     /** Upper bound of all timeouts. */
     static final long MAX_TIMEOUT_MS = 600_000;
 
-    private final ApiKeys key;
-    private final AccessRule<Q, ?> rule;
-    private final ToLongFunction<Q> timeoutMs;
-    private final Forwarding forwarding;
-
-    private ForwardedApi(ApiKeys key, AccessRule<Q, ?> rule, ToLongFunction<Q> timeoutMs,
-            Forwarding forwarding) {
-        this.key = key;
-        this.rule = rule;
-        this.timeoutMs = timeoutMs;
-        this.forwarding = forwarding;
-    }
+    private ForwardedApis() {}
 
     /** Returns the handlers of the keys that are only forwarded. */
     static List<ApiHandler<?, ?>> all(Supplier<ClusterImage> images, Forwarding to) {
         return List.of(
-                new ForwardedApi<>(ApiKeys.CREATE_TOPICS, new CreateTopicsRule(),
+                of(ApiKeys.CREATE_TOPICS, new CreateTopicsRule(),
                         CreateTopicsRequestData::timeoutMs, to),
-                new ForwardedApi<>(ApiKeys.DELETE_TOPICS, new DeleteTopicsRule(images),
+                of(ApiKeys.DELETE_TOPICS, new DeleteTopicsRule(images),
                         DeleteTopicsRequestData::timeoutMs, to),
-                new ForwardedApi<>(ApiKeys.CREATE_PARTITIONS, createPartitions(),
+                of(ApiKeys.CREATE_PARTITIONS, createPartitions(),
                         CreatePartitionsRequestData::timeoutMs, to),
-                new ForwardedApi<>(ApiKeys.ALTER_CONFIGS, ConfigRules.alter(), _ -> DEFAULT_TIMEOUT_MS, to),
+                of(ApiKeys.ALTER_CONFIGS, ConfigRules.alter(), _ -> DEFAULT_TIMEOUT_MS, to),
                 onCluster(ApiKeys.ELECT_LEADERS, AclOperation.ALTER, ElectLeadersRequestData::timeoutMs, to),
                 onCluster(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, AclOperation.ALTER,
                         AlterPartitionReassignmentsRequestData::timeoutMs, to),
@@ -89,9 +76,17 @@ public final class ForwardedApi<Q extends ApiMessage> implements ApiHandler<Q, A
                         to));
     }
 
-    private static <Q extends ApiMessage> ForwardedApi<Q> onCluster(ApiKeys key, AclOperation needed,
+    private static <Q extends ApiMessage> ApiHandler<Q, ?> of(ApiKeys key, AccessRule<Q, ?> rule,
             ToLongFunction<Q> timeoutMs, Forwarding forwarding) {
-        return new ForwardedApi<>(key, new ClusterRight<>(needed), timeoutMs, forwarding);
+        return new ComposedApi<Q, ApiMessage>(key, rule, Optional.of(new ForwardedChange<>()),
+                (request, responder) -> forward(request,
+                        Math.clamp(timeoutMs.applyAsLong(request.body()), 1, MAX_TIMEOUT_MS), forwarding,
+                        responder));
+    }
+
+    private static <Q extends ApiMessage> ApiHandler<Q, ?> onCluster(ApiKeys key, AclOperation needed,
+            ToLongFunction<Q> timeoutMs, Forwarding forwarding) {
+        return of(key, new ClusterRight<>(needed), timeoutMs, forwarding);
     }
 
     private static AccessRule<CreatePartitionsRequestData, CreatePartitionsResponseData> createPartitions() {
@@ -108,27 +103,6 @@ public final class ForwardedApi<Q extends ApiMessage> implements ApiHandler<Q, A
     /** Returns what forwards the requests of another handler, which have no timeout field. */
     static <Q extends ApiMessage> RequestHandler<Q, ApiMessage> controllers(Forwarding forwarding) {
         return (request, responder) -> forward(request, DEFAULT_TIMEOUT_MS, forwarding, responder);
-    }
-
-    @Override
-    public ApiKeys key() {
-        return key;
-    }
-
-    @Override
-    public AccessRule<Q, ?> accessRule() {
-        return rule;
-    }
-
-    @Override
-    public Optional<AuditRule<Q>> auditRule() {
-        return Optional.of(new ForwardedChange<>());
-    }
-
-    @Override
-    public void handle(ApiRequest<Q> request, Responder<ApiMessage> responder) {
-        forward(request, Math.clamp(timeoutMs.applyAsLong(request.body()), 1, MAX_TIMEOUT_MS), forwarding,
-                responder);
     }
 
     private static void forward(ApiRequest<?> request, long timeoutMs, Forwarding forwarding,

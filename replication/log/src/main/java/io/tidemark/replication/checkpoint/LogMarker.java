@@ -1,0 +1,40 @@
+package io.tidemark.replication.checkpoint;
+
+import io.tidemark.common.port.Disk;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** An empty file in a partition's directory, whose existence says something about the log. */
+public enum LogMarker {
+    /**
+     * The offsets of the log have no gaps. A batch's checksum does not cover its base offset, so recovery cannot tell a
+     * gap before the last batch from a damaged offset by the bytes alone. The file is created with the log and deleted
+     * before the first gap is written; the directory must be synced before the gap counts as flushed. A log without it
+     * may have gaps, which includes the logs of Kafka and of releases that did not write it.
+     */
+    GAPLESS("no-gaps"),
+    /**
+     * The last segment is being truncated; set before the truncation, and cleared after it is synced. A process that is
+     * killed between truncating the file and syncing it leaves a file that looks shorter than it may be on disk. If new
+     * bytes were appended to it and the power failed then, old bytes could come back after the new ones. So the next
+     * open of the log syncs the segment first. The marker itself needs no sync: after a power failure the visible file
+     * is the one on disk.
+     */
+    TRUNCATING("being-cut");
+
+    public final String fileName;
+
+    LogMarker(String fileName) {
+        this.fileName = fileName;
+    }
+
+    /** Creates the marker in a partition's directory. */
+    public void set(Disk disk, Path directory) throws IOException {
+        disk.open(directory.resolve(fileName), Disk.Mode.APPEND).close();
+    }
+
+    /** Deletes the marker if it exists. */
+    public void clear(Disk disk, Path directory) throws IOException {
+        disk.delete(directory.resolve(fileName));
+    }
+}

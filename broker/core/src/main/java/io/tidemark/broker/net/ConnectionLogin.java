@@ -109,15 +109,17 @@ final class ConnectionLogin {
         }
         return switch (shared.decoder().decode(frame)) {
             case DecodedRequest.Request request -> receive(request, frame);
-            case DecodedRequest.UnservedApiVersions unserved -> {
-                responses.addUnserved(unserved, frame);
-                yield true;
-            }
+            case DecodedRequest.UnservedApiVersions unserved -> receive(unserved, frame);
             case DecodedRequest.NodeStatus _ -> refuseForeign("NODE_STATUS");
             case DecodedRequest.UnservedVersion unserved ->
                 refuseForeign(unserved.apiKey() + " version " + unserved.version());
             case DecodedRequest.UnknownApi unknown -> refuseForeign("API key " + unknown.apiKey());
         };
+    }
+
+    private boolean receive(DecodedRequest.UnservedApiVersions unserved, ByteBuf frame) {
+        responses.addUnserved(unserved, frame);
+        return true;
     }
 
     private boolean receive(DecodedRequest.Request request, ByteBuf frame) {

@@ -2,7 +2,7 @@
  * What a node says of itself and of the cluster: the response to the request NodeStatus.
  *
  * <pre>
- *   request -> {@link io.tidemark.broker.status.NodeStatusReporter}
+ *   request -> {@code StatusService}
  *     the node     {@link io.tidemark.broker.status.Readiness}, from values that any thread may read
  *     the cluster  {@link io.tidemark.broker.status.TroubleScan} finds partitions in the newest image,
  *                  {@link io.tidemark.broker.status.ProblemTimes} knows since when, their leaders' shards the lag

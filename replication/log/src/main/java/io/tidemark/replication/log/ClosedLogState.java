@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a log at a clean shutdown. The next start creates the log from it, without reading the log's files.
- * {@code ClosedLogs} is the file that contains it:
+ * {@code ClosedLogsFile} is the file that contains it:
  *
  * <pre>
  * partition   int16 length and the topic's name in UTF-8, int32 number | topic id, 2 int64: 0 where it is not known

@@ -4,7 +4,7 @@
  * <pre>
  *   a request for metrics -> {@code GroupLag}
  *        committed offsets   <- the coordinators on this broker: one immutable value for each
- *        ends of partitions  <- {@code LocalReplicas}: the shards of the replicas that are in sync, in slices
+ *        ends of partitions  <- {@code ReplicaEnds}: the shards of the replicas that are in sync, in slices
  *                            <- {@code RemotePartitions}: what their leaders told last, for all others
  *        ages of records     <- the headers of the batches at the committed offsets, from the same places
  * </pre>

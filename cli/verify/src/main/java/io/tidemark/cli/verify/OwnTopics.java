@@ -1,6 +1,7 @@
 package io.tidemark.cli.verify;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.PollingPause;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.verify.workload.Tally;
@@ -19,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 /** The topics that a verification creates, and deletes at its end together with its groups. */
 final class OwnTopics implements AutoCloseable {
     private static final int PARTITIONS = 3;
+
+    /** How often the deletion of a group with members is tried, and the pause after they could not be removed. */
+    static final int MAX_ATTEMPTS = 10;
+    private static final long PAUSE_MS = 100;
 
     private final ClusterClient cluster;
     private final Tally tally;
@@ -66,21 +71,32 @@ final class OwnTopics implements AutoCloseable {
                     UnknownTopicOrPartitionException.class);
     }
 
-    /** Deletes a group. A client that ended while it was joining may have left a member behind. */
     private void deleteGroup(String name) throws CommandException {
-        try {
-            cluster.await(cluster.admin().deleteConsumerGroups(List.of(name)).all());
-        } catch (CommandException e) {
-            if (!(e.getCause() instanceof GroupNotEmptyException))
-                throw e;
-            cluster.await(cluster.admin().removeMembersFromConsumerGroup(name,
-                    new RemoveMembersFromConsumerGroupOptions()).all());
-            cluster.await(cluster.admin().deleteConsumerGroups(List.of(name)).all());
+        deleteGroup(() -> cluster.await(cluster.admin().deleteConsumerGroups(List.of(name)).all()),
+                () -> cluster.await(cluster.admin().removeMembersFromConsumerGroup(name,
+                        new RemoveMembersFromConsumerGroupOptions()).all()));
+    }
+
+    /** Deletes a group. A client that ended while it was joining may have left a member behind. */
+    static void deleteGroup(Deletion group, Deletion members) throws CommandException {
+        for (int attempt = 1;; attempt++) {
+            try {
+                group.run();
+                return;
+            } catch (CommandException e) {
+                if (!(e.getCause() instanceof GroupNotEmptyException) || attempt == MAX_ATTEMPTS)
+                    throw e;
+            }
+            try {
+                members.run();
+            } catch (CommandException leftOrStillJoining) {
+                PollingPause.ofMillis(PAUSE_MS);
+            }
         }
     }
 
     /** Deletes something. */
-    private interface Deletion {
+    interface Deletion {
         void run() throws CommandException;
     }
 

@@ -279,7 +279,8 @@ public final class QuorumController implements QuorumListener {
 
     private void activate(SpeculativeState state) {
         role = new Active(state);
-        LOG.info("Became the active controller of epoch {} at {}", state.term(), committed);
+        LOG.info("Became the active controller in epoch {} at offset {}", state.term(),
+                committed.endOffset());
         for (ControllerActivationListener each : activationListeners)
             each.onActive(state.term(), committed);
     }

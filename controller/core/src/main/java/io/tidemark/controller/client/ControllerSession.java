@@ -444,7 +444,16 @@ final class ControllerSession {
     }
 
     private void enter(SessionState newState) {
-        LOG.info("Broker {}: {} -> {}", broker.nodeId(), state, newState);
+        LOG.info("Broker {} changed state from {} to {}", broker.nodeId(), describe(state),
+                describe(newState));
         state = newState;
+    }
+
+    private static String describe(SessionState state) {
+        return state.getClass().getSimpleName() + switch (state) {
+            case SessionState.WithEpoch registered -> " (epoch " + registered.epoch() + ")";
+            case Stopped(String why) -> " (" + why + ")";
+            case Starting _,Registering _ -> "";
+        };
     }
 }

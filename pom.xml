@@ -48,7 +48,7 @@
     <!-- Test classes are shared out over this many JVMs, each class to one that is free. -->
     <surefire.forkCount>2</surefire.forkCount>
     <!-- Tests on the distribution wait for their nodes half of the time, so they get more. -->
-    <it.forkCount>4</it.forkCount>
+    <it.forkCount>3</it.forkCount>
     <surefire.memory>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${huge.pages}</surefire.memory>
     <huge.pages></huge.pages>
     <!-- How many of its last uses the report of a leaked buffer shows. With any, each use takes a stack trace. -->

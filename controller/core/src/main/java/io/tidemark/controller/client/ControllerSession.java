@@ -453,7 +453,8 @@ final class ControllerSession {
         return state.getClass().getSimpleName() + switch (state) {
             case SessionState.WithEpoch registered -> " (epoch " + registered.epoch() + ")";
             case Stopped(String why) -> " (" + why + ")";
-            case Starting _,Registering _ -> "";
+            case Starting _ -> "";
+            case Registering _ -> "";
         };
     }
 }

@@ -174,9 +174,11 @@ public final class ShareFetchApi
             for (int each : topic.partitions())
                 forgotten.add(new SharePartitionId(session.groupId(), topic.topicId(), each));
         }
-        forgotten.forEach(session::remove);
+        if (forgotten.isEmpty())
+            return;
+        session.forget(forgotten, each -> partitions.find(each) != null);
         forgotten.forEach(named::remove);
-        partitions.leave(session.id(), forgotten);
+        partitions.stopReading(session.id(), forgotten);
     }
 
     private void fetch(ApiRequest<ShareFetchRequestData> request, ConnectionShareSessions own,

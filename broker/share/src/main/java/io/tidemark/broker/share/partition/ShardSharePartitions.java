@@ -154,14 +154,8 @@ public final class ShardSharePartitions {
                     && hosted.isLeader() ? Errors.INVALID_RECORD_STATE : errorOf(id));
     }
 
-    /** Takes back what a session has of some partitions, which it does not read any more. */
-    public void leave(String groupId, long session, List<TopicIdPartition> partitions) {
+    void forEachOpen(String groupId, List<TopicIdPartition> partitions, Consumer<SharePartition> action) {
         shard().requireOwner(this);
-        forEachOpen(groupId, partitions, each -> each.leave(session));
-    }
-
-    private void forEachOpen(String groupId, List<TopicIdPartition> partitions,
-            Consumer<SharePartition> action) {
         for (TopicIdPartition each : partitions) {
             SharePartition partition = open.get(key(groupId, each));
             if (partition != null)

@@ -119,7 +119,13 @@ final class SharePartition {
             loader.clearStateMissing();
     }
 
-    /** Takes back what a session has, since it has ended or does not read this partition any more. */
+    /** Notes that a session takes no more records. Its locks stay: its consumer may still process the records. */
+    void stopReading(long session) {
+        sessions.remove(session);
+        endIfIdle();
+    }
+
+    /** Takes back what a session has, since it has ended or may not read this partition any more. */
     void leave(long session) {
         sessions.remove(session);
         if (state instanceof State.Open(InFlightRecords records, _))

@@ -71,20 +71,27 @@ public final class SharePartitions {
         return found;
     }
 
-    /** Takes back what a session has of partitions that it does not read any more. */
+    /** Takes back what a session has of partitions, since it has ended or may not read them. */
     public void leave(long session, List<SharePartitionId> left) {
+        forEachOpen(left, each -> each.leave(session));
+    }
+
+    /** Notes that a session takes no more records of partitions. It keeps those that it has. */
+    public void stopReading(long session, List<SharePartitionId> forgotten) {
+        forEachOpen(forgotten, each -> each.stopReading(session));
+    }
+
+    /** Runs an action for share partitions of one group, each on its shard. */
+    private void forEachOpen(List<SharePartitionId> ids, Consumer<SharePartition> action) {
         Map<ShardSharePartitions, List<TopicIdPartition>> parts = new HashMap<>();
-        for (SharePartitionId each : left) {
+        for (SharePartitionId each : ids) {
             TopicIdPartition found = find(each);
             // What was in flight of a deleted topic is gone with its log.
             if (found != null)
                 parts.computeIfAbsent(of(found), _ -> new ArrayList<>()).add(found);
         }
-        if (left.isEmpty())
-            return;
-        String groupId = left.getFirst().groupId();
-        parts.forEach(
-                (on, partitions) -> on.shard().dispatch(() -> on.leave(groupId, session, partitions), () -> {
+        parts.forEach((on, partitions) -> on.shard()
+                .dispatch(() -> on.forEachOpen(ids.getFirst().groupId(), partitions, action), () -> {
                     // The broker is stopping, or overloaded: the locks expire.
                 }));
     }

@@ -70,7 +70,7 @@ public final class ConnectionShareSessions {
             return;
         ended.end();
         slots.release();
-        partitions.leave(ended.id(), ended.inTurn());
+        partitions.leave(ended.id(), ended.everRead());
     }
 
     // ---- fetches

@@ -6,6 +6,8 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The partitions that a share consumer reads from this broker. Its size is limited by the partitions of the
@@ -15,6 +17,9 @@ public final class ShareSession {
     private final long id;
     private final String groupId;
     private final Set<SharePartitionId> partitions = new LinkedHashSet<>();
+
+    /** The partitions that it has stopped reading; it may still hold records of them. */
+    private final Set<SharePartitionId> forgotten = new LinkedHashSet<>();
     private int nextEpoch = 1;
     private int fetches;
     private boolean isEnded;
@@ -62,10 +67,18 @@ public final class ShareSession {
 
     public void add(SharePartitionId partition) {
         partitions.add(partition);
+        forgotten.remove(partition);
     }
 
-    public void remove(SharePartitionId partition) {
-        partitions.remove(partition);
+    /** Stops reading partitions. It remembers those that exist, so that its end releases their records. */
+    public void forget(List<SharePartitionId> unwanted, Predicate<SharePartitionId> exists) {
+        unwanted.stream().filter(partitions::remove).forEach(forgotten::add);
+        forgotten.removeIf(exists.negate());
+    }
+
+    /** Returns the partitions of which it may hold records. */
+    List<SharePartitionId> everRead() {
+        return Stream.concat(partitions.stream(), forgotten.stream()).toList();
     }
 
     /** Returns all partitions, each time beginning with another one, so that none is starved. */

@@ -186,14 +186,33 @@ class ShareFetchApiTest {
         assertThat(acquired(broker.receive(client, ApiKeys.SHARE_FETCH, VERSION))).containsExactly("0-1 x 2");
     }
 
+    /** A consumer forgets a partition at each change of its assignment, while it still processes the records. */
     @Test
-    void aForgottenPartitionPassesItsRecordsOn() throws Exception {
+    void aSessionKeepsItsRecordsOfAForgottenPartition() throws Exception {
         produce(1);
         fetch(request("one", 0));
-        fetch(request("one", 1).setMaxWaitMs(0)
-                .setForgottenTopicsData(
-                        List.of(new ForgottenTopic().setTopicId(id).setPartitions(List.of(0)))));
+        fetch(forgetting("one", 1));
+        produce(1);
+
+        assertThat(acquired(fetch(request("two", 0)))).containsExactly("2-3 x 1");
+        assertThat(only(fetch(request("one", 2, said(0, 1, ACCEPT)).setMaxWaitMs(0))).acknowledgeErrorCode())
+                .isEqualTo(Errors.NONE.code());
+    }
+
+    @Test
+    void theEndOfASessionReleasesItsRecordsOfAForgottenPartition() throws Exception {
+        produce(1);
+        fetch(request("one", 0));
+        fetch(forgetting("one", 1));
+        fetch(request("one", -1));
+
         assertThat(acquired(fetch(request("two", 0)))).containsExactly("0-1 x 2");
+    }
+
+    private ShareFetchRequestData forgetting(String member, int epoch) {
+        return request(member, epoch).setMaxWaitMs(0)
+                .setForgottenTopicsData(
+                        List.of(new ForgottenTopic().setTopicId(id).setPartitions(List.of(0))));
     }
 
     @Test
@@ -378,10 +397,7 @@ class ShareFetchApiTest {
         fetch(request("one", 0));
         shares.unreadableTopics.add("t");
         // Requests that fail as a whole must not make the check forget the topic.
-        ShareFetchRequestData forgetting = request("one", 7)
-                .setForgottenTopicsData(
-                        List.of(new ForgottenTopic().setTopicId(id).setPartitions(List.of(0))));
-        assertThat(error(fetch(forgetting))).isEqualTo(Errors.INVALID_SHARE_SESSION_EPOCH);
+        assertThat(error(fetch(forgetting("one", 7)))).isEqualTo(Errors.INVALID_SHARE_SESSION_EPOCH);
         assertThat(error(fetch(request("one", 0).setShareAcquireMode((byte) 9))))
                 .isEqualTo(Errors.INVALID_REQUEST);
 

@@ -104,12 +104,19 @@ final class TopicSession implements ClientSession {
         List<Integer> brokers = new ArrayList<>();
         for (Node each : context.process().cluster().await(admin.describeCluster().nodes()))
             brokers.add(each.id());
-        int count = Math.min(brokers.size(), 2 + context.random().nextInt(2));
-        List<Integer> replicas = context.shuffled(brokers).subList(0, count);
+        List<Integer> replicas = chooseReplicas(context.shuffled(brokers), context.random().nextInt(2) == 1);
+        if (replicas.isEmpty())
+            return;
         change(OperationKind.MOVE_REPLICAS, "partition %d to brokers %s".formatted(partition, replicas),
                 new Topic(topic, 0),
                 admin.alterPartitionReassignments(Map.of(new TopicPartition(topic, partition),
                         Optional.of(new NewPartitionReassignment(replicas)))).all());
+    }
+
+    /** Returns none if a single broker is alive: the loss of that broker's disk would lose the partition. */
+    static List<Integer> chooseReplicas(List<Integer> brokers, boolean wantsThree) {
+        return brokers.size() < 2 ? List.of()
+                : brokers.subList(0, Math.min(brokers.size(), wantsThree ? 3 : 2));
     }
 
     /** Executes a change; returns whether it is confirmed. A refusal may be that of a repetition. */

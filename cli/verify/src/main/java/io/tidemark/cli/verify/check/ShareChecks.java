@@ -1,5 +1,6 @@
 package io.tidemark.cli.verify.check;
 
+import io.tidemark.cli.verify.history.HistoryClient;
 import io.tidemark.cli.verify.history.HistoryVisitor;
 import io.tidemark.cli.verify.history.Operation;
 import io.tidemark.cli.verify.history.OperationKind;
@@ -7,13 +8,21 @@ import io.tidemark.cli.verify.history.OperationResult;
 import io.tidemark.cli.verify.history.OperationStep;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Checks that a share group delivers each record, and none again once it has confirmed its acceptance. The second
  * delivery alone proves nothing: the client may have fetched the record before its lock expired. So the proof is a
- * second confirmed acceptance.
+ * second confirmed acceptance. One that may have come after its lock had expired does not count: a broker confirms any
+ * acknowledgement below the start offset.
  */
 final class ShareChecks implements HistoryVisitor {
+    /** The default of {@code group.share.min.record.lock.duration.ms}. */
+    private static final long SHORTEST_LOCK_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    /** When the last two polls of a member began. What a poll returns was locked after the one before it began. */
+    private record Polls(long previous, long last) {}
+
     /** Names a partition of a group. */
     private record Place(String group, String topic, int partition) {}
 
@@ -30,6 +39,7 @@ final class ShareChecks implements HistoryVisitor {
     private final RunHistory history;
     private final Evidence evidence;
     private final Map<Place, Progress> partitions = new HashMap<>();
+    private final Map<HistoryClient, Polls> polls = new HashMap<>();
 
     /** @param history receives each operation before this visitor */
     ShareChecks(RunHistory history, AnomalyLog log) {
@@ -39,7 +49,10 @@ final class ShareChecks implements HistoryVisitor {
 
     @Override
     public void ended(Operation operation) {
-        if (operation.result() != OperationResult.OK)
+        if (operation.kind() == OperationKind.ACQUIRE)
+            polls.merge(operation.client(), new Polls(operation.begunAt(), operation.begunAt()),
+                    (before, now) -> new Polls(before.last(), now.last()));
+        if (operation.result() != OperationResult.OK || isLateAcceptance(operation))
             return;
         int index = history.operations().size() - 1;
         for (OperationStep step : operation.steps()) {
@@ -51,6 +64,12 @@ final class ShareChecks implements HistoryVisitor {
                     && step instanceof OperationStep.Position start)
                 advanced(progress(operation, step), start.offset(), index);
         }
+    }
+
+    private boolean isLateAcceptance(Operation operation) {
+        Polls before = polls.get(operation.client());
+        return operation.kind() == OperationKind.ACCEPT && before != null
+                && operation.endedAt() - before.previous() >= SHORTEST_LOCK_NANOS;
     }
 
     private Progress progress(Operation operation, OperationStep step) {

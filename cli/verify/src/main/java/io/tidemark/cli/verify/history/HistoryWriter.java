@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryWriter implements AutoCloseable {
     private final Writer out;
+    private final LongSupplier nanos;
     private final JsonLines lines;
     private long operations;
 
@@ -30,7 +32,13 @@ public final class HistoryWriter implements AutoCloseable {
 
     /** @param out is flushed after each line */
     public HistoryWriter(Writer out) {
+        this(out, SystemClock.INSTANCE::monotonicNanos);
+    }
+
+    /** @param nanos the monotonic time */
+    public HistoryWriter(Writer out, LongSupplier nanos) {
         this.out = out;
+        this.nanos = nanos;
         lines = new JsonLines(out);
     }
 
@@ -53,7 +61,7 @@ public final class HistoryWriter implements AutoCloseable {
         record Line(long begin, int client, long at, String kind, @OmitNull @Nullable String detail,
                 List<Record> steps) {}
 
-        write(new Line(++operations, client, SystemClock.INSTANCE.monotonicNanos(),
+        write(new Line(++operations, client, nanos.getAsLong(),
                 kind.name().toLowerCase(Locale.ROOT), detail.isEmpty() ? null : detail,
                 steps.stream().map(HistoryWriter::json).toList()));
         return operations;
@@ -69,7 +77,7 @@ public final class HistoryWriter implements AutoCloseable {
             List<OperationStep> steps) {
         record Line(long end, long at, String result, @OmitNull @Nullable String error, List<Record> steps) {}
 
-        write(new Line(number, SystemClock.INSTANCE.monotonicNanos(), result.name().toLowerCase(Locale.ROOT),
+        write(new Line(number, nanos.getAsLong(), result.name().toLowerCase(Locale.ROOT),
                 error.isEmpty() ? null : error, steps.stream().map(HistoryWriter::json).toList()));
     }
 

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,11 +30,12 @@ final class MadeUpHistory implements AutoCloseable {
     private final Path directory;
     private final HistoryWriter writer;
     private int clients;
+    private long nanos;
 
     MadeUpHistory() {
         try {
             directory = Files.createTempDirectory("history");
-            writer = new HistoryWriter(directory.resolve("a.jsonl"));
+            writer = new HistoryWriter(Files.newBufferedWriter(directory.resolve("a.jsonl")), () -> ++nanos);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -70,6 +72,10 @@ final class MadeUpHistory implements AutoCloseable {
         HistoryClient member = client(false, 0, true, "g");
         ok(member, OperationKind.SUBSCRIBE);
         return member;
+    }
+
+    void elapse(Duration time) {
+        nanos += time.toNanos();
     }
 
     long begin(HistoryClient client, OperationKind kind, OperationStep... steps) {

@@ -10,8 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.verify.history.HistoryClient;
 import io.tidemark.cli.verify.history.OperationResult;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ShareChecksTest {
     private final MadeUpHistory run = new MadeUpHistory();
@@ -45,6 +49,20 @@ class ShareChecksTest {
 
         run.ok(other, ACCEPT, polled(producer, 0, 0));
         assertThat(run.faults()).containsExactly(Rule.ACCEPTED_TWICE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"14, true", "15, false"})
+    void aSecondAcceptanceIsAFaultUnlessItsLockMayHaveExpired(int seconds, boolean isFault) {
+        run.sendAll(producer, 0, 1);
+        run.ok(one, ACQUIRE);
+        run.elapse(Duration.ofSeconds(seconds));
+        run.ok(other, ACQUIRE, polled(producer, 0, 0));
+        run.ok(other, ACCEPT, polled(producer, 0, 0));
+        run.ok(one, ACQUIRE, polled(producer, 0, 0));
+        run.ok(one, ACCEPT, polled(producer, 0, 0));
+
+        assertThat(run.faults()).isEqualTo(isFault ? List.of(Rule.ACCEPTED_TWICE) : List.of());
     }
 
     @Test

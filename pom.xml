@@ -67,6 +67,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <protoc.version>4.36.1</protoc.version>
     <pcollections.version>5.0.0</pcollections.version>
+    <hppc.version>0.13.0</hppc.version>
     <re2j.version>1.8</re2j.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <jraft.version>1.4.1</jraft.version>
@@ -264,6 +265,11 @@
         <groupId>org.pcollections</groupId>
         <artifactId>pcollections</artifactId>
         <version>${pcollections.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.carrotsearch</groupId>
+        <artifactId>hppc</artifactId>
+        <version>${hppc.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

@@ -9,6 +9,7 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
 import java.util.concurrent.Executor;
@@ -29,4 +30,4 @@ import java.util.function.Supplier;
 public record BrokerContext(NodeConfig config, Clock clock, Randomness randomness, Shard firstShard,
         Executor io,
         MetadataCache images, ReplicaHost replicas, ReplicaReadings readings, Forwarding forwarding,
-        TopicCreator topics, Authorization authorization, Supplier<Peers> peers) {}
+        TopicCreator topics, Authorization authorization, Supplier<Peers> peers, MemoryBudgets budgets) {}

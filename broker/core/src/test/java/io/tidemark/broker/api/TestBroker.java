@@ -161,7 +161,8 @@ public final class TestBroker implements AutoCloseable {
                 images,
                 host, new ReplicaReadings(host.shards(), images), NO_CONTROLLER,
                 new TopicCreator(NO_CONTROLLER),
-                new NoAuthorizer(), () -> unreachable);
+                new NoAuthorizer(), () -> unreachable,
+                config.newMemoryBudgets(Runtime.getRuntime().maxMemory()));
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(feature.join(context));
         handlers.addAll(new RecordService(context, feature.verifier()).handlers());
         handlers.addAll(List.of(new DescribeLogDirsApi(config, OsDisk.INSTANCE, store, io, host),

@@ -20,6 +20,7 @@ import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.HostNames;
+import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.controller.client.BrokerDescription;
 import io.tidemark.controller.client.ClientEnvironment;
@@ -68,6 +69,7 @@ final class BrokerNode {
 
     private final NodeConfig config;
     private final NodeEnvironment environment;
+    private final MemoryBudgets budgets;
     private final ShardGroup shards;
     private final BoundedPool io;
     private final BoundedPool workers;
@@ -90,6 +92,7 @@ final class BrokerNode {
     BrokerNode(NodeConfig config, NodeEnvironment environment) throws IOException {
         this.config = config;
         this.environment = environment;
+        budgets = config.newMemoryBudgets(Runtime.getRuntime().maxMemory());
         shards = ShardGroup.start(ShardGroup.defaultShards(), environment.faults());
         io = new BoundedPool("io", IO_THREADS, MAX_WAITING_IO, environment.faults());
         workers = new BoundedPool("rpc-worker", WORKERS, MAX_WAITING_WORK, environment.faults());
@@ -151,7 +154,8 @@ final class BrokerNode {
                         images,
                         new StoreCheck(config.nodeId(), new ForwardingToController(shard(), started),
                                 () -> images.settings().broker(), this::validate, io),
-                        tls, security.authentication(), LinkSecurity.of(config.listeners(), security)),
+                        tls, security.authentication(), LinkSecurity.of(config.listeners(), security),
+                        budgets),
                 network::limit, network.addressQuotas(), () -> isStopping);
         services = created;
         created.begin();

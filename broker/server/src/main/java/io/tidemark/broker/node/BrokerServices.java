@@ -75,7 +75,7 @@ final class BrokerServices {
                 context.environment().randomness(), context.firstShard(), context.io(), context.images(),
                 replicas.host(), replicas.readings(), context.forwarding(),
                 new TopicCreator(authorization.audited(context.forwarding())), authorization,
-                () -> replicas.connect(context.firstShard()));
+                () -> replicas.connect(context.firstShard()), context.budgets());
     }
 
     /** Groups and transactions need each other, so the one that is created first reaches the other through this. */

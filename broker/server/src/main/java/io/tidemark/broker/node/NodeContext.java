@@ -8,6 +8,7 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.port.EventLoopShard;
+import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.replication.directory.LogStore;
 import java.util.Optional;
@@ -26,7 +27,7 @@ import java.util.concurrent.Executor;
  */
 record NodeContext(NodeConfig config, NodeEnvironment environment, ShardGroup shards, LogStore store,
         Executor io, Executor lookups, MetadataCache images, Forwarding forwarding, BrokerTls tls,
-        NodeAuthentication authentication, LinkSecurity linkSecurity) {
+        NodeAuthentication authentication, LinkSecurity linkSecurity, MemoryBudgets budgets) {
 
     /** Returns the shard that applies the metadata, and owns what belongs to no partition. */
     EventLoopShard firstShard() {

@@ -17,6 +17,7 @@ import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.StopRequest;
@@ -88,7 +89,7 @@ class EveryKeyAccessTest {
                             throw new AssertionError(key + " was forwarded");
                         }, BrokerTls.load(config),
                         NodeAuthentication.load(config, () -> images.get().access(), environment.clock()),
-                        LinkSecurity.NONE),
+                        LinkSecurity.NONE, MemoryBudgets.unlimited()),
                 _ -> {}, SimulatedClient.addressQuotas(), () -> false).router();
     }
 

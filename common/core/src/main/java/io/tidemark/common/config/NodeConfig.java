@@ -6,8 +6,11 @@ import io.tidemark.common.config.key.DefaultValue;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.ListenerOverrides;
 import io.tidemark.common.config.key.LogKeys;
+import io.tidemark.common.config.key.MemoryKeys;
 import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
+import io.tidemark.common.port.MemoryBudgets;
+import io.tidemark.common.port.StateKind;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -119,6 +122,28 @@ public final class NodeConfig {
     public boolean usesRackAwareSelector() {
         return get(ReplicationKeys.REPLICA_SELECTOR_CLASS).filter(ReplicationKeys.RACK_AWARE_SELECTOR::equals)
                 .isPresent();
+    }
+
+    /** Creates the memory budgets of a node whose heap may grow to a size. */
+    public MemoryBudgets newMemoryBudgets(long heapBytes) {
+        return new MemoryBudgets(kind -> {
+            long configured = get(budgetKey(kind));
+            return configured == MemoryKeys.BY_HEAP ? kind.defaultBytes(heapBytes) : configured;
+        });
+    }
+
+    /** Returns the key for the budget of a kind of state. */
+    public static ConfigKey<Long> budgetKey(StateKind kind) {
+        return switch (kind) {
+            case PARTITIONS -> MemoryKeys.MEMORY_BUDGET_PARTITIONS_BYTES;
+            case PRODUCERS -> MemoryKeys.MEMORY_BUDGET_PRODUCERS_BYTES;
+            case OFFSETS -> MemoryKeys.MEMORY_BUDGET_OFFSETS_BYTES;
+            case GROUPS -> MemoryKeys.MEMORY_BUDGET_GROUPS_BYTES;
+            case TRANSACTIONS -> MemoryKeys.MEMORY_BUDGET_TRANSACTIONS_BYTES;
+            case SHARES -> MemoryKeys.MEMORY_BUDGET_SHARES_BYTES;
+            case SESSIONS -> MemoryKeys.MEMORY_BUDGET_SESSIONS_BYTES;
+            case CONNECTIONS -> MemoryKeys.MEMORY_BUDGET_CONNECTIONS_BYTES;
+        };
     }
 
     ConfigValues values() {

@@ -24,7 +24,7 @@ final class TestTransactions implements TestBroker.Feature {
                 context.randomness(),
                 context.firstShard(), context.io(), context.images(), context.replicas(), context.readings(),
                 (_, _, _, _, _, done) -> done.accept(new Outcome.Answered<>(allocate())), context.topics(),
-                context.authorization(), () -> coordinator), coordinator::endOffsets);
+                context.authorization(), () -> coordinator, context.budgets()), coordinator::endOffsets);
         return service.handlers();
     }
 

@@ -57,6 +57,7 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
     private final Shard shard;
     private final Clock clock;
     private final Executor io;
+    private final CoordinatorMemory<S>.Account memory;
     private final Map<Object, Shard.Timer> timers = new HashMap<>();
     private State state = new State.Refusing(Errors.COORDINATOR_LOAD_IN_PROGRESS);
     private boolean isEnded;
@@ -65,13 +66,14 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
     private boolean isStepping;
 
     Coordinator(CoordinatorKind<M, S, R> kind, Partition partition, int leaderEpoch, Shard shard, Clock clock,
-            Executor io) {
+            Executor io, CoordinatorMemory<S>.Account memory) {
         this.kind = kind;
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
         this.shard = shard;
         this.clock = clock;
         this.io = io;
+        this.memory = memory;
     }
 
     /** Adds its partition and leader epoch to its state. */
@@ -93,13 +95,15 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
         if (isEnded)
             return;
         long sinceMs = nowMs();
-        CoordinatorLoader<S, R> loader = new CoordinatorLoader<>(kind, partition, shard, io, loaded -> {
-            LOG.debug("Loaded the coordinator of {} in {} ms", partition.id(), nowMs() - sinceMs);
-            serve(loaded);
-        }, why -> {
-            LOG.error("Failed to load the coordinator of {}: {}", partition.id(), why);
-            state = new State.Refusing(Errors.COORDINATOR_NOT_AVAILABLE);
-        });
+        CoordinatorLoader<S, R> loader = new CoordinatorLoader<>(kind, partition, shard, io, memory::count,
+                loaded -> {
+                    LOG.debug("Loaded the coordinator of {} in {} ms", partition.id(), nowMs() - sinceMs);
+                    serve(loaded);
+                }, why -> {
+                    LOG.error("Failed to load the coordinator of {}: {}", partition.id(), why);
+                    state = new State.Refusing(Errors.COORDINATOR_NOT_AVAILABLE);
+                    memory.clear();
+                });
         state = new State.Loading(loader);
         loader.begin();
     }
@@ -115,6 +119,7 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
     void end() {
         isEnded = true;
         stopServing(Errors.NOT_COORDINATOR);
+        memory.close();
     }
 
     private void stopServing(Errors why) {
@@ -122,6 +127,7 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
         timers.clear();
         State before = state;
         state = new State.Refusing(why);
+        memory.clear();
         if (before instanceof State.Loading(CoordinatorLoader<?, ?> loader))
             loader.cancel();
         if (before instanceof State.Serving<?, ?, ?>(Object machine, CoordinatorLog<?, ?> log)) {
@@ -205,6 +211,8 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
     private boolean runGuarded(State.Serving<M, S, R> serving, Runnable work) {
         try {
             work.run();
+            if (isCurrent(serving))
+                memory.count(serving.log().newest());
             return true;
         } catch (RuntimeException e) {
             LOG.error("Unexpected error in the coordinator of {}; reloading it from its log",

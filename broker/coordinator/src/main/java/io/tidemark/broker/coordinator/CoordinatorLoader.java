@@ -44,6 +44,7 @@ final class CoordinatorLoader<S, R> {
     private final Partition partition;
     private final Shard shard;
     private final Executor io;
+    private final Consumer<S> onProgress;
     private final Consumer<S> onLoaded;
     private final Consumer<String> onFailed;
     private long endOffset;
@@ -51,15 +52,17 @@ final class CoordinatorLoader<S, R> {
     private boolean isWaitLogged;
 
     /**
+     * @param onProgress called on the shard with the state after each region
      * @param onLoaded called on the shard when the whole log is replayed and committed
      * @param onFailed called on the shard with the reason if the log cannot be read
      */
     CoordinatorLoader(CoordinatorKind<?, S, R> kind, Partition partition, Shard shard, Executor io,
-            Consumer<S> onLoaded, Consumer<String> onFailed) {
+            Consumer<S> onProgress, Consumer<S> onLoaded, Consumer<String> onFailed) {
         this.kind = kind;
         this.partition = partition;
         this.shard = shard;
         this.io = io;
+        this.onProgress = onProgress;
         this.onLoaded = onLoaded;
         this.onFailed = onFailed;
     }
@@ -69,7 +72,7 @@ final class CoordinatorLoader<S, R> {
         readNext(new Progress<>(partition.log().logStartOffset(), kind.format().empty()));
     }
 
-    /** Cancels the loading: neither callback is called any more. */
+    /** Cancels the loading: no callback is called any more. */
     void cancel() {
         isDone = true;
     }
@@ -77,6 +80,7 @@ final class CoordinatorLoader<S, R> {
     private void readNext(Progress<S> progress) {
         if (isDone)
             return;
+        onProgress.accept(progress.state());
         if (progress.offset() >= endOffset) {
             awaitCommitted(progress.state());
             return;

@@ -103,11 +103,21 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
             Clock clock, Executor io) {
         this.kind = kind;
         this.images = images;
+        CoordinatorMemory<S> memory = new CoordinatorMemory<>(kind.sizes(), this::replicasOn);
         for (ShardReplicas each : replicas.shards()) {
-            ShardCoordinators<M, S, R> on = new ShardCoordinators<>(kind, each.shard(), clock, io);
+            ShardCoordinators<M, S, R> on = new ShardCoordinators<>(kind, each.shard(), clock, io, memory);
             each.addLeadershipListener(kind.topic(), on);
             shards.add(on);
         }
+    }
+
+    private int replicasOn(int brokerId) {
+        TopicImage topic = images.get().topics().topic(kind.topic());
+        int count = 0;
+        for (int number = 0; topic != null && number < topic.partitions().size(); number++)
+            if (topic.partitions().get(number).replicas().contains(brokerId))
+            count++;
+        return count;
     }
 
     /** The partition of a key, by the same hash as in Kafka. */

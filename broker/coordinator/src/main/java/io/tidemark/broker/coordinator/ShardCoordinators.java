@@ -26,13 +26,16 @@ final class ShardCoordinators<M extends StateMachine<S, R>, S, R> implements Lea
     private final Shard shard;
     private final Clock clock;
     private final Executor io;
+    private final CoordinatorMemory<S> memory;
     private final Map<Integer, Coordinator<M, S, R>> byPartition = new HashMap<>();
 
-    ShardCoordinators(CoordinatorKind<M, S, R> kind, Shard shard, Clock clock, Executor io) {
+    ShardCoordinators(CoordinatorKind<M, S, R> kind, Shard shard, Clock clock, Executor io,
+            CoordinatorMemory<S> memory) {
         this.kind = kind;
         this.shard = shard;
         this.clock = clock;
         this.io = io;
+        this.memory = memory;
     }
 
     Shard shard() {
@@ -60,8 +63,9 @@ final class ShardCoordinators<M extends StateMachine<S, R>, S, R> implements Lea
             byPartition.remove(number);
             known.end();
         }
-        if (leads) {
-            Coordinator<M, S, R> next = new Coordinator<>(kind, partition, epoch, shard, clock, io);
+        if (leads && registration != null) {
+            Coordinator<M, S, R> next = new Coordinator<>(kind, partition, epoch, shard, clock, io,
+                    memory.open(registration.leader(), registration.replicas().size()));
             byPartition.put(number, next);
             next.load();
         }

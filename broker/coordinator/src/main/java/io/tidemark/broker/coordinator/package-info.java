@@ -15,6 +15,9 @@
  * is equal: the newest, on which decisions are based, and the committed one, which responses show. State that is not in
  * the log (pending requests) belongs to the state machine and ends with the broker's leadership.
  *
+ * <p><b>Memory.</b> The runtime charges the newest state to the budgets of its kind
+ * ({@link io.tidemark.broker.coordinator.StateSize}), with a reserve for the partitions that this broker may take over.
+ *
  * <p><b>Threads.</b> A coordinator and its state machine are owned by the shard of their partition, and all their callbacks
  * run there. I/O threads read the log and replay it.
  */

@@ -4,6 +4,7 @@ import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
+import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
@@ -50,6 +51,8 @@ final class CoordinatorFixture {
     private static final int MAX_STEPS = 100_000;
     private static final int MIN_INSYNC = 2;
 
+    /** Counts one byte for each word. */
+    final MemoryBudget words = MemoryBudget.unlimited();
     final List<WordMachine> machines = new ArrayList<>();
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final SimulatedProcess process = scheduler.process("broker");
@@ -58,7 +61,8 @@ final class CoordinatorFixture {
     private final Executor io = process.pool("io", 1, 10, 3);
     private final ShardCoordinators<WordMachine, PVector<String>, String> coordinators = new ShardCoordinators<>(
             new CoordinatorKind<>("__words", new WordFormat(), _ -> machine(), Compression.NONE, 1_000, 200),
-            shard, scheduler.clock(), io);
+            shard, scheduler.clock(), io,
+            new CoordinatorMemory<>(List.of(new StateSize<>(words, List::size)), _ -> 1));
     /** The other replicas; at first none can be reached. */
     RepairSource repairs = (_, response) -> response.accept(new RepairResponse.Unavailable());
     private final Partition partition = open();

@@ -44,6 +44,22 @@ class CoordinatorTest {
     }
 
     @Test
+    void theStateIsChargedWhileItIsHeld() {
+        it.add("a", "b");
+        assertThat(it.words.usedBytes()).isEqualTo(2);
+        it.assign(CoordinatorFixture.OTHER, 1, 2);
+        assertThat(it.words.usedBytes()).isZero();
+
+        it.assign(CoordinatorFixture.SELF, 1, 2);
+        assertThat(it.words.usedBytes()).as("loaded, and not served yet").isEqualTo(2);
+        it.replicate();
+        assertThat(it.add("")).containsExactly(Errors.UNKNOWN_SERVER_ERROR);
+        assertThat(it.words.usedBytes()).as("dropped after an exception").isZero();
+        it.passMs(2_000);
+        assertThat(it.words.usedBytes()).isEqualTo(2);
+    }
+
+    @Test
     void anOperationSubmittedDuringAStepFindsItsEffects() {
         List<List<String>> seen = new ArrayList<>();
         it.submit((machine, step) -> {
@@ -88,6 +104,7 @@ class CoordinatorTest {
         it.assign(CoordinatorFixture.SELF, 1, 2);
         it.passMs(1_000);
         assertThat(it.add("b")).containsExactly(Errors.COORDINATOR_NOT_AVAILABLE);
+        assertThat(it.words.usedBytes()).isZero();
         assertThat(it.machines).hasSize(1);
     }
 

@@ -75,6 +75,19 @@ final class InFlightRecords {
         return undecided < rules.maxInFlight() ? OptionalLong.of(endOffset) : OptionalLong.empty();
     }
 
+    /** Returns the offset after the first records that could be delivered now, if the log has enough new ones. */
+    long endOfReady(int count, long nowMs) {
+        long missing = count;
+        for (RecordRun run : runs.all()) {
+            if (!run.condition().isReady(nowMs))
+                continue;
+            if (missing <= run.count())
+                return run.first() + missing;
+            missing -= run.count();
+        }
+        return endOffset + missing;
+    }
+
     /** Whether the available record at an offset has only one delivery left. */
     boolean isLastChance(long offset, DeliveryRules rules) {
         return offset < endOffset && runs.within(offset, offset).stream()

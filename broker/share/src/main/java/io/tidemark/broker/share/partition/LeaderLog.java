@@ -4,9 +4,7 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
-import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.LogRegion;
-import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.FollowerView;
@@ -15,8 +13,6 @@ import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.PendingFetch;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
@@ -92,7 +88,7 @@ final class LeaderLog implements SourceLog, PendingFetch {
     // ---- reading
 
     @Override
-    public ReadResult read(long offset, int maxBytes, boolean isReadCommitted) {
+    public ReadResult read(long offset, long offsets, int maxBytes, boolean isReadCommitted) {
         PartitionFetch fetch = new PartitionFetch(new FetchReader.Consumer(isReadCommitted, true), offset,
                 leaderEpoch, PartitionFetch.NO_EPOCH, Math.min(maxBytes, MAX_READ_BYTES));
         FetchedPartition fetched = partition.fetch(fetch, true);
@@ -102,7 +98,7 @@ final class LeaderLog implements SourceLog, PendingFetch {
             return new ReadResult.Failed(fetched.error());
         LogRegion region = fetched.records();
         if (region != null)
-            return read(region, fetched.aborted());
+            return read(new BatchReader(region, fetched.aborted()), offset, offsets);
         if (fetched.isSearchUnfinished())
             wake();
         return new ReadResult.Nothing();
@@ -118,40 +114,13 @@ final class LeaderLog implements SourceLog, PendingFetch {
         return fetched.bytes();
     }
 
-    private ReadResult read(LogRegion region, List<AbortedTransaction> aborted) {
-        ByteBuffer bytes = ByteBuffer.allocate(region.bytes());
-        try {
-            region.read(bytes);
+    private ReadResult read(BatchReader reader, long offset, long offsets) {
+        try (reader) {
+            return reader.read(offset, offsets);
         } catch (IOException e) {
             LOG.error("Failed to read {} for share groups", partition.id(), e);
             return new ReadResult.Failed(Errors.KAFKA_STORAGE_ERROR);
-        } finally {
-            region.release();
         }
-        List<ReadBatch> batches = batches(bytes.flip(), aborted);
-        return batches.isEmpty() ? new ReadResult.Nothing() : new ReadResult.Found(bytes, batches);
-    }
-
-    private static List<ReadBatch> batches(ByteBuffer bytes, List<AbortedTransaction> aborted) {
-        List<ReadBatch> batches = new ArrayList<>();
-        RecordBatch batch = new RecordBatch();
-        int position = 0;
-        while (bytes.limit() - position >= RecordBatch.HEADER_BYTES) {
-            int size = batch.wrap(bytes, position).sizeInBytes();
-            if (size > bytes.limit() - position)
-                break;
-            boolean isDeliverable = !batch.isControl() && !batch.isEmptied() && !isAborted(batch, aborted);
-            batches.add(new ReadBatch(batch.baseOffset(), batch.lastOffset(), isDeliverable, position, size));
-            position += size;
-        }
-        return batches;
-    }
-
-    private static boolean isAborted(RecordBatch batch, List<AbortedTransaction> aborted) {
-        return batch.isTransactional() && aborted.stream()
-                .anyMatch(each -> each.producerId() == batch.producerId()
-                        && each.firstOffset() <= batch.baseOffset()
-                        && batch.baseOffset() <= each.lastOffset());
     }
 
     @Override

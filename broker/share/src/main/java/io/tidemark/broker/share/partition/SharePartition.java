@@ -93,7 +93,8 @@ final class SharePartition {
                 this::changed, this::wake, this::endIfIdle, () -> end(Errors.NOT_LEADER_OR_FOLLOWER)));
         state = new State.Open(records, writer);
         // If the log has lost its end, what is stored for these offsets must not count for the records that get them.
-        if (!found.batches().isEmpty() && log.read(records.endOffset(), 1, false) instanceof OutOfRange range
+        if (!found.batches().isEmpty()
+                && log.read(records.endOffset(), 1, 1, false) instanceof OutOfRange range
                 && range.logEndOffset() < records.endOffset())
             records.lostFrom(range.logEndOffset());
         writer.writeDeadLetters(records.archiving());
@@ -187,7 +188,8 @@ final class SharePartition {
             DeliveryRules rules) {
         if (!wish.allowsLastDelivery() && records.isLastChance(from, rules))
             return TakenRecords.deferred();
-        return switch (log.read(from, maxBytes, ports.rules().isReadCommitted(id.groupId()))) {
+        long offsets = records.endOfReady(wish.maxRecords(), ports.nowMs()) - from;
+        return switch (log.read(from, offsets, maxBytes, ports.rules().isReadCommitted(id.groupId()))) {
             case Found found when !wish.isFirst() && found.bytes().remaining() > maxBytes -> null;
             case Found found ->
                 give(records.acquire(wish, from, found.batches(), ports.nowMs(), rules), found, rules);

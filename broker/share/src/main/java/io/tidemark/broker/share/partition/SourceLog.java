@@ -47,9 +47,10 @@ interface SourceLog {
     /**
      * Reads from an offset on.
      *
+     * @param offsets it may stop after this many offsets with records for share groups
      * @param maxBytes at most so many, but at least one batch
      */
-    ReadResult read(long offset, int maxBytes, boolean isReadCommitted);
+    ReadResult read(long offset, long offsets, int maxBytes, boolean isReadCommitted);
 
     /** Returns how many bytes such a read would find. */
     int size(long offset, int maxBytes);

@@ -120,15 +120,19 @@ final class ModelSourceLog {
         }
 
         @Override
-        public ReadResult read(long offset, int maxBytes, boolean isReadCommitted) {
+        public ReadResult read(long offset, long offsets, int maxBytes, boolean isReadCommitted) {
             if (offset < startOffset || offset > endOffset)
                 return new ReadResult.OutOfRange(startOffset, endOffset);
             List<ReadBatch> found = new ArrayList<>();
+            long missing = offsets;
             for (ReadBatch each : batches) {
                 int position = found.size() * BATCH_BYTES;
-                if (each.last() >= offset && (found.isEmpty() || position + BATCH_BYTES <= maxBytes))
-                    found.add(new ReadBatch(each.first(), each.last(), each.isDeliverable(), position,
-                            BATCH_BYTES));
+                if (each.last() < offset || missing <= 0
+                        || (!found.isEmpty() && position + BATCH_BYTES > maxBytes))
+                    continue;
+                found.add(new ReadBatch(each.first(), each.last(), each.isDeliverable(), position,
+                        BATCH_BYTES));
+                missing -= each.isDeliverable() ? each.last() + 1 - Math.max(offset, each.first()) : 0;
             }
             return found.isEmpty() ? new ReadResult.Nothing()
                     : new ReadResult.Found(ByteBuffer.allocate(found.size() * BATCH_BYTES), found);
@@ -136,9 +140,10 @@ final class ModelSourceLog {
 
         @Override
         public int size(long offset, int maxBytes) {
-            return read(offset, maxBytes, false) instanceof ReadResult.Found(ByteBuffer bytes, _)
-                    ? bytes.remaining()
-                    : 0;
+            return read(offset, Long.MAX_VALUE, maxBytes,
+                    false) instanceof ReadResult.Found(ByteBuffer bytes, _)
+                            ? bytes.remaining()
+                            : 0;
         }
 
         @Override

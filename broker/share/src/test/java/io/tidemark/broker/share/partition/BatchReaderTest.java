@@ -1,0 +1,87 @@
+package io.tidemark.broker.share.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.broker.share.partition.SourceLog.ReadResult;
+import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.DiskFile;
+import io.tidemark.replication.record.LogRegion;
+import io.tidemark.replication.record.SharedFile;
+import io.tidemark.sim.SimulatedDisk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class BatchReaderTest {
+    private DiskFile file;
+
+    @BeforeEach
+    void open() throws IOException {
+        file = new SimulatedDisk(1).open(Path.of("/log"), Disk.Mode.APPEND);
+    }
+
+    /** Appends a batch of two records. */
+    private void append(long offset, int valueBytes) throws IOException {
+        SimpleRecord record = new SimpleRecord(new byte[valueBytes]);
+        file.append(MemoryRecords.withRecords(offset, Compression.NONE, record, record).buffer());
+    }
+
+    private ReadResult read(long regionBytes, long firstOffset, long offsets) throws IOException {
+        try (BatchReader reader = new BatchReader(
+                new LogRegion(new SharedFile(file).retain(), 0, (int) regionBytes, Long.MAX_VALUE),
+                List.of())) {
+            return reader.read(firstOffset, offsets);
+        }
+    }
+
+    private static List<Long> firstOffsets(ReadResult result) {
+        return ((ReadResult.Found) result).batches().stream().map(ReadBatch::first).toList();
+    }
+
+    @Test
+    void readsLittleMoreThanTheWantedRecords() throws IOException {
+        for (int offset = 0; offset < 1_000; offset += 2)
+            append(offset, 500);
+
+        ReadResult.Found found = (ReadResult.Found) read(file.size(), 1, 20);
+
+        assertThat(found.batches()).hasSize(11);
+        assertThat(found.bytes().array().length).isLessThan(2 * found.bytes().remaining());
+        ByteBuffer stored = ByteBuffer.allocate(found.bytes().remaining());
+        file.read(stored, 0);
+        assertThat(found.bytes()).isEqualTo(stored.flip());
+    }
+
+    @Test
+    void markersAndGapsDoNotCount() throws IOException {
+        file.append(MemoryRecords.withEndTransactionMarker(0, 1, 0, 7, (short) 0,
+                new EndTransactionMarker(ControlRecordType.COMMIT, 0)).buffer());
+        for (int offset : List.of(1, 50, 52))
+            append(offset, 10);
+
+        assertThat(firstOffsets(read(file.size(), 0, 3))).containsExactly(0L, 1L, 50L);
+    }
+
+    @Test
+    void readsALargeBatchWholeAndLeavesOutAPartialOne() throws IOException {
+        append(0, 10 * BatchReader.FIRST_READ_BYTES);
+        append(2, 10);
+
+        assertThat(firstOffsets(read(file.size() - 1, 0, 100))).containsExactly(0L);
+    }
+
+    @Test
+    void findsNothingInLessThanAHeader() throws IOException {
+        append(0, 10);
+
+        assertThat(read(30, 0, 1)).isInstanceOf(ReadResult.Nothing.class);
+    }
+}

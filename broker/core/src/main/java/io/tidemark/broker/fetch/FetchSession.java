@@ -3,6 +3,8 @@ package io.tidemark.broker.fetch;
 import io.tidemark.broker.fetch.TopicResolver.Resolved;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.common.port.MemoryAccount;
+import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.fetch.ShardFetchSession;
 import io.tidemark.replication.fetch.ShardFetchSession.FetchParams;
@@ -27,6 +29,10 @@ import org.jspecify.annotations.Nullable;
  * shard.
  */
 public final class FetchSession {
+    /** The heap that an empty session uses, and what each partition adds on both shards, without its topic's name. */
+    private static final int SESSION_BYTES = 1_000;
+    private static final int PARTITION_BYTES = 450;
+
     /**
      * The result for one partition.
      *
@@ -59,20 +65,24 @@ public final class FetchSession {
     private final Map<FetchKey, PartitionFetch> unresolved = new LinkedHashMap<>();
     private final Map<FetchKey, PartitionFetch> wanted = new HashMap<>();
     private final Map<ShardReplicas, ShardPart> parts = new LinkedHashMap<>();
+    private final MemoryAccount memory;
+    private long bytes = SESSION_BYTES;
     private @Nullable FetchRound current;
     private boolean isClosed;
 
-    FetchSession(Shard shard, ReplicaHost replicas, TopicResolver topics) {
+    FetchSession(Shard shard, ReplicaHost replicas, TopicResolver topics, MemoryBudget budget) {
         this.shard = shard;
         this.replicas = replicas;
         this.topics = topics;
+        memory = new MemoryAccount(budget);
     }
 
     // ---- partitions; changed only while no fetch is in progress
 
     /** Adds a partition, or updates the client's position in it. */
     public void put(FetchKey key, PartitionFetch fetch) {
-        wanted.put(key, fetch);
+        if (wanted.put(key, fetch) == null)
+            bytes += bytesOf(key);
         switch (topics.resolve(key)) {
             case Resolved.Known(TopicIdPartition partition) -> put(key, partition, fetch);
             case Resolved.Unknown _ -> {
@@ -96,7 +106,8 @@ public final class FetchSession {
 
     /** Removes a partition. */
     public void drop(FetchKey key) {
-        wanted.remove(key);
+        if (wanted.remove(key) != null)
+            bytes -= bytesOf(key);
         unresolved.remove(key);
         take(key);
     }
@@ -116,6 +127,15 @@ public final class FetchSession {
     /** Returns whether the session has no partitions. */
     public boolean isEmpty() {
         return wanted.isEmpty();
+    }
+
+    private static int bytesOf(FetchKey key) {
+        return PARTITION_BYTES + key.topic().length();
+    }
+
+    /** Returns whether the memory budget has room for the partitions that were added since the last fetch. */
+    public boolean fitsBudget() {
+        return bytes <= memory.bytes() || memory.admits(bytes - memory.bytes());
     }
 
     // ---- fetches
@@ -218,6 +238,7 @@ public final class FetchSession {
     public void fetch(FetchParams fetchParams, Consumer<List<SessionResult>> done) {
         if (current != null)
             throw new IllegalStateException("concurrent fetches in one session");
+        memory.set(bytes);
         List<SessionResult> failed = resolveAgain();
         FetchRound begun = new FetchRound(done);
         begun.answers.addAll(failed);
@@ -255,6 +276,7 @@ public final class FetchSession {
     /** Closes the session; a fetch in progress is not answered. */
     public void close() {
         isClosed = true;
+        memory.close();
         current = null;
         for (ShardPart part : parts.values())
             onShardOf(part, part.shardFetchSession::close);

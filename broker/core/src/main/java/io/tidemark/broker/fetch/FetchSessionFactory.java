@@ -4,6 +4,7 @@ import io.tidemark.broker.fetch.TopicResolver.Resolved;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.Shard;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
@@ -14,15 +15,17 @@ import org.apache.kafka.common.protocol.Errors;
 public final class FetchSessionFactory {
     private final Supplier<ClusterImage> images;
     private final ReplicaHost replicas;
+    private final MemoryBudget budget;
 
-    public FetchSessionFactory(Supplier<ClusterImage> images, ReplicaHost replicas) {
+    public FetchSessionFactory(Supplier<ClusterImage> images, ReplicaHost replicas, MemoryBudget budget) {
         this.images = images;
         this.replicas = replicas;
+        this.budget = budget;
     }
 
     /** Creates an empty session that is owned by a shard. */
     public FetchSession create(Shard shard) {
-        return new FetchSession(shard, replicas, this::resolve);
+        return new FetchSession(shard, replicas, this::resolve, budget);
     }
 
     private Resolved resolve(FetchKey key) {

@@ -11,6 +11,7 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.MetricKeys;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.quota.RateWindows;
 import io.tidemark.common.wire.RequestDecoder;
@@ -40,8 +41,12 @@ public final class ClientNetwork implements AutoCloseable {
     private final List<ClientListener> ports = new ArrayList<>();
     private final Optional<ClientListener> health;
 
-    /** @param security of the listeners that do not speak PLAINTEXT */
-    public ClientNetwork(NodeConfig config, ShardGroup shards, Clock clock, ConnectionSecurity security) {
+    /**
+     * @param security of the listeners that do not speak PLAINTEXT
+     * @param connections the budget of the connections
+     */
+    public ClientNetwork(NodeConfig config, ShardGroup shards, Clock clock, ConnectionSecurity security,
+            MemoryBudget connections) {
         this.config = config;
         this.shards = shards;
         this.clock = clock;
@@ -51,7 +56,7 @@ public final class ClientNetwork implements AutoCloseable {
                 config.get(MetricKeys.QUOTA_WINDOW_SIZE_SECONDS)), clock);
         quota = new ConnectionQuota(
                 ConnectionLimits.of(new DynamicBrokerConfig(config, Map.of(), Map.of()), config.listeners()),
-                addressQuotas, clock);
+                addressQuotas, connections, clock);
         health = HealthListener.of(config, shards, addressQuotas, clock);
     }
 

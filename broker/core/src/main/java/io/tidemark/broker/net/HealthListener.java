@@ -7,6 +7,7 @@ import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.wire.DecodedRequest;
@@ -37,7 +38,7 @@ final class HealthListener {
             String host = address.substring(0, colon).replace("[", "").replace("]", "");
             return new ClientListener(new Listener(NAME, SecurityProtocol.PLAINTEXT, host,
                     Integer.parseInt(address.substring(colon + 1))), shards,
-                    new ConnectionQuota(limits, addresses, clock));
+                    new ConnectionQuota(limits, addresses, MemoryBudget.unlimited(), clock));
         });
     }
 

@@ -29,9 +29,12 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.port.StateKind;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.quota.QuotaKind;
 import io.tidemark.common.quota.RateWindows;
@@ -104,6 +107,7 @@ public final class TestBroker implements AutoCloseable {
     public volatile boolean areClientsBrokers = true;
     private final ShardGroup shards = ShardGroup.start(1, new FailingFaultHandler());
     private final BoundedPool io = new BoundedPool("io", 2, 1_000, new FailingFaultHandler());
+    private final MemoryBudgets budgets;
     private final ClientNetwork network;
     private final List<MetadataRecord> records = new ArrayList<>();
     private ClusterImage image = ClusterImage.EMPTY;
@@ -124,6 +128,7 @@ public final class TestBroker implements AutoCloseable {
                         "max.incremental.fetch.session.cache.slots=" + FETCH_SLOTS,
                         "log.dirs=" + root.resolve("a") + "," + root.resolve("b"), String.join("\n", lines)));
         config = new ConfigLoader(OsDisk.INSTANCE, root).load(file).config();
+        budgets = config.newMemoryBudgets(Runtime.getRuntime().maxMemory());
         SeededRandomness random = new SeededRandomness(1);
         LogEnvironment environment = new LogEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE, random,
                 new FailingFaultHandler(), LogEnvironment.DEFAULT_MAX_OPEN_SEGMENTS);
@@ -139,7 +144,8 @@ public final class TestBroker implements AutoCloseable {
         network = new ClientNetwork(config, shards, SystemClock.INSTANCE,
                 new ConnectionSecurity(NodeTls.load(config),
                         NodeAuthentication.load(config, () -> images.get().access(), SystemClock.INSTANCE),
-                        io, new RefusalLog(shards.shard(0), SystemClock.INSTANCE)));
+                        io, new RefusalLog(shards.shard(0), SystemClock.INSTANCE)),
+                budgets.of(StateKind.CONNECTIONS));
         network.bind();
         ApiRouter router = new ApiRouter(handlers(feature, random),
                 List.of(quotas.filter(_ -> areClientsBrokers)),
@@ -161,8 +167,7 @@ public final class TestBroker implements AutoCloseable {
                 images,
                 host, new ReplicaReadings(host.shards(), images), NO_CONTROLLER,
                 new TopicCreator(NO_CONTROLLER),
-                new NoAuthorizer(), () -> unreachable,
-                config.newMemoryBudgets(Runtime.getRuntime().maxMemory()));
+                new NoAuthorizer(), () -> unreachable, budgets);
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(feature.join(context));
         handlers.addAll(new RecordService(context, feature.verifier()).handlers());
         handlers.addAll(List.of(new DescribeLogDirsApi(config, OsDisk.INSTANCE, store, io, host),
@@ -170,6 +175,10 @@ public final class TestBroker implements AutoCloseable {
                 new DescribeTopicPartitionsApi(config, images),
                 new MetadataApi(images, context.topics(), false)));
         return handlers;
+    }
+
+    public MemoryBudget budget(StateKind kind) {
+        return budgets.of(kind);
     }
 
     // ---- metadata

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.admission.ConnectionQuota;
 import io.tidemark.common.config.Listener;
+import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.quota.RateWindows;
@@ -79,6 +80,7 @@ class ClientListenerTest {
                 shards,
                 new ConnectionQuota(TestNetwork.limits(10, 10),
                         new AddressQuotas(new RateWindows(11, 1_000), SystemClock.INSTANCE),
+                        MemoryBudget.unlimited(),
                         SystemClock.INSTANCE));
     }
 }

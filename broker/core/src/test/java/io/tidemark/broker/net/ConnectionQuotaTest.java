@@ -13,6 +13,7 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.quota.RateWindows;
 import io.tidemark.sim.SimulatedClock;
@@ -29,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ConnectionQuotaTest {
     private static final int ANY = Integer.MAX_VALUE;
+
+    private final MemoryBudget memory = new MemoryBudget(1_000L * ConnectionQuota.CONNECTION_BYTES);
 
     @TempDir
     private Path directory;
@@ -55,7 +58,8 @@ class ConnectionQuotaTest {
 
     @Test
     void dynamicLimitAppliesToNewConnections() throws Exception {
-        ConnectionQuota quota = new ConnectionQuota(limits("max.connections=2", Map.of()), addresses, clock);
+        ConnectionQuota quota = new ConnectionQuota(limits("max.connections=2", Map.of()), addresses, memory,
+                clock);
         assertThat(opened(quota, "PLAINTEXT", address(1), 5)).isEqualTo(2);
         quota.limit(limits("max.connections=2", Map.of("max.connections", "4")));
         assertThat(opened(quota, "PLAINTEXT", address(1), 5)).isEqualTo(2);
@@ -71,7 +75,8 @@ class ConnectionQuotaTest {
     @Test
     void limitOfOneAddressOverridesTheDefault() throws Exception {
         ConnectionQuota quota = new ConnectionQuota(limits("max.connections.per.ip=2",
-                Map.of("max.connections.per.ip.overrides", "10.0.0.1:3, 10.0.0.2:0")), addresses, clock);
+                Map.of("max.connections.per.ip.overrides", "10.0.0.1:3, 10.0.0.2:0")), addresses, memory,
+                clock);
         assertThat(opened(quota, "PLAINTEXT", address(1), 5)).isEqualTo(3);
         assertThat(opened(quota, "PLAINTEXT", address(2), 5)).isZero();
         assertThat(opened(quota, "PLAINTEXT", address(3), 5)).isEqualTo(2);
@@ -88,15 +93,30 @@ class ConnectionQuotaTest {
         ConnectionQuota quota = new ConnectionQuota(limits(file, Map.of("max.connections", "3",
                 "listener.name.external.max.connections", "2", "listener.name.INTERNAL.max.connections",
                 "6")),
-                addresses, clock);
+                addresses, memory, clock);
         assertThat(opened(quota, "EXTERNAL", address(1), 5)).isEqualTo(2);
         assertThat(opened(quota, "INTERNAL", address(2), 9)).isEqualTo(6);
     }
 
     @Test
+    void aFullMemoryBudgetRefusesClientsButNotBrokers() throws Exception {
+        ConnectionQuota quota = new ConnectionQuota(
+                new ConnectionLimits(new Limit(ANY, ANY), Map.of(), "INTERNAL", ANY, Map.of()), addresses,
+                memory, clock);
+        assertThat(opened(quota, "EXTERNAL", address(1), 1_005)).isEqualTo(1_000);
+        assertThat(opened(quota, "INTERNAL", address(2), 5)).isEqualTo(5);
+        assertThat(memory.refusals()).isEqualTo(5);
+
+        for (int i = 0; i < 1_000; i++)
+            quota.closed("EXTERNAL", address(1));
+        assertThat(memory.usedBytes()).isEqualTo(5L * ConnectionQuota.CONNECTION_BYTES);
+    }
+
+    @Test
     void connectionsAboveTheRateAreDelayed() {
         ConnectionQuota quota = new ConnectionQuota(
-                new ConnectionLimits(new Limit(ANY, 10), Map.of(), "", ANY, Map.of()), addresses, clock);
+                new ConnectionLimits(new Limit(ANY, 10), Map.of(), "", ANY, Map.of()), addresses, memory,
+                clock);
         for (int i = 0; i < 10; i++)
             assertThat(quota.pauseNanos("A")).as("as many as may come in a second").isZero();
         assertThat(quota.pauseNanos("A")).isEqualTo(TimeUnit.MILLISECONDS.toNanos(100));
@@ -127,7 +147,7 @@ class ConnectionQuotaTest {
 
     @Test
     void anAddressAboveItsQuotaIsRefusedForATime() throws Exception {
-        ConnectionQuota quota = new ConnectionQuota(limits("", Map.of()), addresses, clock);
+        ConnectionQuota quota = new ConnectionQuota(limits("", Map.of()), addresses, memory, clock);
         addresses.limit(ClusterImage.EMPTY.replay(List.of(
                 Events.quota("ip", "10.0.0.1", "connection_creation_rate", 2),
                 Events.quota("ip", null, "connection_creation_rate", 1)), 1).after().quotas());
@@ -142,7 +162,7 @@ class ConnectionQuotaTest {
 
     @Test
     void anAddressStartsOverWhenItsQuotaIsRaisedOrWasRemoved() throws Exception {
-        ConnectionQuota quota = new ConnectionQuota(limits("", Map.of()), addresses, clock);
+        ConnectionQuota quota = new ConnectionQuota(limits("", Map.of()), addresses, memory, clock);
         limitAddresses(1);
         assertThat(accepted(quota, 1)).isBetween(10, 11);
         limitAddresses(2);

@@ -9,6 +9,7 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.status.NodeStatusApi;
@@ -70,7 +71,8 @@ class HealthListenerTest {
                 new ConnectionSecurity(
                         NodeTls.load(config),
                         NodeAuthentication.load(config, ClusterImage.EMPTY::access, SystemClock.INSTANCE),
-                        handshakes, new RefusalLog(shards.shard(0), SystemClock.INSTANCE, requests::add)))) {
+                        handshakes, new RefusalLog(shards.shard(0), SystemClock.INSTANCE, requests::add)),
+                MemoryBudget.unlimited())) {
             network.bind();
             network.accept(TestVersions.STABLE, node, ApiVersionsResponseData::new);
             assertThat(network.listeners()).hasSize(1);

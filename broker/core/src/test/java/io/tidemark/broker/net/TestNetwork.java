@@ -13,6 +13,7 @@ import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.quota.RateWindows;
@@ -120,7 +121,8 @@ final class TestNetwork implements AutoCloseable {
                         NodeAuthentication.load(config, ClusterImage.EMPTY::access, clock), handshakes,
                         new RefusalLog(shards.shard(0), SystemClock.INSTANCE, refusals::add))));
         addressQuotas = new AddressQuotas(new RateWindows(11, 1_000), clock);
-        quota = new ConnectionQuota(limits(maxConnections, Integer.MAX_VALUE), addressQuotas, clock);
+        quota = new ConnectionQuota(limits(maxConnections, Integer.MAX_VALUE), addressQuotas,
+                MemoryBudget.unlimited(), clock);
         clientListener = new ClientListener(listenerConfig, shards, quota);
         clientListener.bind(50);
         clientListener.accept(context);

@@ -22,6 +22,7 @@ import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.HostNames;
 import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.port.StateKind;
 import io.tidemark.controller.client.BrokerDescription;
 import io.tidemark.controller.client.ClientEnvironment;
 import io.tidemark.controller.client.ControllerClient;
@@ -110,7 +111,8 @@ final class BrokerNode {
         security = new ConnectionSecurity(tls.listeners(),
                 NodeAuthentication.load(config, () -> images.get().access(), environment.clock()), handshakes,
                 new RefusalLog(shard(), environment.clock()));
-        network = new ClientNetwork(config, shards, environment.clock(), security);
+        network = new ClientNetwork(config, shards, environment.clock(), security,
+                budgets.of(StateKind.CONNECTIONS));
         networkMetrics = new NetworkMetrics(shards.all(), network, environment.clock());
         RpcTransport transport = new RpcTransport(shard().eventLoop(), workers, lookups, RpcCallServer.TYPES,
                 tls.controllers(), PeerLogins.of(config), handshake, new RpcCounters(),

@@ -17,6 +17,7 @@ import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.controller.call.LogEndReport;
 import io.tidemark.controller.decision.partition.AlterPartition;
@@ -123,7 +124,7 @@ final class ClusterBroker {
                     world.scheduler.clock(), world.faults, images, place -> fetchers(shards.get(place)),
                     this::propose, _ -> RepairSource.NONE, DamageListener.NONE, this::extend));
             logEnds = new LogEndReporter(id, first(), replicas);
-            fetchSessionFactory = new FetchSessionFactory(images, replicas);
+            fetchSessionFactory = new FetchSessionFactory(images, replicas, MemoryBudget.unlimited());
             LogDirectory directory = store.directories().getFirst();
             brokerProcess = new SimulatedController.BrokerProcess(id, lives, host.name(),
                     Objects.requireNonNull(directory.metaProperties().directoryId()),

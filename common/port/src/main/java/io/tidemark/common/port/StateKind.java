@@ -9,9 +9,9 @@ public enum StateKind {
     OFFSETS("committed offsets", 12),
     GROUPS("groups and their members", 5),
     TRANSACTIONS("transactional ids", 8),
-    SHARES("share partitions", 3),
+    SHARES("share partitions", 2),
     SESSIONS("fetch sessions", 4),
-    CONNECTIONS("connections", 3);
+    CONNECTIONS("connections", 8);
 
     /** The part of the heap that no budget has: for the node itself and for requests in progress. */
     private static final long RESERVED_BYTES = 48L << 20;

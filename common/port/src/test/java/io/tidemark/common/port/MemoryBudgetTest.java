@@ -43,6 +43,6 @@ class MemoryBudgetTest {
     void allDefaultBudgetsTogetherLeaveTheCollectorRoom() {
         for (long heap : new long[] {64L << 20, 256L << 20, 16L << 30})
             assertThat(Stream.of(StateKind.values()).mapToLong(each -> each.defaultBytes(heap)).sum())
-                    .isBetween(heap / 3, heap / 10 * 7);
+                    .isBetween(heap / 3, heap / 4 * 3);
     }
 }

@@ -15,6 +15,7 @@ import io.tidemark.broker.fetch.FetchSessionFactory;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.port.Shard;
 import io.tidemark.replication.fetch.ShardFetchSession.FetchParams;
 import io.tidemark.replication.request.ConsumerLocation;
 import io.tidemark.replication.request.FetchReader;
@@ -58,6 +59,9 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
      * How long a follower's fetch waits for records when only a new high watermark is available; the same as in Kafka.
      */
     private static final long FOLLOWER_HW_WAIT_MS = 500;
+
+    /** How long a consumer's fetch is put off if the memory budget has no room for it to wait on its partitions. */
+    private static final long POLL_MS = 100;
 
     private final Supplier<ClusterImage> images;
     private final FetchSessionFactory factory;
@@ -122,6 +126,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
         private final ConsumerLocation location;
         private @Nullable FetchSession session;
         private boolean isSessionless;
+        private Shard.@Nullable Timer poll;
 
         FetchTask(ConnectionFetches fetches, ApiRequest<FetchRequestData> request,
                 Responder<FetchResponseData> responder) {
@@ -168,12 +173,32 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
                 fetches.end(body.sessionId());
             FetchSession started = factory.create(request.connection().shard());
             putAll(started);
+            if (!fitsBudget(started)) {
+                poll = request.connection().shard().schedule(Math.clamp(body.maxWaitMs(), 0, POLL_MS),
+                        this::readOnce);
+                return;
+            }
             RegisteredSession registeredSession = wantsSession && !started.isEmpty()
                     ? fetches.register(started, usesIds())
                     : null;
             isSessionless = registeredSession == null;
             fetch(started,
-                    registeredSession == null ? FetchMetadata.INVALID_SESSION_ID : registeredSession.id());
+                    registeredSession == null ? FetchMetadata.INVALID_SESSION_ID : registeredSession.id(),
+                    body.maxWaitMs());
+        }
+
+        /** Followers are never refused: their state is limited by the replicas. */
+        private boolean fitsBudget(FetchSession grown) {
+            return replica() >= 0 || grown.fitsBudget();
+        }
+
+        /** Responds with the records that are available now, and keeps nothing. */
+        private void readOnce() {
+            poll = null;
+            FetchSession once = factory.create(request.connection().shard());
+            putAll(once);
+            isSessionless = true;
+            fetch(once, FetchMetadata.INVALID_SESSION_ID, 0);
         }
 
         private void resume(int epoch) {
@@ -193,8 +218,12 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             if (existing.session().isEmpty()) {
                 fetches.end(existing.id());
                 complete(new FetchResponseData());
-            } else
-                fetch(existing.session(), existing.id());
+            } else if (fitsBudget(existing.session()))
+                fetch(existing.session(), existing.id(), body.maxWaitMs());
+            else {
+                fetches.end(existing.id());
+                complete(new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code()));
+            }
         }
 
         private void complete(FetchResponseData response) {
@@ -242,12 +271,12 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
                     request.version() < FIRST_WITH_FOLLOWERS_FOR_CONSUMERS, location);
         }
 
-        private void fetch(FetchSession from, int sessionId) {
+        private void fetch(FetchSession from, int sessionId, int maxWaitMs) {
             session = from;
             int atMost = Math.min(maxBytes, Math.max(0, body.maxBytes()));
             int atLeast = Math.min(body.minBytes(), atMost);
-            FetchParams params = replica() < 0 ? new FetchParams(atLeast, atMost, body.maxWaitMs())
-                    : new FetchParams(atLeast, atMost, body.maxWaitMs(),
+            FetchParams params = replica() < 0 ? new FetchParams(atLeast, atMost, maxWaitMs)
+                    : new FetchParams(atLeast, atMost, maxWaitMs,
                             looksAtRacks ? 0 : FOLLOWER_HW_WAIT_MS);
             from.fetch(params, answers -> {
                 if (isSessionless)
@@ -271,6 +300,8 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
 
         @Override
         public void abandon() {
+            if (poll != null)
+                poll.cancel();
             if (session != null)
                 session.close();
             responder.respondNothing();

@@ -11,6 +11,7 @@ import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.transactional.TransactionVerification;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ReplicationKeys;
+import io.tidemark.common.port.StateKind;
 import java.util.List;
 
 /** Serves the requests that write and read the records of partitions. */
@@ -31,8 +32,10 @@ public final class RecordService implements BrokerService {
         ReplicaHost replicas = context.replicas();
         FetchConnections connections = new FetchConnections(new FetchSessionSlots(
                 config.get(ReplicationKeys.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS), context.randomness()));
+        FetchSessionFactory sessions = new FetchSessionFactory(images, replicas,
+                context.budgets().of(StateKind.SESSIONS));
         return List.of(new ProduceApi(images, replicas, context.clock(), verifier),
-                new FetchApi(images, new FetchSessionFactory(images, replicas), connections,
+                new FetchApi(images, sessions, connections,
                         config.get(ReplicationKeys.FETCH_MAX_BYTES), config.usesRackAwareSelector()),
                 new ListOffsetsApi(config, images, replicas), new OffsetForLeaderEpochApi(images, replicas),
                 new DeleteRecordsApi(images, replicas), new DescribeProducersApi(images, replicas));

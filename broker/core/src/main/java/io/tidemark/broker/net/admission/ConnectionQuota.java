@@ -1,6 +1,7 @@
 package io.tidemark.broker.net.admission;
 
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.MemoryBudget;
 import java.net.InetAddress;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -8,10 +9,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Enforces the limits on open connections: in total, per listener, and per address. Existing connections stay open
+ * Enforces the limits on open connections: in total, per listener, per address, and by their memory. Existing connections stay open
  * when a limit is lowered. Safe on any thread.
  */
 public final class ConnectionQuota {
+    /** The heap that an idle connection uses. */
+    public static final int CONNECTION_BYTES = 2_500;
+
     private final Clock clock;
     private final ConnectionRate rate;
     private final ConcurrentMap<String, ConnectionRate> ratesOfListeners = new ConcurrentHashMap<>();
@@ -19,11 +23,14 @@ public final class ConnectionQuota {
     private final ConcurrentMap<InetAddress, Integer> byAddress = new ConcurrentHashMap<>();
     private final AtomicInteger open = new AtomicInteger();
     private final AddressQuotas addresses;
+    private final MemoryBudget memory;
     private volatile ConnectionLimits limits;
 
-    public ConnectionQuota(ConnectionLimits limits, AddressQuotas addresses, Clock clock) {
+    public ConnectionQuota(ConnectionLimits limits, AddressQuotas addresses, MemoryBudget memory,
+            Clock clock) {
         this.limits = limits;
         this.addresses = addresses;
+        this.memory = memory;
         this.clock = clock;
         rate = new ConnectionRate(clock.monotonicNanos());
     }
@@ -36,10 +43,14 @@ public final class ConnectionQuota {
     /** Counts a new connection, unless a limit is reached. */
     public boolean tryOpen(String listener, InetAddress from) {
         ConnectionLimits now = limits;
+        if (!now.isExempt(listener) && !memory.admits(CONNECTION_BYTES))
+            return false;
         if (open.incrementAndGet() <= now.shared(listener).open()
                 && tryCount(byListener, listener, now.of(listener).open())) {
-            if (tryCount(byAddress, from, now.of(from)))
+            if (tryCount(byAddress, from, now.of(from))) {
+                memory.add(CONNECTION_BYTES);
                 return true;
+            }
             uncount(byListener, listener);
         }
         open.decrementAndGet();
@@ -56,6 +67,7 @@ public final class ConnectionQuota {
 
     /** Counts a closed connection. */
     public void closed(String listener, InetAddress from) {
+        memory.add(-CONNECTION_BYTES);
         open.decrementAndGet();
         uncount(byListener, listener);
         uncount(byAddress, from);

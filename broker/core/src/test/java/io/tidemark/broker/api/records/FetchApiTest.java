@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.api.TestRequests;
 import io.tidemark.broker.net.RawClient;
+import io.tidemark.broker.net.Waits;
+import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.port.StateKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -189,6 +192,59 @@ class FetchApiTest {
         assertThat(bytes(only(without))).isPositive();
         assertThat(fetch(request(sessions[0], FIRST, at(0, 0))).sessionId()).as("in the place of its old one")
                 .isPositive();
+    }
+
+    @Test
+    void fullMemoryBudgetServesNewConsumersWithoutSessionOrWait() throws Exception {
+        int session = fetch(request(0, FIRST, at(0, 0))).sessionId();
+        fillBudget();
+        writeTo(0);
+
+        assertThat(bytes(only(fetch(request(session, 1))))).as("of the existing session").isPositive();
+        FetchResponseData without = fetch(request(0, FIRST, at(0, 0)));
+        assertThat(without.sessionId()).isZero();
+        assertThat(bytes(only(without))).isPositive();
+        assertThat(bytes(only(fetch(request(0, FIRST, at(1, 0)).setMaxWaitMs(NO_TIMEOUT_MS))))).isZero();
+    }
+
+    @Test
+    void fullMemoryBudgetEndsAConsumersSessionThatGrows() throws Exception {
+        int session = fetch(request(0, FIRST, at(0, 0))).sessionId();
+        long filled = fillBudget();
+
+        assertThat(error(fetch(request(session, 1, at(1, 0))))).isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND);
+        assertThat(broker.budget(StateKind.SESSIONS).usedBytes()).isEqualTo(filled);
+    }
+
+    @Test
+    void fullMemoryBudgetStillGivesAFollowerItsSession() throws Exception {
+        fillBudget();
+        FetchRequestData request = request(0, FIRST, at(0, 0));
+        request.replicaState().setReplicaId(TestBroker.OTHER);
+
+        assertThat(fetch(request).sessionId()).isPositive();
+    }
+
+    @Test
+    void endedSessionsReturnTheirMemory() throws Exception {
+        MemoryBudget budget = broker.budget(StateKind.SESSIONS);
+        int session = fetch(request(0, FIRST, at(0, 0), at(1, 0))).sessionId();
+        long ofTwo = budget.usedBytes();
+        FetchRequestData forgetting = request(session, 1);
+        forgetting.forgottenTopicsData().add(new ForgottenTopic().setTopicId(id).setPartitions(List.of(1)));
+        fetch(forgetting);
+        fetch(request(0, SINGLE, at(0, 0), at(1, 0)));
+        assertThat(budget.usedBytes()).isBetween(1L, ofTwo - 1);
+
+        client.close();
+        Waits.until("the session has ended", () -> budget.usedBytes() == 0);
+    }
+
+    /** Returns what it has added. */
+    private long fillBudget() {
+        MemoryBudget budget = broker.budget(StateKind.SESSIONS);
+        budget.add(budget.limitBytes());
+        return budget.limitBytes();
     }
 
     @Test

@@ -155,6 +155,23 @@ groups:
           summary: "The certificate {{ $labels.subject }} of the listener {{ $labels.listener }} on {{ $labels.instance }} expires within a day, or has expired"
           description: "New connections fail with an expired certificate. Renew it and replace the file; 'tidemark cluster status' shows which brokers that concerns."
 
+      - alert: TidemarkMemoryBudgetLow
+        expr: tidemark_memory_budget_used_bytes{job="tidemark"} / tidemark_memory_budget_limit_bytes{job="tidemark"} > 0.8
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory budget for {{ $labels.kind }}"
+          description: "At the limit it refuses new state of that kind. Give the node more memory, or raise memory.budget.{{ $labels.kind }}.bytes."
+
+      - alert: TidemarkMemoryBudgetExhausted
+        expr: increase(tidemark_memory_budget_refusals_total{job="tidemark"}[5m]) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} refuses new {{ $labels.kind }}: their memory budget is exhausted"
+          description: "Existing clients are served. Give the node more memory, or raise memory.budget.{{ $labels.kind }}.bytes; 'tidemark cluster status' shows the use."
+
       - alert: TidemarkFewFilesLeft
         expr: process_open_fds{job="tidemark"} / process_max_fds{job="tidemark"} > 0.8
         for: 5m

@@ -176,6 +176,30 @@ tests:
       - expr: ALERTS{alertname="TidemarkRemoteStorageFails"}
         eval_time: 28m
 
+  # One budget is nearly exhausted; another one has refused a large request once.
+  - interval: 1m
+    input_series:
+      - series: 'tidemark_memory_budget_used_bytes{job="tidemark", instance="a", kind="offsets"}'
+        values: 81x20
+      - series: 'tidemark_memory_budget_used_bytes{job="tidemark", instance="a", kind="groups"}'
+        values: 79x20
+      - series: 'tidemark_memory_budget_limit_bytes{job="tidemark", instance="a", kind="offsets"}'
+        values: 100x20
+      - series: 'tidemark_memory_budget_limit_bytes{job="tidemark", instance="a", kind="groups"}'
+        values: 100x20
+      - series: 'tidemark_memory_budget_refusals_total{job="tidemark", instance="a", kind="groups"}'
+        values: 0x5 1x15
+    promql_expr_test:
+      - expr: count by (alertname, kind) (ALERTS{alertname=~"TidemarkMemory.*", alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - labels: '{alertname="TidemarkMemoryBudgetLow", kind="offsets"}'
+            value: 1
+          - labels: '{alertname="TidemarkMemoryBudgetExhausted", kind="groups"}'
+            value: 1
+      - expr: ALERTS{alertname="TidemarkMemoryBudgetExhausted"}
+        eval_time: 15m
+
   # Certificates with an hour, a week and a month left; the first one is renewed.
   - interval: 1m
     input_series:

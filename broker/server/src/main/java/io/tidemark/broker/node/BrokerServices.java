@@ -52,7 +52,8 @@ final class BrokerServices {
         ShareService share = new ShareService(broker);
         TransactionService transactions = new TransactionService(broker, this::endOffsetsTransaction);
         groups = new GroupService(broker, share.states(), transactions.verifier());
-        List<BrokerService> features = List.of(new CoordinatorService(broker), share, groups, transactions);
+        List<BrokerService> features = List.of(new CoordinatorService(broker), share, groups, transactions,
+                new MemoryService(context.budgets(), context.firstShard(), broker.clock()));
         quotas = new QuotaService(context, addresses);
         status = new StatusService(context, replicas, new ThrottleStatus(quotas.requests(), addresses),
                 features, isStopping);

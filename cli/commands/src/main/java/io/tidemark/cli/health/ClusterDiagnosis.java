@@ -40,6 +40,7 @@ public final class ClusterDiagnosis {
         List<HealthFinding> findings = new ArrayList<>(QuorumFindings.of(cluster.quorum(), brokers));
         findings.addAll(new BrokerFindings(cluster, brokers).of(partitions));
         findings.addAll(DiskFindings.of(cluster));
+        findings.addAll(MemoryFindings.of(cluster));
         findings.addAll(CertificateFindings.of(cluster));
         findings.addAll(RemoteStorageFindings.of(cluster));
         findings.addAll(DamageFindings.of(cluster));

@@ -49,5 +49,12 @@ public final class NodeStatusApi {
     /** The size above which a response is not accepted. */
     public static final int MAX_RESPONSE_BYTES = 4 << 20;
 
+    private static final double NEAR_BUDGET = 0.8;
+
     private NodeStatusApi() {}
+
+    /** Whether so much of a memory budget is used that the node's log and {@code cluster status} warn of it. */
+    public static boolean isNearBudget(long usedBytes, long limitBytes) {
+        return usedBytes > limitBytes * NEAR_BUDGET;
+    }
 }

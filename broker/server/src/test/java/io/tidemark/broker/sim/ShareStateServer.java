@@ -10,6 +10,7 @@ import io.tidemark.broker.share.store.CoordinatedStateStore;
 import io.tidemark.broker.sim.link.SimulatedLink;
 import io.tidemark.broker.sim.link.SimulatedPeerHandler;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.sim.SeededRandomness;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -37,7 +38,7 @@ final class ShareStateServer {
         NodeConfig config = world.configOf(incarnation.broker().id);
         ShareCoordinators coordinators = new ShareCoordinators(config, incarnation.replicas,
                 incarnation.images,
-                world.scheduler.clock(), io);
+                world.scheduler.clock(), io, MemoryBudget.unlimited());
         DirectRequests requests = new DirectRequests();
         ShareService.stateHandlers(coordinators).forEach(requests::add);
         incarnation.broker().host.listen(SimulatedPeerHandler.PORT, incarnation.first(),

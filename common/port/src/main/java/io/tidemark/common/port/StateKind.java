@@ -9,8 +9,8 @@ public enum StateKind {
     OFFSETS("committed offsets", 12),
     GROUPS("groups and their members", 5),
     TRANSACTIONS("transactional ids", 8),
-    SHARES("share partitions", 2),
-    SESSIONS("fetch sessions", 4),
+    SHARES("share partition states", 2),
+    SESSIONS("fetch and share sessions", 4),
     CONNECTIONS("connections", 8);
 
     /** The part of the heap that no budget has: for the node itself and for requests in progress. */

@@ -110,7 +110,7 @@ public final class ShareFetchApi
         ShareFetchRequestData body = request.body();
         List<AcknowledgementBatches> acknowledged = acknowledged(body, session);
         SessionPartitions named = new SessionPartitions(session.inTurn(), partitions, rights.of(request));
-        if (named.unknownCount() > MAX_UNKNOWN_PARTITIONS) {
+        if (named.unknownCount() > MAX_UNKNOWN_PARTITIONS || !session.tryCharge()) {
             own.end(session.groupId(), String.valueOf(body.memberId()));
             responder.respond(refusal(Errors.SHARE_SESSION_LIMIT_REACHED));
             return;

@@ -17,6 +17,8 @@ import io.tidemark.common.config.key.InternalTopicKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.port.StateKind;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import java.util.ArrayList;
@@ -46,15 +48,17 @@ public final class ShareService implements BrokerService {
                         .with(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE)
                         .with(TopicConfig.RETENTION_MS_CONFIG, "-1").configs());
         coordinators = new ShareCoordinators(config, context.replicas(), context.images(), context.clock(),
-                context.io());
+                context.io(), context.budgets().of(StateKind.SHARES));
         states = new CoordinatedStateStore(config, context.firstShard(), context.clock(), context.images(),
                 coordinators, context.peers().get(),
                 () -> context.topics().createMissing(Topic.SHARE_GROUP_STATE_TOPIC_NAME, null));
         deadLetters = new DeadLetterWriter(context.firstShard(), context.images(), context.replicas(),
                 context.topics(), context.peers().get(), context.clock(), context.io());
+        MemoryBudget ofSessions = context.budgets().of(StateKind.SESSIONS);
         partitions = new SharePartitions(context.replicas(), context.images(), context.clock(),
-                context.randomness(), states, deadLetters);
-        sessions = new ShareSessions(partitions, config.get(ShareKeys.GROUP_SHARE_MAX_SHARE_SESSIONS));
+                context.randomness(), states, deadLetters, ofSessions);
+        sessions = new ShareSessions(partitions, config.get(ShareKeys.GROUP_SHARE_MAX_SHARE_SESSIONS),
+                ofSessions);
     }
 
     /** Returns the access to the states of all share partitions in the cluster. */

@@ -57,6 +57,10 @@ final class InFlightRecords {
         return endOffset;
     }
 
+    int runCount() {
+        return runs.all().size();
+    }
+
     /** How many changes there were so far. */
     long changes() {
         return changes;

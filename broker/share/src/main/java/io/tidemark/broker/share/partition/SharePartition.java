@@ -9,6 +9,8 @@ import io.tidemark.broker.share.partition.SourceLog.ReadResult.Found;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult.Nothing;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult.OutOfRange;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.MemoryAccount;
+import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
 import java.util.HashSet;
@@ -40,9 +42,14 @@ final class SharePartition {
     /** The pause before the state is read or written again after the store has given up. */
     static final int RETRY_MS = 500;
 
+    /** The heap of a share partition with a few runs of records, and of each further step of runs. */
+    private static final int BYTES = 2_000;
+    private static final int RUNS_PER_STEP = 16;
+    private static final int STEP_BYTES = RUNS_PER_STEP * 150;
+
     /** What all share partitions of a shard use. */
     record Ports(Shard shard, Clock clock, Randomness randomness, ShareStateStore store,
-            DeadLetters deadLetters, ShareGroupRules rules) {
+            DeadLetters deadLetters, ShareGroupRules rules, MemoryBudget budget) {
         /** Returns the monotonic time. */
         long nowMs() {
             return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
@@ -65,6 +72,7 @@ final class SharePartition {
     private final Set<Runnable> waiting = new LinkedHashSet<>();
     private State state = new State.Loading();
     private final StateLoader loader;
+    private final MemoryAccount memory;
 
     /** Whether somebody waits because too many records are undecided. */
     private boolean isFull;
@@ -78,6 +86,8 @@ final class SharePartition {
         this.ports = ports;
         this.whenEnded = whenEnded;
         loader = new StateLoader(id, log, ports, this::open);
+        memory = new MemoryAccount(ports.budget());
+        memory.set(BYTES);
     }
 
     // ---- from the stored state to the first delivery
@@ -294,6 +304,7 @@ final class SharePartition {
     /** Stores what has changed, and sets the timer. */
     private void settle(InFlightRecords records, StateWriter writer) {
         writer.flush();
+        memory.set(BYTES + (long) (records.runCount() / RUNS_PER_STEP) * STEP_BYTES);
         OptionalLong next = records.nextEventMs(ports.nowMs());
         if (next.isPresent() && next.getAsLong() < timerMs)
             setTimer(next.getAsLong());
@@ -330,6 +341,7 @@ final class SharePartition {
             return;
         State before = state;
         state = new State.Ended(why);
+        memory.close();
         loader.cancel();
         timer.cancel();
         log.close();

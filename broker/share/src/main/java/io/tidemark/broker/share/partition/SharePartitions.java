@@ -11,6 +11,7 @@ import io.tidemark.broker.share.ShareStateStore;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.Randomness;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,15 +31,19 @@ public final class SharePartitions {
     private final ShareGroupConfigs configs;
     private final Map<ShardReplicas, ShardSharePartitions> byShard = new HashMap<>();
 
-    /** @param randomness used on the shards; thread-safe */
+    /**
+     * @param randomness used on the shards; thread-safe
+     * @param budget that of sessions, since a share partition is in memory only while one uses it
+     */
     public SharePartitions(ReplicaHost host, MetadataCache images, Clock clock, Randomness randomness,
-            ShareStateStore store, DeadLetters deadLetters) {
+            ShareStateStore store, DeadLetters deadLetters, MemoryBudget budget) {
         this.host = host;
         this.images = images;
         configs = new ShareGroupConfigs(images, deadLetters);
         for (ShardReplicas each : host.shards())
             byShard.put(each, new ShardSharePartitions(each, images,
-                    new SharePartition.Ports(each.shard(), clock, randomness, store, deadLetters, configs)));
+                    new SharePartition.Ports(each.shard(), clock, randomness, store, deadLetters, configs,
+                            budget)));
     }
 
     /** Returns a partition with its topic's name; null if this broker does not know it. */

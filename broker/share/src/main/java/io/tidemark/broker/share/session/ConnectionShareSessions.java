@@ -1,6 +1,7 @@
 package io.tidemark.broker.share.session;
 
 import io.tidemark.broker.share.partition.SharePartitions;
+import io.tidemark.common.port.MemoryBudget;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class ConnectionShareSessions {
 
     private final SharePartitions partitions;
     private final Semaphore slots;
+    private final MemoryBudget budget;
     private final LongSupplier ids;
     private final Map<SessionKey, ShareSession> sessions = new HashMap<>();
     private final Set<RunningShareFetch> running = new HashSet<>();
@@ -33,9 +35,11 @@ public final class ConnectionShareSessions {
      * @param slots has a permit for each further session on this broker; never waited for
      * @param ids returns a number that no session had before; never 0
      */
-    ConnectionShareSessions(SharePartitions partitions, Semaphore slots, LongSupplier ids) {
+    ConnectionShareSessions(SharePartitions partitions, Semaphore slots, MemoryBudget budget,
+            LongSupplier ids) {
         this.partitions = partitions;
         this.slots = slots;
+        this.budget = budget;
         this.ids = ids;
     }
 
@@ -46,7 +50,7 @@ public final class ConnectionShareSessions {
         end(groupId, memberId);
         if (!slots.tryAcquire())
             return SessionLookup.refused(Errors.SHARE_SESSION_LIMIT_REACHED);
-        ShareSession begun = new ShareSession(ids.getAsLong(), groupId);
+        ShareSession begun = new ShareSession(ids.getAsLong(), groupId, budget);
         sessions.put(new SessionKey(groupId, memberId), begun);
         return new SessionLookup(Errors.NONE, begun);
     }

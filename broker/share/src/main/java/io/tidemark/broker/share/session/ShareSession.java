@@ -1,6 +1,8 @@
 package io.tidemark.broker.share.session;
 
 import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.common.port.MemoryAccount;
+import io.tidemark.common.port.MemoryBudget;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -14,20 +16,26 @@ import java.util.stream.Stream;
  * cluster, and a number of unknown ones that ShareFetch limits. Owned by the shard of its connection.
  */
 public final class ShareSession {
+    /** The heap of an empty session, and of each partition in it and in its waiting fetch. */
+    private static final int SESSION_BYTES = 1_000;
+    private static final int PARTITION_BYTES = 400;
+
     private final long id;
     private final String groupId;
     private final Set<SharePartitionId> partitions = new LinkedHashSet<>();
 
     /** The partitions that it has stopped reading; it may still hold records of them. */
     private final Set<SharePartitionId> forgotten = new LinkedHashSet<>();
+    private final MemoryAccount memory;
     private int nextEpoch = 1;
     private int fetches;
     private boolean isEnded;
     private boolean expectsLastDelivery;
 
-    ShareSession(long id, String groupId) {
+    ShareSession(long id, String groupId, MemoryBudget budget) {
         this.id = id;
         this.groupId = groupId;
+        memory = new MemoryAccount(budget);
     }
 
     /** Returns the number under which the share partitions know it. */
@@ -49,6 +57,7 @@ public final class ShareSession {
 
     void end() {
         isEnded = true;
+        memory.close();
     }
 
     /** Whether its records were released. It must take no others: nobody could acknowledge them. */
@@ -74,6 +83,16 @@ public final class ShareSession {
     public void forget(List<SharePartitionId> unwanted, Predicate<SharePartitionId> exists) {
         unwanted.stream().filter(partitions::remove).forEach(forgotten::add);
         forgotten.removeIf(exists.negate());
+    }
+
+    /** Counts its partitions against the memory budget. Returns false if those that were added do not fit. */
+    public boolean tryCharge() {
+        long bytes = SESSION_BYTES + groupId.length()
+                + (long) PARTITION_BYTES * (partitions.size() + forgotten.size());
+        if (bytes > memory.bytes() && !memory.admits(bytes - memory.bytes()))
+            return false;
+        memory.set(bytes);
+        return true;
     }
 
     /** Returns the partitions of which it may hold records. */

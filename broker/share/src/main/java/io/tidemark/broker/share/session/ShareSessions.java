@@ -2,6 +2,7 @@ package io.tidemark.broker.share.session;
 
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.share.partition.SharePartitions;
+import io.tidemark.common.port.MemoryBudget;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -14,18 +15,20 @@ public final class ShareSessions {
     private final Map<ClientConnection, ConnectionShareSessions> byConnection = new ConcurrentHashMap<>();
     private final SharePartitions partitions;
     private final Semaphore slots;
+    private final MemoryBudget budget;
     private final AtomicLong lastId = new AtomicLong();
 
     /** @param max {@code group.share.max.share.sessions} */
-    public ShareSessions(SharePartitions partitions, int max) {
+    public ShareSessions(SharePartitions partitions, int max, MemoryBudget budget) {
         this.partitions = partitions;
+        this.budget = budget;
         slots = new Semaphore(max);
     }
 
     /** Returns the sessions of an open connection. Called on its shard. */
     public ConnectionShareSessions of(ClientConnection connection) {
         return byConnection.computeIfAbsent(connection,
-                _ -> new ConnectionShareSessions(partitions, slots, lastId::incrementAndGet));
+                _ -> new ConnectionShareSessions(partitions, slots, budget, lastId::incrementAndGet));
     }
 
     /** Ends the wait of all fetches, so that none acquires later records which a revoked right keeps from its client. */

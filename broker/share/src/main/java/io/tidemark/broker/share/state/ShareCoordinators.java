@@ -11,6 +11,7 @@ import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Countdown;
+import io.tidemark.common.port.MemoryBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ public final class ShareCoordinators {
      * @param io threads that may block
      */
     public ShareCoordinators(NodeConfig config, ReplicaHost replicas, MetadataCache images, Clock clock,
-            Executor io) {
+            Executor io, MemoryBudget budget) {
         this.images = images;
         rounds = new RequestRounds(broker -> brokerEpoch((int) broker));
         ShareCoordinatorSettings settings = ShareCoordinatorSettings.of(config);
@@ -48,10 +49,11 @@ public final class ShareCoordinators {
                 .forId(config.get(ShareCoordinatorKeys.SHARE_COORDINATOR_STATE_TOPIC_COMPRESSION_CODEC));
         runtime = new CoordinatorRuntime<>(
                 new CoordinatorKind<>(Topic.SHARE_GROUP_STATE_TOPIC_NAME, new ShareLogFormat(),
-                        leaderEpoch -> new ShareStateMachine(settings, leaderEpoch, new Metadata()),
+                        leaderEpoch -> new ShareStateMachine(settings, leaderEpoch, new Metadata(), budget),
                         Compression.of(compression).build(),
                         config.get(ShareCoordinatorKeys.SHARE_COORDINATOR_WRITE_TIMEOUT_MS),
-                        config.get(ShareCoordinatorKeys.SHARE_COORDINATOR_LOAD_BUFFER_SIZE)),
+                        config.get(ShareCoordinatorKeys.SHARE_COORDINATOR_LOAD_BUFFER_SIZE))
+                        .charging(budget, ShareStates::bytes),
                 replicas, images, clock, io);
     }
 

@@ -4,6 +4,7 @@ import io.tidemark.broker.coordinator.AppendErrors;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.coordinator.StateMachine;
 import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.common.port.MemoryBudget;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,13 +20,15 @@ final class ShareStateMachine implements StateMachine<ShareStates, ShareRecord> 
     private final ShareCoordinatorSettings settings;
     private final int leaderEpoch;
     private final StateMetadata metadata;
+    private final MemoryBudget budget;
     private final StateLogPruning pruning;
 
     ShareStateMachine(ShareCoordinatorSettings settings, int leaderEpoch,
-            StateMetadata metadata) {
+            StateMetadata metadata, MemoryBudget budget) {
         this.settings = settings;
         this.leaderEpoch = leaderEpoch;
         this.metadata = metadata;
+        this.budget = budget;
         pruning = new StateLogPruning(settings.pruneIntervalMs(), metadata::exists);
     }
 
@@ -75,6 +78,9 @@ final class ShareStateMachine implements StateMachine<ShareStates, ShareRecord> 
         private List<Integer> indexes = new ArrayList<>();
         private int pending = 1;
 
+        /** The heap of the states that these requests create; the runtime counts it only after the step. */
+        private long createdBytes;
+
         Requests(List<? extends StateRequest<T>> requests, CoordinatorStep<ShareStates, ShareRecord> step,
                 Consumer<List<T>> callback) {
             this.requests = requests;
@@ -84,13 +90,25 @@ final class ShareStateMachine implements StateMachine<ShareStates, ShareRecord> 
 
         void serve() {
             for (int i = 0; i < requests.size(); i++) {
-                StateDecision<T> decision = requests.get(i).decide(view(requests.get(i).partition()));
+                StateDecision<T> decision = decide(requests.get(i));
                 results.add(decision.result());
                 if (decision.record() != null)
                     add(decision.record(), i);
             }
             append();
             complete();
+        }
+
+        private StateDecision<T> decide(StateRequest<T> request) {
+            StateView view = view(request.partition());
+            StateDecision<T> decision = request.decide(view);
+            boolean isCreated = view.newest() == null
+                    && decision.record() instanceof ShareRecord.Snapshot snapshot && snapshot.state() != null;
+            long bytes = isCreated ? StoredShare.bytes(request.partition(), 0) : 0;
+            if (isCreated && !budget.admits(createdBytes + bytes))
+                return view.answer(request.failed(Errors.POLICY_VIOLATION));
+            createdBytes += bytes;
+            return decision;
         }
 
         private StateView view(SharePartitionId partition) {

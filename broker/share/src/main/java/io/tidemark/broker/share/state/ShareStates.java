@@ -13,20 +13,22 @@ import org.pcollections.TreePMap;
  * All share partitions of a partition of {@code __share_group_state}. Immutable; a change copies only what it affects.
  */
 final class ShareStates {
-    static final ShareStates EMPTY = new ShareStates(HashTreePMap.empty(), TreePMap.empty(), 0, 0);
+    static final ShareStates EMPTY = new ShareStates(HashTreePMap.empty(), TreePMap.empty(), 0, 0, 0);
 
     private final PMap<SharePartitionId, StoredShare> all;
     private final PSortedMap<Long, SharePartitionId> bySnapshot;
     private final long neededRecords;
     private final long endOffset;
+    private final long bytes;
 
     private ShareStates(PMap<SharePartitionId, StoredShare> all,
             PSortedMap<Long, SharePartitionId> bySnapshot,
-            long neededRecords, long endOffset) {
+            long neededRecords, long endOffset, long bytes) {
         this.all = all;
         this.bySnapshot = bySnapshot;
         this.neededRecords = neededRecords;
         this.endOffset = endOffset;
+        this.bytes = bytes;
     }
 
     /** The state of a share partition; null if it has none. */
@@ -62,7 +64,17 @@ final class ShareStates {
         long needed = neededRecords - (before == null ? 0 : before.records())
                 + (after == null ? 0 : after.records());
         return new ShareStates(after == null ? all.minus(partition) : all.plus(partition, after),
-                bySnapshot(partition, before, after), needed, offset + 1);
+                bySnapshot(partition, before, after), needed, offset + 1,
+                bytes - bytes(partition, before) + bytes(partition, after));
+    }
+
+    /** The estimated heap of all states. */
+    long bytes() {
+        return bytes;
+    }
+
+    private static long bytes(SharePartitionId partition, @Nullable StoredShare stored) {
+        return stored == null ? 0 : StoredShare.bytes(partition, stored.state().batches().size());
     }
 
     private PSortedMap<Long, SharePartitionId> bySnapshot(SharePartitionId partition,

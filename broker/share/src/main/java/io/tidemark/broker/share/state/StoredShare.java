@@ -1,5 +1,6 @@
 package io.tidemark.broker.share.state;
 
+import io.tidemark.broker.share.SharePartitionId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param updates the number of updates since that snapshot
  */
 record StoredShare(ShareSnapshot state, long snapshotOffset, int updates) {
+    /** The heap of a state with its entries in {@link ShareStates}, and of each of its batches. */
+    private static final int STATE_BYTES = 400;
+    private static final int BATCH_BYTES = 44;
+
     /** Returns what is stored after one more record; null if there is no state. */
     static @Nullable StoredShare after(@Nullable StoredShare before, ShareRecord record, long offset) {
         return switch (record) {
@@ -20,6 +25,11 @@ record StoredShare(ShareSnapshot state, long snapshotOffset, int updates) {
                     : new StoredShare(before.state().with(update.change()), before.snapshotOffset(),
                             before.updates() + 1);
         };
+    }
+
+    /** Estimates the heap of a state with a number of batches. */
+    static long bytes(SharePartitionId partition, int batches) {
+        return STATE_BYTES + partition.groupId().length() + (long) BATCH_BYTES * batches;
     }
 
     /** The number of records that the state consists of. */

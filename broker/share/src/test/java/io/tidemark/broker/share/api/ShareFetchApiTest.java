@@ -14,6 +14,8 @@ import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
+import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.port.StateKind;
 import io.tidemark.common.quota.QuotaKind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -207,6 +209,20 @@ class ShareFetchApiTest {
         fetch(request("one", -1));
 
         assertThat(acquired(fetch(request("two", 0)))).containsExactly("0-1 x 2");
+    }
+
+    @Test
+    void aFullBudgetRefusesNewSessionsAndEndedOnesReturnTheirMemory() throws Exception {
+        MemoryBudget budget = broker.budget(StateKind.SESSIONS);
+        produce(1);
+        fetch(request("one", 0));
+        budget.add(budget.limitBytes());
+
+        assertThat(error(fetch(request("two", 0)))).isEqualTo(Errors.SHARE_SESSION_LIMIT_REACHED);
+        produce(1);
+        assertThat(acquired(fetch(request("one", 1, said(0, 1, ACCEPT))))).containsExactly("2-3 x 1");
+        fetch(request("one", -1));
+        Waits.until("all is returned", () -> budget.usedBytes() == budget.limitBytes());
     }
 
     private ShareFetchRequestData forgetting(String member, int epoch) {

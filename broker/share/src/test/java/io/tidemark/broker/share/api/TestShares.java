@@ -8,6 +8,7 @@ import io.tidemark.broker.share.partition.SharePartitions;
 import io.tidemark.broker.share.session.ShareSessions;
 import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.common.config.key.ReplicationKeys;
+import io.tidemark.common.port.StateKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -29,11 +30,12 @@ public final class TestShares implements TestBroker.Feature {
     @Override
     public List<ApiHandler<?, ?>> join(BrokerContext context) {
         coordinators = new ShareCoordinators(context.config(), context.replicas(), context.images(),
-                context.clock(), context.io());
+                context.clock(), context.io(), context.budgets().of(StateKind.SHARES));
         SharePartitions partitions = new SharePartitions(context.replicas(), context.images(),
                 context.clock(),
-                context.randomness(), states, (_, done) -> done.run());
-        sessions = new ShareSessions(partitions, MAX_SESSIONS);
+                context.randomness(), states, (_, done) -> done.run(),
+                context.budgets().of(StateKind.SESSIONS));
+        sessions = new ShareSessions(partitions, MAX_SESSIONS, context.budgets().of(StateKind.SESSIONS));
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(ShareService.stateHandlers(coordinators));
         handlers.add(new ShareFetchApi(context.images(), sessions, partitions,
                 _ -> topic -> !unreadableTopics.contains(topic),

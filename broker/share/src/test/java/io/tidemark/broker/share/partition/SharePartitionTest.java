@@ -13,6 +13,7 @@ import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
+import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedScheduler;
@@ -42,7 +43,7 @@ class SharePartitionTest implements ShareGroupRules {
                     (records, done) -> {
                         letters.add(records);
                         done.run();
-                    }, this),
+                    }, this, MemoryBudget.unlimited()),
             () -> isEnded = true);
     private int deliveryLimit = 5;
     private int maxInFlight = 2_000;

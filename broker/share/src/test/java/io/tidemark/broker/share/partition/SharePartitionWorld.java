@@ -1,6 +1,7 @@
 package io.tidemark.broker.share.partition;
 
 import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
@@ -148,7 +149,7 @@ final class SharePartitionWorld implements ShareGroupRules {
                     LongStream.rangeClosed(records.firstOffset(), records.lastOffset())
                             .forEach(deadLetters::add);
                     done.run();
-                }), this), () -> {
+                }), this, MemoryBudget.unlimited()), () -> {
                     if (leader == created[0])
                         leader = null;
                 });

@@ -10,11 +10,13 @@ import io.tidemark.broker.share.ShareStateStore.ReadResult;
 import io.tidemark.broker.share.ShareStateStore.SummaryResult;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
+import io.tidemark.common.port.MemoryBudget;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,7 @@ class ShareStateMachineTest {
     private static final SharePartitionId ID = new SharePartitionId("crew", TOPIC, 0);
 
     private final Set<Uuid> deletedTopics = new HashSet<>();
+    private final MemoryBudget budget = new MemoryBudget(1 << 30);
     private int groupEpoch = 7;
     private final ShareStateMachine machine = new ShareStateMachine(
             new ShareCoordinatorSettings(UPDATES_PER_SNAPSHOT, PRUNE_INTERVAL_MS), 1,
@@ -39,7 +42,7 @@ class ShareStateMachineTest {
                 public int groupEpoch(String groupId) {
                     return groupEpoch;
                 }
-            });
+            }, budget);
     private final SteppedMachine<ShareStates, ShareRecord> log = new SteppedMachine<>(new ShareLogFormat(),
             machine, ShareStates.EMPTY, 0);
 
@@ -78,6 +81,29 @@ class ShareStateMachineTest {
     }
 
     // ---- fencing
+
+    @Test
+    void aFullBudgetRefusesNewStatesAndServesTheOthers() {
+        begin(1, 0, 0);
+        budget.add(budget.limitBytes() - 2 * StoredShare.bytes(ID, 0));
+
+        assertThat(serve(Stream.of(1, 2, 3).map(partition -> new StateRequest.Initialize(
+                new SharePartitionId("crew", TOPIC, partition), 1, 0, GroupLeadership.UNKNOWN)).toList()))
+                .containsExactly(Errors.NONE, Errors.NONE, Errors.POLICY_VIOLATION);
+        budget.add(budget.limitBytes());
+        assertThat(serve(write(1, 0, 0, accepted(3, 4)))).isEqualTo(Errors.NONE);
+        begin(2, 5, 1);
+        assertThat(serve(new StateRequest.Delete(ID, GroupLeadership.UNKNOWN))).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void theSizeOfTheStatesFollowsTheirBatches() {
+        ShareSnapshot state = new ShareSnapshot(0, 1, 0, 0, 0, 0, 0, List.of(accepted(3, 4), accepted(7, 8)));
+        ShareStates states = ShareStates.EMPTY.with(new ShareRecord.Snapshot(ID, state), 0);
+
+        assertThat(states.bytes()).isEqualTo(StoredShare.bytes(ID, 2));
+        assertThat(states.with(new ShareRecord.Snapshot(ID, null), 1).bytes()).isZero();
+    }
 
     @Test
     void onlyTheNewestLeaderMayReadAndWrite() {

@@ -63,7 +63,8 @@ public final class MetadataCommand extends FileCommand {
             // The metadata that was read is unreachable here, so there is memory again.
             throw new CommandException(
                     "The metadata in " + inspectedPath.path() + " needs more memory than this command "
-                            + "has; TIDEMARK_OPTS=-Xmx4g gives it 4 GiB");
+                            + "has; TIDEMARK_OPTS=-Xmx" + (Runtime.getRuntime().maxMemory() >> 19)
+                            + "m gives it twice as much");
         }
     }
 }

@@ -79,6 +79,7 @@ public final class ShardReplicas {
 
     private final Shard shard;
     private final LogStore store;
+    private final LogOpeningQueue openings;
     private final ReplicaContext context;
     private final Map<TopicPartition, Slot> slots = new HashMap<>();
     private final ShardPartitions periodic;
@@ -95,12 +96,13 @@ public final class ShardReplicas {
      * @param periodic runs the periodic tasks of the open partitions
      * @param moves limits the moves between log directories
      */
-    ShardReplicas(LogStore store, ReplicaContext context, ShardPartitions periodic,
+    ShardReplicas(LogStore store, LogOpeningQueue openings, ReplicaContext context, ShardPartitions periodic,
             BackgroundCopyThrottle moves) {
         this.periodic = periodic;
         this.moves = moves;
         this.shard = context.shard();
         this.store = store;
+        this.openings = openings;
         this.context = context;
     }
 
@@ -256,7 +258,8 @@ public final class ShardReplicas {
         TopicIdPartition partition = assignedPartition.partition();
         slots.put(partition.topicPartition(), new Slot.Opening(assignedPartition, Set.of()));
         LogDirectory preferredDirectory = preferred.take(partition.topicPartition());
-        context.onIo(() -> {
+        var wanted = new LogStore.NewLog(partition.topicPartition(), partition.topicId(), preferredDirectory);
+        context.onIo(openings.add(wanted, () -> {
             try {
                 PartitionLog log = store.create(partition.topicPartition(), partition.topicId(),
                         preferredDirectory);
@@ -266,7 +269,7 @@ public final class ShardReplicas {
             } catch (LogOfflineException e) {
                 shard.execute(() -> notOpened(partition, e));
             }
-        });
+        }));
     }
 
     private void opened(TopicIdPartition partition, PartitionLog log, LogDirectory directory) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup.Hosted;
 import io.tidemark.common.metadata.image.BrokerIds;
+import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
@@ -28,6 +29,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
@@ -66,7 +68,8 @@ class ShardReplicasTest {
         ReplicaContext context = new ReplicaContext(SELF, shard, scheduler.clock(),
                 process.pool("io", 1, 10, IO_MS), faults, (_, _) -> {}, new OnlyBroker(), _ -> {},
                 ReplicationLimits.DEFAULT, new ReplicationThrottles(scheduler.clock(), 1, 1));
-        return new ShardReplicas(store, context, UnscrubbedPartitions.of(context, 300_000, null),
+        return new ShardReplicas(store, new LogOpeningQueue(store), context,
+                UnscrubbedPartitions.of(context, 300_000, null),
                 new BackgroundCopyThrottle(1, () -> Long.MAX_VALUE, 0));
     }
 
@@ -143,6 +146,28 @@ class ShardReplicasTest {
         passMs(1_000);
         assertThat(find(LATER)).isInstanceOf(Hosted.class);
         assertThat(disk.names(A)).filteredOn(name -> name.startsWith("t-0")).containsExactly("t-0");
+    }
+
+    @Test
+    void manyNewLogsOpenTogetherAndEvenlyInAllDirectories() {
+        List<TopicIdPartition> partitions = IntStream.range(0, 2 * store.minBulkSize())
+                .mapToObj(number -> new TopicIdPartition(EARLIER.topicId(), number, "t")).toList();
+        partitions.forEach(this::assign);
+        passMs(2 * IO_MS);
+        assertThat(partitions).allMatch(each -> find(each) instanceof Hosted);
+        assertThat(store.directories()).allMatch(each -> each.logCount() == store.minBulkSize());
+    }
+
+    @Test
+    void manyNewLogsOpenInAnotherDirectoryIfOneCannotBeSynced() {
+        List<TopicIdPartition> partitions = IntStream.range(0, store.minBulkSize())
+                .mapToObj(number -> new TopicIdPartition(EARLIER.topicId(), number, "t")).toList();
+        disk.faults().failNext(DiskOperation.SYNC_FILE_SYSTEM, A);
+        partitions.forEach(this::assign);
+        passMs(2 * IO_MS);
+        assertThat(partitions).allMatch(each -> find(each) instanceof Hosted);
+        assertThat(store.directories()).extracting(LogDirectory::logCount).containsExactly(0,
+                partitions.size());
     }
 
     @Test

@@ -51,6 +51,14 @@ public record AtomicFile(Disk disk, Path path) {
         takeName();
     }
 
+    /**
+     * The first half of a {@link #write} for many files at once: the caller syncs the file system, calls {@link #takeName},
+     * and syncs it again.
+     */
+    public void writeTemporary(String content) throws IOException {
+        write(bytes(content), false);
+    }
+
     private void write(ByteBuffer content, boolean isForced) throws IOException {
         try (DiskFile file = disk.open(temporary(), Disk.Mode.APPEND)) {
             file.truncate(0);
@@ -60,7 +68,8 @@ public record AtomicFile(Disk disk, Path path) {
         }
     }
 
-    private void takeName() throws IOException {
+    /** Replaces the file by the one that {@link #writeTemporary} has written. */
+    public void takeName() throws IOException {
         disk.rename(temporary(), path);
     }
 

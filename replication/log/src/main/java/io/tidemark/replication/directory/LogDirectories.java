@@ -72,6 +72,22 @@ final class LogDirectories {
                         new IOException("all log directories are offline")));
     }
 
+    /** Gives each new log its preferred directory, or else the online one with the fewest logs; none if all are offline. */
+    Map<LogDirectory, List<LogStore.NewLog>> distribute(List<LogStore.NewLog> logs) {
+        Map<LogDirectory, List<LogStore.NewLog>> shares = new LinkedHashMap<>();
+        all().stream().filter(each -> each.failure() == null)
+                .forEach(each -> shares.put(each, new ArrayList<>()));
+        for (LogStore.NewLog log : logs) {
+            shares.entrySet().stream()
+                    .filter(each -> each.getKey().equals(log.preferred())
+                            || !shares.containsKey(log.preferred()))
+                    .min(Comparator.comparingInt(each -> each.getKey().logCount() + each.getValue().size()))
+                    .ifPresent(each -> each.getValue().add(log));
+        }
+        shares.values().removeIf(List::isEmpty);
+        return shares;
+    }
+
     boolean isCheckpointed() {
         return !isEpochOutdated() && all().stream().allMatch(LogDirectory::isCheckpointed);
     }

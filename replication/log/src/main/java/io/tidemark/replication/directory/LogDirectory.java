@@ -195,10 +195,10 @@ public final class LogDirectory implements AutoCloseable {
         return listsItsLogs;
     }
 
-    /** Adds a log that was just created, and records on disk that it exists. Blocks. */
-    void addNewLog(TopicPartition partition, PartitionLog log) throws IOException {
-        logs.put(partition, log);
-        write(() -> newLogs.add(partition));
+    /** Adds logs that were just created, and records on disk that they exist. Blocks. */
+    void addNewLogs(Map<TopicPartition, PartitionLog> created) throws IOException {
+        logs.putAll(created);
+        write(() -> newLogs.add(created.keySet()));
     }
 
     /**

@@ -39,7 +39,7 @@ public final class LogStore implements AutoCloseable {
      * @param configs returns the configuration of a partition's log
      * @param recoveryThreads {@code num.recovery.threads.per.data.dir}
      * @param logsSyncedAtOnce the number of logs in a directory from which on a shutdown syncs its file system as a
-     *     whole
+     *     whole; and the number of new logs from which on their creation does
      * @param stop aborts the recovery of logs after a crash
      */
     public record Setup(Disk disk, Clock clock, Randomness randomness, FaultHandler faultHandler,
@@ -240,14 +240,55 @@ public final class LogStore implements AutoCloseable {
         try {
             directory.checkpointLostLogs(); // the new log hides that the earlier one is missing
             PartitionLog log = new LogDirectoryLoader(setup, directory).create(partition, topicId);
-            directory.addNewLog(partition, log);
-            directoryOf.put(partition, directory);
-            logs.put(partition, log);
+            addNew(directory, Map.of(partition, log));
             return log;
         } catch (IOException e) {
             directory.fail(e);
             throw new LogOfflineException(directory.path(), e);
         }
+    }
+
+    /** A log to create, with the arguments of {@link #create(TopicPartition, Uuid, LogDirectory)}. */
+    public record NewLog(TopicPartition partition, Uuid topicId, @Nullable LogDirectory preferred) {}
+
+    /** The number of new logs from which on {@link #createInBulk} creates them. Does not block. */
+    public int minBulkSize() {
+        return setup.logsSyncedAtOnce();
+    }
+
+    /**
+     * Creates logs with two syncs for each directory, instead of three for each log. The caller then gets each log from
+     * {@link #create}, which also handles what this method leaves out: partitions whose name is in use, those of a
+     * directory that fails, and all if they are too few.
+     */
+    public void createInBulk(List<NewLog> wanted) {
+        List<NewLog> missing = wanted.stream().filter(each -> !hasAnyLog(each.partition())).toList();
+        if (missing.size() < minBulkSize())
+            return;
+        directories.distribute(missing).forEach((directory, share) -> {
+            try {
+                directory.checkpointLostLogs(); // the new logs hide that earlier ones are missing
+                addNew(directory, new BulkLogCreation(setup, directory).create(share));
+            } catch (IOException e) {
+                directory.fail(e);
+            } catch (LogOfflineException e) {
+                directory.fail(new IOException(e.getMessage(), e));
+            }
+        });
+    }
+
+    private boolean hasAnyLog(TopicPartition partition) {
+        return logs.containsKey(partition)
+                || directories.all().stream().anyMatch(each -> each.logs().containsKey(partition));
+    }
+
+    private void addNew(LogDirectory directory, Map<TopicPartition, PartitionLog> created)
+            throws IOException {
+        directory.addNewLogs(created);
+        created.forEach((partition, log) -> {
+            directoryOf.put(partition, directory);
+            logs.put(partition, log);
+        });
     }
 
     /** Returns the log of a topic's partition, which may be a duplicate that the start has not chosen; or null. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.TopicPartition;
@@ -31,10 +32,12 @@ final class NewLogsFile {
         exists = disk.exists(path);
     }
 
-    void add(TopicPartition partition) throws IOException {
+    void add(Collection<TopicPartition> partitions) throws IOException {
+        StringBuilder lines = new StringBuilder();
+        for (TopicPartition each : partitions) lines.append(PartitionDirectoryName.ofLog(each)).append('\n');
         exists = true;
         try (DiskFile file = disk.open(path, Disk.Mode.APPEND)) {
-            file.append(StandardCharsets.UTF_8.encode(PartitionDirectoryName.ofLog(partition) + "\n"));
+            file.append(StandardCharsets.UTF_8.encode(lines.toString()));
         }
     }
 

@@ -32,22 +32,26 @@ record PartitionMetadata(Uuid topicId) {
 
     /** Writes the file into a partition's directory; returns when it is synced to disk. */
     void write(Disk disk, Path directory) throws IOException {
-        new AtomicFile(disk, directory.resolve(FILE_NAME)).write(text());
+        file(disk, directory).write(text());
     }
 
     /** As {@link #write}, but the caller must sync the directory. */
     void writeUnnamed(Disk disk, Path directory) throws IOException {
-        new AtomicFile(disk, directory.resolve(FILE_NAME)).writeUnnamed(text());
+        file(disk, directory).writeUnnamed(text());
     }
 
-    private String text() {
+    static AtomicFile file(Disk disk, Path directory) {
+        return new AtomicFile(disk, directory.resolve(FILE_NAME));
+    }
+
+    String text() {
         return VERSION_KEY + " 0\n" + TOPIC_ID_KEY + " " + topicId;
     }
 
     /** Reads the file of a partition's directory; returns null if there is none. */
     static @Nullable PartitionMetadata read(Disk disk, Path directory)
             throws IOException, CorruptStateFileException {
-        AtomicFile file = new AtomicFile(disk, directory.resolve(FILE_NAME));
+        AtomicFile file = file(disk, directory);
         String text = file.readText(MAX_BYTES);
         if (text == null)
             return null;

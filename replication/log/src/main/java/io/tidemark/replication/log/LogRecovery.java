@@ -157,6 +157,20 @@ public final class LogRecovery {
         return log;
     }
 
+    /**
+     * Creates an empty log in a directory that was just created. Syncs nothing: the caller must sync the directory before
+     * the log is used.
+     */
+    public PartitionLog createUnsynced() throws IOException {
+        Segment first = new Segment(files, checkpointedOffsets.logStartOffset(), 0);
+        LogMarker.GAPLESS.set(disk, files.directory());
+        first.openLog(true);
+        PartitionLog log = new PartitionLog(files, new SegmentList(List.of(first)), new LeaderEpochs(),
+                config);
+        finish(log.parts(), first.baseOffset(), true);
+        return log;
+    }
+
     private void createFiles(Segment first) throws IOException {
         files.producerSnapshots().deleteAll();
         newestSnapshot = ProducerSnapshots.NONE;

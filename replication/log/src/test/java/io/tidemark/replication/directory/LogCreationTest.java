@@ -1,12 +1,15 @@
 package io.tidemark.replication.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.tidemark.common.port.FaultHandler;
+import io.tidemark.common.port.StopRequest;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.sim.CrashKind;
+import io.tidemark.sim.DiskOperation;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
 import io.tidemark.sim.SimulatedCrash;
@@ -14,9 +17,12 @@ import io.tidemark.sim.SimulatedDisk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A new log exists completely, or is created again. */
 class LogCreationTest {
@@ -25,6 +31,9 @@ class LogCreationTest {
     private static final Path DATA = Path.of("/data");
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
     private static final Uuid TOPIC_ID = new Uuid(1, 1);
+    private static final List<LogStore.NewLog> MANY = IntStream.range(0, 3)
+            .mapToObj(number -> new LogStore.NewLog(new TopicPartition("t", number), TOPIC_ID, null))
+            .toList();
 
     @Test
     void aCreatedLogHasItsTopicIdAfterAPowerFailure() throws Exception {
@@ -66,8 +75,86 @@ class LogCreationTest {
         assertThat(interrupted).isGreaterThan(SEEDS);
     }
 
+    @Test
+    void logsCreatedInBulkHaveTheirFilesAfterAPowerFailure() throws Exception {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            SimulatedDisk disk = new SimulatedDisk(seed);
+            LogStore store = open(disk);
+            disk.faults().failNext(DiskOperation.SYNC_DIRECTORY, DATA);
+            store.createInBulk(MANY);
+            disk.faults().heal();
+            disk.powerFailure(new SeededRandomness(seed));
+            disk.restart();
+            for (LogStore.NewLog each : MANY) {
+                Path path = DATA.resolve(each.partition().toString());
+                assertThat(disk.names(path)).containsExactlyInAnyOrder("00000000000000000000.log", "no-gaps",
+                        "partition.metadata");
+                assertThat(PartitionMetadata.read(disk, path)).isEqualTo(new PartitionMetadata(TOPIC_ID));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(CrashKind.class)
+    void anInterruptedBulkCreationCanBeRepeated(CrashKind kind) throws Exception {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            int operations = 1;
+            while (isBulkCreationInterrupted(seed, operations, kind)) operations++;
+            assertThat(operations).isGreaterThan(5 * MANY.size());
+        }
+    }
+
+    private static boolean isBulkCreationInterrupted(int seed, int operations, CrashKind kind)
+            throws Exception {
+        SimulatedDisk disk = new SimulatedDisk(seed);
+        LogStore store = open(disk);
+        disk.faults().crashInNext(operations, kind);
+        if (catchThrowableOfType(SimulatedCrash.class, () -> store.createInBulk(MANY)) == null)
+            return false;
+        disk.restart();
+
+        LogStore again = open(disk);
+        again.createInBulk(MANY);
+        MANY.forEach(each -> again.create(each.partition(), TOPIC_ID));
+        disk.powerFailure(new SeededRandomness(seed));
+        disk.restart();
+
+        LogStore last = open(disk);
+        assertThat(last.lostLogs()).isEmpty();
+        for (LogStore.NewLog each : MANY)
+            assertThat(topicId(disk, last, each.partition())).as("seed %s, operation %s", seed, operations)
+                    .isEqualTo(TOPIC_ID);
+        return true;
+    }
+
+    @Test
+    void aBulkCreationLeavesTheLogOfAnotherTopicAlone() throws Exception {
+        SimulatedDisk disk = new SimulatedDisk(1);
+        LogStore store = open(disk);
+        Uuid earlier = new Uuid(2, 2);
+        store.create(PARTITION, earlier);
+        store.createInBulk(MANY);
+        assertThat(store.partitions()).hasSameSizeAs(MANY);
+        assertThat(topicId(disk, store)).isEqualTo(earlier);
+    }
+
+    @Test
+    void aLogCreatedInBulkIsMissedAfterACrash() throws Exception {
+        SimulatedDisk disk = new SimulatedDisk(1);
+        open(disk).createInBulk(MANY);
+        disk.processCrash();
+        disk.restart();
+        disk.rename(DATA.resolve(PARTITION.toString()), Path.of("/elsewhere"));
+        assertThat(open(disk).lostLogs()).containsExactly(PARTITION);
+    }
+
     private static Uuid topicId(SimulatedDisk disk, LogStore store) throws Exception {
-        PartitionLog log = Objects.requireNonNull(store.log(PARTITION));
+        return topicId(disk, store, PARTITION);
+    }
+
+    private static Uuid topicId(SimulatedDisk disk, LogStore store, TopicPartition partition)
+            throws Exception {
+        PartitionLog log = Objects.requireNonNull(store.log(partition));
         return Objects.requireNonNull(PartitionMetadata.read(disk, log.directory())).topicId();
     }
 
@@ -76,6 +163,6 @@ class LogCreationTest {
         SimulatedClock clock = new SimulatedClock();
         LogEnvironment owner = new LogEnvironment(disk, clock, random, FAULTS, 10);
         return LogStore.open(new LogStore.Setup(disk, clock, random, FAULTS, _ -> owner,
-                _ -> LogConfig.DEFAULT, 1), List.of(DATA), 1, "cluster");
+                _ -> LogConfig.DEFAULT, 1, 2, new StopRequest()), List.of(DATA), 1, "cluster");
     }
 }

@@ -25,10 +25,13 @@ public record ProcessCost(int threads, double rssMb, double cpuS) {
             if (line.startsWith("VmRSS:"))
                 rssMb = number(line) / 1024;
         }
-        String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
+        return new ProcessCost(threads, rssMb, cpuS(Files.readString(Path.of("/proc/" + pid + "/stat"))));
+    }
+
+    /** Returns the user and system time in the {@code stat} file of a process or thread, in seconds. */
+    public static double cpuS(String stat) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        return new ProcessCost(threads, rssMb,
-                (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_S);
+        return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_S;
     }
 
     /** Adds up the resources of all nodes, which must be running. */

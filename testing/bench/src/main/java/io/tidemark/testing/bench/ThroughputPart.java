@@ -1,26 +1,19 @@
 package io.tidemark.testing.bench;
 
 import io.tidemark.testing.bench.ClusterComparison.Pair;
+import io.tidemark.testing.bench.load.TopicFiles;
 import io.tidemark.testing.bench.log.FullPageCache;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.ClientProtocol;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.KafkaCluster;
-import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 
@@ -43,14 +36,6 @@ final class ThroughputPart implements Part {
      * deletion.
      */
     private static final String SETTINGS = "group.initial.rebalance.delay.ms=0\nlog.segment.delete.delay.ms=1000";
-    private static final int DELETION_POLL_MS = 50;
-    private static final Pattern SENT = Pattern.compile("records/sec \\(([0-9.]+) MB/sec\\).* ms 99\\.9th");
-
-    /** The only line of the table: ten columns, of which the last two are MB and records per second while fetching. */
-    private static final Pattern READ = Pattern
-            .compile("(?m)^[0-9-]+ [0-9:]+(?:, [^,]+){7}, ([0-9.]+), [0-9.]+$");
-    private static final String READ_PATIENCE_MS = "60000";
-    private static final double MIB = 1.048576;
 
     private static final List<Shape> SHAPES = List.of(new Shape("100b", 100, 4_000_000, "none"),
             new Shape("1k", 1_024, 400_000, "none"), new Shape("1k_lz4", 1_024, 400_000, "lz4"));
@@ -110,7 +95,7 @@ final class ThroughputPart implements Part {
                 put(figures, prefix + "consume_" + shape.name(),
                         clusterComparison.measure(cluster -> read(cluster, environment, topic, all)));
                 clusterComparison.warmUp(cluster -> delete(cluster, protocol, topic));
-                awaitGone(topic, directory);
+                TopicFiles.awaitGone(topic, directory);
             }
         }
     }
@@ -134,7 +119,7 @@ final class ThroughputPart implements Part {
         String topic = shape.name() + "-" + topics++;
         Run run = write(cluster, environment, topic, shape);
         delete(cluster, environment.protocol, topic);
-        awaitGone(topic, environment.directory);
+        TopicFiles.awaitGone(topic, environment.directory);
         return run;
     }
 
@@ -144,36 +129,23 @@ final class ThroughputPart implements Part {
                 environment.protocol.clientSettings());
         environment.settle();
         double before = ProcessCost.of(cluster).cpuS();
-        String output = environment.client.run("ProducerPerformance", "--topic", topic, "--num-records",
-                Integer.toString(shape.records()), "--payload-file",
-                Payloads.write(environment.directory, shape.bytes()).toString(), "--throughput", "-1",
-                "--bootstrap-server", cluster.bootstrapServers(), "--command-config",
-                environment.protocol.file().toString(), "--command-property", "acks=all",
-                "compression.type=" + shape.compression());
-        return run(cluster, before, shape, found(SENT, output));
+        double mbPerS = environment.client.produce(cluster.bootstrapServers(), topic, shape.records(),
+                Payloads.write(environment.directory, shape.bytes()), environment.protocol.file(),
+                shape.compression());
+        return run(cluster, before, shape, mbPerS);
     }
 
     private static Run read(ServerCluster cluster, Environment environment, String topic, Shape shape)
             throws Exception {
         double before = ProcessCost.of(cluster).cpuS();
-        String output = environment.client.run("ConsumerPerformance", "--bootstrap-server",
-                cluster.bootstrapServers(), "--command-config", environment.protocol.file().toString(),
-                "--topic", topic, "--num-records", Integer.toString(shape.records()), "--timeout",
-                READ_PATIENCE_MS);
-        return run(cluster, before, shape, found(READ, output));
+        double mbPerS = environment.client.consume(cluster.bootstrapServers(), topic, shape.records(),
+                environment.protocol.file());
+        return run(cluster, before, shape, mbPerS);
     }
 
-    private static Run run(ServerCluster cluster, double cpuSBefore, Shape shape, Matcher output)
+    private static Run run(ServerCluster cluster, double cpuSBefore, Shape shape, double mbPerS)
             throws IOException {
-        return new Run(Double.parseDouble(output.group(1)) * MIB,
-                (ProcessCost.of(cluster).cpuS() - cpuSBefore) / shape.gigabytes());
-    }
-
-    private static Matcher found(Pattern pattern, String output) throws IOException {
-        Matcher matcher = pattern.matcher(output);
-        if (!matcher.find())
-            throw new IOException("a client did not say what it did: " + output);
-        return matcher;
+        return new Run(mbPerS, (ProcessCost.of(cluster).cpuS() - cpuSBefore) / shape.gigabytes());
     }
 
     private static Void delete(ServerCluster cluster, ClientProtocol protocol, String topic)
@@ -183,28 +155,5 @@ final class ThroughputPart implements Part {
         try (Admin admin = Admin.create(settings)) {
             return admin.deleteTopics(List.of(topic)).all().get(60, TimeUnit.SECONDS);
         }
-    }
-
-    /** Waits until neither cluster has files of a deleted topic. */
-    private static void awaitGone(String topic, Path directory) throws Exception {
-        while (isThere(topic, directory))
-            Pause.ms(DELETION_POLL_MS);
-    }
-
-    private static boolean isThere(String topic, Path directory) throws IOException {
-        AtomicBoolean found = new AtomicBoolean();
-        Files.walkFileTree(directory, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path each, BasicFileAttributes attributes) {
-                found.compareAndSet(false, String.valueOf(each.getFileName()).startsWith(topic + "-"));
-                return found.get() ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path gone, IOException failure) {
-                return FileVisitResult.CONTINUE;
-            }
-        });
-        return found.get();
     }
 }

@@ -1,0 +1,104 @@
+package io.tidemark.testing.bench.load;
+
+import io.tidemark.testing.cluster.ServerCluster;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Runs streams of requests on the calling thread until all are done, and measures what that costs. */
+final class LoadLoop implements AutoCloseable {
+    private static final long STALL_TIMEOUT_S = 60;
+    private static final long PACED_POLL_MS = 1;
+    private static final long POLL_MS = 100;
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+    private final Selector selector = Selector.open();
+    private final List<RequestStream> streams = new ArrayList<>();
+    private final List<LoadConnection> connections = new ArrayList<>();
+    private final List<LoadConnection> paced = new ArrayList<>();
+
+    private LoadLoop() throws IOException {}
+
+    /**
+     * Connects all streams, and then runs them.
+     *
+     * @param measured the streams whose work the report counts
+     * @param background streams that run beside them
+     */
+    static LoadReport run(ServerCluster cluster, List<? extends RequestStream> measured,
+            List<? extends RequestStream> background) throws IOException {
+        try (LoadLoop loop = new LoadLoop()) {
+            loop.connect(measured);
+            loop.connect(background);
+            NodeCpu nodesBefore = NodeCpu.of(cluster);
+            long cpuBefore = THREADS.getCurrentThreadCpuTime();
+            double seconds = loop.runUntilDone() / 1e9;
+            double generatorCpuS = (THREADS.getCurrentThreadCpuTime() - cpuBefore) / 1e9;
+            NodeCpu nodes = NodeCpu.of(cluster);
+            return new LoadReport(measured.stream().mapToLong(RequestStream::completed).sum(), seconds,
+                    nodes.secondsSince(nodesBefore), nodes.compilerSecondsSince(nodesBefore), generatorCpuS);
+        }
+    }
+
+    private void connect(List<? extends RequestStream> more) throws IOException {
+        for (RequestStream stream : more) {
+            LoadConnection connection = new LoadConnection(stream, selector);
+            streams.add(stream);
+            connections.add(connection);
+            if (stream.isPaced())
+                paced.add(connection);
+        }
+    }
+
+    /** Returns the duration in nanoseconds. */
+    private long runUntilDone() throws IOException {
+        long begin = System.nanoTime();
+        for (LoadConnection connection : connections)
+            connection.send(0);
+        StallCheck stall = new StallCheck();
+        while (!streams.stream().allMatch(RequestStream::isDone)) {
+            selector.select(paced.isEmpty() ? POLL_MS : PACED_POLL_MS);
+            for (SelectionKey key : selector.selectedKeys()) {
+                LoadConnection connection = (LoadConnection) key.attachment();
+                if (key.isReadable())
+                    connection.receive();
+                connection.send(System.nanoTime() - begin);
+            }
+            selector.selectedKeys().clear();
+            long elapsedNanos = System.nanoTime() - begin;
+            for (LoadConnection connection : paced)
+                connection.send(elapsedNanos);
+            stall.check(elapsedNanos);
+        }
+        return System.nanoTime() - begin;
+    }
+
+    /** Fails a run that makes no progress. Responses alone are none: a fetch is also answered without records. */
+    private final class StallCheck {
+        private long checkedAtNanos;
+        private long completed;
+
+        void check(long elapsedNanos) throws IOException {
+            if (elapsedNanos - checkedAtNanos < TimeUnit.SECONDS.toNanos(STALL_TIMEOUT_S))
+                return;
+            long now = streams.stream().mapToLong(RequestStream::completed).sum();
+            if (now == completed)
+                throw new IOException("No progress for " + STALL_TIMEOUT_S + " s: "
+                        + streams.stream().filter(stream -> !stream.isDone()).toList());
+            completed = now;
+            checkedAtNanos = elapsedNanos;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (LoadConnection connection : connections)
+            connection.close();
+        selector.close();
+    }
+}

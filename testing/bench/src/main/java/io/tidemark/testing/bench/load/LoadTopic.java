@@ -1,0 +1,225 @@
+package io.tidemark.testing.bench.load;
+
+import io.tidemark.testing.bench.Clusters;
+import io.tidemark.testing.cluster.Pause;
+import io.tidemark.testing.cluster.ServerCluster;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+
+/**
+ * A topic with a replica of each partition on each node, and the loads that can be run on it. After each load the
+ * cluster's end offsets, or committed offsets, must be those that its responses acknowledged. Used by one thread.
+ */
+public final class LoadTopic implements AutoCloseable {
+    /** Settings for nodes, with which {@link #close} does not wait a minute for the deletion of files. */
+    public static final String NODE_SETTINGS = "log.segment.delete.delay.ms=100\n";
+
+    private static final int MAX_ATTEMPTS = 600;
+    private static final int RETRY_MS = 50;
+    private static final AtomicInteger CREATED = new AtomicInteger();
+
+    private final ServerCluster cluster;
+    private final Admin admin;
+    private final String name = "load" + CREATED.incrementAndGet();
+    private final int partitions;
+    private final AcknowledgedRecords acknowledged;
+    private Uuid id = Uuid.ZERO_UUID;
+
+    private LoadTopic(ServerCluster cluster, int partitions) {
+        this.cluster = cluster;
+        this.partitions = partitions;
+        admin = Clusters.admin(cluster.bootstrapServers());
+        acknowledged = new AcknowledgedRecords(partitions);
+    }
+
+    /** Creates a topic whose partitions the nodes lead in turn, and waits until each has its leader. */
+    public static LoadTopic create(ServerCluster cluster, int partitions, Map<String, String> configs)
+            throws Exception {
+        LoadTopic topic = new LoadTopic(cluster, partitions);
+        try {
+            topic.createInCluster(configs);
+            return topic;
+        } catch (Exception e) {
+            topic.admin.close();
+            throw e;
+        }
+    }
+
+    private void createInCluster(Map<String, String> configs) throws Exception {
+        Map<Integer, List<Integer>> replicas = new HashMap<>();
+        for (int partition = 0; partition < partitions; partition++) {
+            List<Integer> nodes = new ArrayList<>(cluster.nodes());
+            Collections.rotate(nodes, -partition);
+            replicas.put(partition, nodes);
+        }
+        id = admin.createTopics(List.of(new NewTopic(name, replicas).configs(configs))).topicId(name).get();
+        awaitLeaders();
+    }
+
+    /** Kafka's client waits for leaders, but fails if the node that it asks has not learned of the topic yet. */
+    private void awaitLeaders() throws Exception {
+        for (int attempt = 1;; attempt++) {
+            try {
+                verifyEndOffsets();
+                return;
+            } catch (ExecutionException e) {
+                if (!(e.getCause() instanceof UnknownTopicOrPartitionException) || attempt == MAX_ATTEMPTS)
+                    throw e;
+                Pause.ms(RETRY_MS);
+            }
+        }
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Runs producers; the report counts acknowledged records. */
+    public LoadReport produce(ProduceLoad load) throws Exception {
+        LoadReport report = LoadLoop.run(cluster, producers(load), List.of());
+        verifyEndOffsets();
+        return report;
+    }
+
+    /** Runs consumers that each read the whole topic; the report counts the records of all. */
+    public LoadReport consume(int consumers) throws IOException {
+        return LoadLoop.run(cluster, consumers(consumers, _ -> 0), List.of());
+    }
+
+    /** Runs consumers that each read what producers write meanwhile; the report counts the records of all consumers. */
+    public LoadReport tail(int consumers, ProduceLoad load) throws Exception {
+        LoadReport report = LoadLoop.run(cluster, consumers(consumers, acknowledged::endOffset),
+                producers(load));
+        verifyEndOffsets();
+        return report;
+    }
+
+    /** Runs groups that each commit the offsets of all partitions; the report counts commits. */
+    public LoadReport commit(int groups, double seconds) throws Exception {
+        List<CommitStream> streams = new ArrayList<>();
+        for (int i = 0; i < groups; i++) {
+            String group = "load-" + i;
+            streams.add(new CommitStream(coordinatorOf(group), group, name, partitions, seconds));
+        }
+        LoadReport report = LoadLoop.run(cluster, streams, List.of());
+        for (CommitStream stream : streams)
+            verifyCommitted(stream.group(), stream.completed());
+        return report;
+    }
+
+    private List<ProduceStream> producers(ProduceLoad load) throws IOException, InterruptedException {
+        SampleBatches samples = new SampleBatches(load.valueBytes(), load.batchBytes());
+        int count = load.producers() * connectionsOf(0, load.style()).size();
+        List<ProduceStream> streams = new ArrayList<>();
+        try (ProducerIdSource ids = new ProducerIdSource(leaderOf(0))) {
+            for (int producer = 0; producer < load.producers(); producer++) {
+                long producerId = ids.next();
+                for (List<Integer> led : connectionsOf(producer, load.style())) {
+                    Map<Integer, MemoryRecords> batches = new TreeMap<>();
+                    led.forEach(partition -> batches.put(partition, samples.next(producerId)));
+                    streams.add(new ProduceStream(leaderOf(led.getFirst()), id, batches,
+                            new ProduceStream.Share(load, streams.size(), count), acknowledged));
+                }
+            }
+        }
+        return streams;
+    }
+
+    /** Returns the partitions that a producer writes over each of its connections. */
+    private Collection<List<Integer>> connectionsOf(int producer, ProduceLoad.Style style) {
+        return switch (style) {
+            case PIPELINED -> partitionsByLeader();
+            case SYNCHRONOUS -> List.of(List.of(producer % partitions));
+        };
+    }
+
+    private List<FetchStream> consumers(int consumers, IntToLongFunction startOffset) {
+        List<FetchStream> streams = new ArrayList<>();
+        for (int consumer = 0; consumer < consumers; consumer++) {
+            for (List<Integer> led : partitionsByLeader()) {
+                Map<Integer, Long> offsets = new HashMap<>();
+                led.forEach(partition -> offsets.put(partition, startOffset.applyAsLong(partition)));
+                streams.add(new FetchStream(leaderOf(led.getFirst()), id, offsets, acknowledged));
+            }
+        }
+        return streams;
+    }
+
+    private Collection<List<Integer>> partitionsByLeader() {
+        return IntStream.range(0, partitions).boxed()
+                .collect(Collectors.groupingBy(partition -> partition % cluster.size())).values();
+    }
+
+    private InetSocketAddress leaderOf(int partition) {
+        return cluster.clientAddress(partition % cluster.size() + 1);
+    }
+
+    /** Commits once with Kafka's client, which waits until the coordinator has loaded its state. */
+    private InetSocketAddress coordinatorOf(String group) throws Exception {
+        admin.alterConsumerGroupOffsets(group, Map.of(new TopicPartition(name, 0), new OffsetAndMetadata(0)))
+                .all()
+                .get();
+        var described = admin.describeConsumerGroups(List.of(group)).all().get();
+        return cluster.clientAddress(Objects.requireNonNull(described.get(group)).coordinator().id());
+    }
+
+    private void verifyEndOffsets() throws Exception {
+        Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
+        for (int partition = 0; partition < partitions; partition++)
+            latest.put(new TopicPartition(name, partition), OffsetSpec.latest());
+        admin.listOffsets(latest).all().get().forEach((partition, end) -> {
+            long expected = acknowledged.endOffset(partition.partition());
+            if (end.offset() != expected)
+                throw new IllegalStateException(
+                        partition + " ends at offset " + end.offset() + ", but " + expected
+                                + " records were acknowledged");
+        });
+    }
+
+    private void verifyCommitted(String group, long expected) throws Exception {
+        var committed = admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get();
+        for (int partition = 0; partition < partitions; partition++) {
+            OffsetAndMetadata found = committed.get(new TopicPartition(name, partition));
+            if (found == null || found.offset() != expected)
+                throw new IllegalStateException(
+                        "Group " + group + " has " + found + " for partition " + partition
+                                + ", but offset " + expected + " was acknowledged");
+        }
+    }
+
+    /** Deletes the topic, and waits until its files are gone. */
+    @Override
+    public void close() throws IOException {
+        try (admin) {
+            admin.deleteTopics(List.of(name)).all().get();
+            for (int node : cluster.nodes())
+                TopicFiles.awaitGone(name, cluster.logDirectory(node));
+        } catch (ExecutionException e) {
+            throw new IOException("Failed to delete topic " + name, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("Interrupted while deleting topic " + name, e);
+        }
+    }
+}

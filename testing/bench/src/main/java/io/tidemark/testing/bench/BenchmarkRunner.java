@@ -36,18 +36,24 @@ record BenchmarkRunner(String name, Class<?> main, List<String> flags, Map<Strin
                     "bench " + name + ": there is no part '" + each + "'; there are " + parts.keySet());
             System.exit(2);
         }
-        Figures figures = new Figures();
-        figures.put("cores", Runtime.getRuntime().availableProcessors());
-        figures.put("java", Runtime.version().toString());
-        figures.put("load_average", ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+        Figures figures = machine();
         for (String each : names.isEmpty() ? parts.keySet() : names)
             figures.putLines(runInChildJvm(each, directory));
         figures.put("missed", String.join(" ", targets.missed(figures)));
         System.out.println(figures.json());
     }
 
+    /** Returns the figures that describe the machine, with which each output begins. */
+    static Figures machine() {
+        Figures figures = new Figures();
+        figures.put("cores", Runtime.getRuntime().availableProcessors());
+        figures.put("java", Runtime.version().toString());
+        figures.put("load_average", ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+        return figures;
+    }
+
     /** Removes {@code --dir DIR} from the arguments and returns the directory; the default is one of the build. */
-    private static Path directory(List<String> arguments) throws IOException {
+    static Path directory(List<String> arguments) throws IOException {
         int option = arguments.indexOf("--dir");
         Path parent = Path.of(System.getProperty("tidemark.root", "."), "deploy", "target");
         if (option >= 0 && option + 1 < arguments.size()) {

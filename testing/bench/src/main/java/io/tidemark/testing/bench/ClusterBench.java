@@ -6,17 +6,23 @@ import static io.tidemark.testing.bench.Targets.atMost;
 import io.tidemark.testing.bench.balance.JoiningBrokerPart;
 import io.tidemark.testing.bench.scrape.ScrapePart;
 import io.tidemark.testing.bench.scrape.ScrapedWritesPart;
+import io.tidemark.testing.bench.speed.ColdProducerPart;
+import io.tidemark.testing.bench.speed.FanOutPart;
+import io.tidemark.testing.bench.speed.FlushPart;
+import io.tidemark.testing.bench.speed.ServerBoundPart;
+import io.tidemark.testing.bench.speed.SingleRecordsPart;
 import io.tidemark.testing.bench.tier.RemoteReadPart;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Measures three combined nodes beside three of Apache Kafka, in turns, with Kafka's own clients: throughput and
- * processor time, also with TLS, latency, idle cost, startup, a topic of 2,000 partitions. Both run with the flags that
- * they ship with. The parts {@code metrics} and {@code scraped} measure what scrapes of Tidemark's metrics cost, {@code
- * joined} how evenly {@code tidemark balance} uses a new broker. {@code -Drounds=N} sets the number of measurements. The
- * arguments select parts by name, and {@code --dir DIR} sets the directory.
+ * Measures three combined nodes beside three of Apache Kafka, in turns: throughput and processor time, also with TLS,
+ * latency, idle cost, startup, a topic of 2,000 partitions. Both run with the flags that they ship with. The clients
+ * are Kafka's own, or a load generator where these would be the limit. The parts {@code metrics} and {@code scraped}
+ * measure what scrapes of Tidemark's metrics cost, {@code joined} how evenly {@code tidemark balance} uses a new
+ * broker. {@code -Drounds=N} sets the number of measurements. The arguments select parts by name, and {@code --dir DIR}
+ * sets the directory.
  */
 final class ClusterBench {
     private static final List<String> HEAP = List.of("-Xmx512m");
@@ -26,6 +32,11 @@ final class ClusterBench {
         PARTS.put("throughput", new ThroughputPart(false));
         PARTS.put("tls", new ThroughputPart(true));
         PARTS.put("latency", new LatencyPart());
+        PARTS.put("server-bound", new ServerBoundPart());
+        PARTS.put("cold", new ColdProducerPart());
+        PARTS.put("single-records", new SingleRecordsPart());
+        PARTS.put("flush", new FlushPart());
+        PARTS.put("fan-out", new FanOutPart());
         PARTS.put("transactions", new TransactionsPart());
         PARTS.put("resting", new RestingPart());
         PARTS.put("ready", new ReadyPart());
@@ -52,7 +63,12 @@ final class ClusterBench {
             atMost("joined_leaders_off_pct", 10), atMost("joined_replicas_off_pct", 10),
             atMost("joined_bytes_off_pct", 10), atMost("joined_ack_p99_ratio", 2),
             atLeast("tier_read_ratio", 0.5), atMost("tier_remote_read_p99_ratio", 1.5),
-            atLeast("tier_s3_read_ratio", 0.5), atMost("tier_s3_remote_read_p99_ratio", 1.5)));
+            atLeast("tier_s3_read_ratio", 0.5), atMost("tier_s3_remote_read_p99_ratio", 1.5),
+            atLeast("server_100b_mb_per_s_ratio", 5), atLeast("server_1k_mb_per_s_ratio", 5),
+            atMost("server_1k_floor_ratio", 1.5), atMost("cold_100b_cpu_s_per_gb_ratio", 0.22),
+            atMost("cold_1k_cpu_s_per_gb_ratio", 0.22), atMost("single_first_cpu_us_ratio", 0.35),
+            atMost("single_warm_cpu_us_ratio", 0.35), atMost("single_first_ack_p99_ms_ratio", 0.5),
+            atMost("single_warm_ack_p99_ms_ratio", 0.5), atLeast("flush_records_per_s_ratio", 5)));
 
     private ClusterBench() {}
 

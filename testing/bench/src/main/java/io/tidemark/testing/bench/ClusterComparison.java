@@ -5,6 +5,7 @@ import io.tidemark.testing.cluster.ServerCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 
 /**
  * Runs three Tidemark nodes and three of Apache Kafka side by side and measures them in turns, so that other load on
@@ -13,7 +14,7 @@ import java.util.List;
  * how much a ratio differs from 1 by chance.
  */
 public final class ClusterComparison implements AutoCloseable {
-    private static final int ROUNDS = Integer.getInteger("rounds", 3);
+    public static final int ROUNDS = Integer.getInteger("rounds", 3);
 
     /** A measurement that works with either cluster. */
     public interface Measurement<T> {
@@ -23,17 +24,17 @@ public final class ClusterComparison implements AutoCloseable {
     /**
      * The measurements of both clusters in one round.
      *
-     * @param tidemark the result of Tidemark
-     * @param kafka the result of Apache Kafka
+     * @param subject the result of Tidemark
+     * @param baseline the result of what it is compared with, usually Apache Kafka
      */
-    public record Pair<T>(T tidemark, T kafka) {}
+    public record Pair<T>(T subject, T baseline) {}
 
-    private final ServerCluster tidemark;
-    private final ServerCluster kafka;
+    private final ServerCluster subject;
+    private final ServerCluster baseline;
 
-    private ClusterComparison(ServerCluster tidemark, ServerCluster kafka) {
-        this.tidemark = tidemark;
-        this.kafka = kafka;
+    private ClusterComparison(ServerCluster subject, ServerCluster baseline) {
+        this.subject = subject;
+        this.baseline = baseline;
     }
 
     /** Starts both clusters, one after the other. */
@@ -50,18 +51,18 @@ public final class ClusterComparison implements AutoCloseable {
      * As {@link #start(Path, String)}, with a choice of the cluster that starts first. Of two equal clusters the second
      * one takes up to a sixth more processor time while idle.
      */
-    static ClusterComparison start(Path directory, String settings, boolean tidemarkFirst) throws Exception {
+    static ClusterComparison start(Path directory, String settings, boolean subjectFirst) throws Exception {
         return start(ChosenServers.create(directory.resolve("tidemark"), 3, settings),
-                Clusters.kafka(directory, 3, settings), tidemarkFirst);
+                Clusters.kafka(directory, 3, settings), subjectFirst);
     }
 
-    /** As {@link #start(Path, String, boolean)}, with clusters that are formatted. */
-    static ClusterComparison start(ServerCluster tidemark, ServerCluster kafka, boolean tidemarkFirst)
+    /** As {@link #start(Path, String, boolean)}, with any two clusters that are formatted. */
+    public static ClusterComparison start(ServerCluster subject, ServerCluster baseline, boolean subjectFirst)
             throws Exception {
-        ClusterComparison clusterComparison = new ClusterComparison(tidemark, kafka);
+        ClusterComparison clusterComparison = new ClusterComparison(subject, baseline);
         try {
-            (tidemarkFirst ? clusterComparison.tidemark : clusterComparison.kafka).startAll();
-            (tidemarkFirst ? clusterComparison.kafka : clusterComparison.tidemark).startAll();
+            (subjectFirst ? clusterComparison.subject : clusterComparison.baseline).startAll();
+            (subjectFirst ? clusterComparison.baseline : clusterComparison.subject).startAll();
             return clusterComparison;
         } catch (Exception | AssertionError e) {
             clusterComparison.close();
@@ -71,23 +72,29 @@ public final class ClusterComparison implements AutoCloseable {
 
     /** Runs a measurement with each cluster and discards the results. */
     public void warmUp(Measurement<?> measurement) throws Exception {
-        measurement.of(kafka);
-        measurement.of(tidemark);
+        measurement.of(baseline);
+        measurement.of(subject);
     }
 
     public <T> List<Pair<T>> measure(Measurement<T> measurement) throws Exception {
         return measure(ROUNDS, measurement);
     }
 
-    <T> List<Pair<T>> measure(int rounds, Measurement<T> measurement) throws Exception {
+    public <T> List<Pair<T>> measure(int rounds, Measurement<T> measurement) throws Exception {
+        return inTurns(rounds, () -> measurement.of(subject), () -> measurement.of(baseline));
+    }
+
+    /** Runs two measurements in each round, and alternates the one that comes first. */
+    public static <T> List<Pair<T>> inTurns(int rounds, Callable<T> subject, Callable<T> baseline)
+            throws Exception {
         List<Pair<T>> pairs = new ArrayList<>();
         for (int round = 0; round < rounds; round++) {
             if (round % 2 == 0) {
-                T ofTidemark = measurement.of(tidemark);
-                pairs.add(new Pair<>(ofTidemark, measurement.of(kafka)));
+                T ofSubject = subject.call();
+                pairs.add(new Pair<>(ofSubject, baseline.call()));
             } else {
-                T ofKafka = measurement.of(kafka);
-                pairs.add(new Pair<>(measurement.of(tidemark), ofKafka));
+                T ofBaseline = baseline.call();
+                pairs.add(new Pair<>(subject.call(), ofBaseline));
             }
         }
         return pairs;
@@ -95,7 +102,7 @@ public final class ClusterComparison implements AutoCloseable {
 
     @Override
     public void close() {
-        tidemark.close();
-        kafka.close();
+        subject.close();
+        baseline.close();
     }
 }

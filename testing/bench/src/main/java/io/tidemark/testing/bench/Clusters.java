@@ -40,7 +40,7 @@ public final class Clusters {
     }
 
     /** As {@link #kafka(Path, int)}, with additional lines for each node's properties file. */
-    static KafkaCluster kafka(Path directory, int nodes, String settings) throws Exception {
+    public static KafkaCluster kafka(Path directory, int nodes, String settings) throws Exception {
         return KafkaCluster.format(directory.resolve("kafka"), ChosenServers.KAFKA_JARS, nodes, settings);
     }
 

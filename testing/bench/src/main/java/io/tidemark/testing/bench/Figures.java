@@ -27,14 +27,15 @@ public final class Figures {
      * and {@code KEY_ratio} is the median of the rounds' ratios, Tidemark divided by Kafka.
      */
     public <T> void put(String key, List<Pair<T>> rounds, ToDoubleFunction<T> figure) {
-        put(key, median(
-                rounds.stream().mapToDouble(each -> figure.applyAsDouble(each.tidemark())).toArray()));
-        put(key + "_kafka",
-                median(rounds.stream().mapToDouble(each -> figure.applyAsDouble(each.kafka())).toArray()));
-        put(key + "_ratio", median(rounds.stream()
-                .mapToDouble(
-                        each -> figure.applyAsDouble(each.tidemark()) / figure.applyAsDouble(each.kafka()))
-                .toArray()));
+        put(key, "kafka", rounds, figure);
+    }
+
+    /** The same for a comparison with something other than Kafka, whose name ends the key of its median. */
+    public <T> void put(String key, String baseline, List<Pair<T>> rounds, ToDoubleFunction<T> figure) {
+        put(key, median(rounds, each -> figure.applyAsDouble(each.subject())));
+        put(key + "_" + baseline, median(rounds, each -> figure.applyAsDouble(each.baseline())));
+        put(key + "_ratio", median(rounds,
+                each -> figure.applyAsDouble(each.subject()) / figure.applyAsDouble(each.baseline())));
     }
 
     /** Adds {@code KEY_median_ms} and {@code KEY_max_ms}. */
@@ -44,7 +45,7 @@ public final class Figures {
         put(key + "_max_ms", Arrays.stream(values).max().orElseThrow());
     }
 
-    void put(String key, String text) {
+    public void put(String key, String text) {
         values.put(key, '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"');
     }
 
@@ -76,6 +77,10 @@ public final class Figures {
         values.forEach((key, value) -> text.append(text.length() > 1 ? "," : "").append("\n  \"").append(key)
                 .append("\": ").append(value));
         return text.append("\n}").toString();
+    }
+
+    public static <T> double median(List<T> rounds, ToDoubleFunction<T> figure) {
+        return median(rounds.stream().mapToDouble(figure).toArray());
     }
 
     public static double median(double... values) {

@@ -10,9 +10,11 @@ import java.nio.file.StandardOpenOption;
 /**
  * Fills the page cache until the system has hardly any free memory, as on a machine that has served logs for a day: a
  * written page then replaces an older one. On a virtual machine a free page may have been returned to the host, and
- * getting it back costs several times the copying, which would be charged to both systems.
+ * getting it back costs several times the copying, which would be charged to both systems. {@code
+ * -Dfill.cache=false} turns it off, for a short trial or a shared machine.
  */
 public final class FullPageCache implements AutoCloseable {
+    private static final boolean IS_ENABLED = Boolean.parseBoolean(System.getProperty("fill.cache", "true"));
     private static final int STEP_BYTES = 1 << 20;
 
     /** The system starts to reclaim memory below this. */
@@ -35,6 +37,8 @@ public final class FullPageCache implements AutoCloseable {
 
     /** Fills the memory that is free now. */
     public void fill() throws IOException {
+        if (!IS_ENABLED)
+            return;
         for (long left = freeKb() - ENOUGH_FREE_KB; left > 0; left -= STEP_BYTES / 1024) {
             step.clear();
             position = (position + channel.read(step, position)) % (FILE_BYTES - STEP_BYTES);

@@ -35,6 +35,7 @@ import io.tidemark.replication.throttle.ReplicationThrottle;
 import io.tidemark.replication.throttle.ReplicationThrottles;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +54,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReplicaHost {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaHost.class);
+
+    /** The golden ratio's fraction of 2^32, whose multiples spread consecutive numbers evenly. */
+    private static final int GOLDEN_RATIO = 0x9E3779B9;
 
     /**
      * The dependencies of the host.
@@ -183,9 +187,19 @@ public final class ReplicaHost {
         return shards.get(shardOf(partition, shards.size()));
     }
 
-    /** Returns the index of the shard that owns a partition, given the number of shards. */
+    /**
+     * Returns the index of the shard that owns a partition, given the number of shards. A topic's partitions are dealt
+     * to the shards in rounds, one to each. Each round begins at another shard: a broker may lead every third
+     * partition, and those would otherwise share a third of 3, 6 or 12 shards. Nothing that is stored depends on it.
+     */
     public static int shardOf(TopicPartition partition, int shards) {
-        return Math.floorMod(partition.hashCode(), shards);
+        // Two shards alternate, which is best for the usual odd number of brokers.
+        if (shards <= 2)
+            return Math.floorMod(partition.hashCode(), shards);
+        int round = partition.partition() / shards;
+        long fraction = Integer.toUnsignedLong((Objects.hashCode(partition.topic()) + round) * GOLDEN_RATIO);
+        long first = (fraction * shards) >>> Integer.SIZE;
+        return Math.floorMod(first + partition.partition(), shards);
     }
 
     /** The replicas of each shard. */

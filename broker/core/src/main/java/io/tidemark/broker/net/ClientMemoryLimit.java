@@ -73,7 +73,9 @@ final class ClientMemoryLimit {
 
         /** Cancels the request to close the connection: it has made progress, or holds no memory any more. */
         void cancelClose() {
-            leaving.addAndGet(-left.getAndSet(0));
+            // Usually there is none, and a write would take the counter's cache line from the other shards.
+            if (left.get() != 0)
+                leaving.addAndGet(-left.getAndSet(0));
         }
 
         private boolean requestClose() {

@@ -59,8 +59,10 @@ final class RequestMemory {
     }
 
     /** Releases the pass if the connection holds it: its frame is complete, or it has closed. */
+    @SuppressWarnings("ReferenceEquality")
     void returnPass(Object connection) {
-        if (pass.compareAndSet(connection, null))
+        // Even an exchange that fails would take the cache line from the other shards.
+        if (pass.get() == connection && pass.compareAndSet(connection, null))
             wakeAll();
     }
 

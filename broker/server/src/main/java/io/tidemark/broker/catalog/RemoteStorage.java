@@ -4,6 +4,7 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.CompactionKeys;
 import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.ThreadKeys;
 import io.tidemark.common.config.key.TieringKeys;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
@@ -13,7 +14,6 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
-import io.tidemark.common.port.ShardGroup;
 import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.objectstore.RemoteStorageKeys;
 import io.tidemark.replication.objectstore.RemoteStorageUrl;
@@ -77,7 +77,7 @@ public final class RemoteStorage implements MetricSource {
         this.reads = new RemoteReads.Settings(new LazyStore(opener), new StoreHealth(clock), downloads,
                 new CacheFiles(disk, cache(config)),
                 () -> setting(RemoteStorageKeys.REMOTE_LOG_INDEX_FILE_CACHE_TOTAL_SIZE_BYTES)
-                        / ShardGroup.defaultShards(),
+                        / config.get(ThreadKeys.NUM_SHARDS),
                 new BackgroundCopyThrottle(1,
                         () -> setting(RemoteStorageKeys.REMOTE_LOG_MANAGER_FETCH_MAX_BYTES_PER_SECOND),
                         clock.monotonicNanos()));

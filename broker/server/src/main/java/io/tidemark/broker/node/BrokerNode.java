@@ -14,6 +14,7 @@ import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.QuorumKeys;
+import io.tidemark.common.config.key.ThreadKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
@@ -61,7 +62,6 @@ final class BrokerNode {
 
     private static final int CONNECT_TIMEOUT_MS = 500;
     private static final int REST_MS = 5_000;
-    private static final int IO_THREADS = 4;
     private static final int MAX_WAITING_IO = 1 << 17;
     private static final int WORKERS = 2;
     private static final int MAX_WAITING_WORK = 4_096;
@@ -94,10 +94,11 @@ final class BrokerNode {
         this.config = config;
         this.environment = environment;
         budgets = config.newMemoryBudgets(Runtime.getRuntime().maxMemory());
-        shards = ShardGroup.start(ShardGroup.defaultShards(), environment.faults());
-        io = new BoundedPool("io", IO_THREADS, MAX_WAITING_IO, environment.faults());
+        shards = ShardGroup.start(config.get(ThreadKeys.NUM_SHARDS), environment.faults());
+        io = new BoundedPool("io", config.get(ThreadKeys.NUM_DISK_THREADS), MAX_WAITING_IO,
+                environment.faults());
         workers = new BoundedPool("rpc-worker", WORKERS, MAX_WAITING_WORK, environment.faults());
-        handshakes = new BoundedPool("tls-handshake", ShardGroup.defaultShards(), MAX_WAITING_HANDSHAKES,
+        handshakes = new BoundedPool("tls-handshake", shards.size(), MAX_WAITING_HANDSHAKES,
                 environment.faults());
         lookups = HostNames.newPool("lookup", environment.faults());
         tls = BrokerTls.load(config);

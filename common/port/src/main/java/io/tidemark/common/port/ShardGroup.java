@@ -56,11 +56,6 @@ public final class ShardGroup {
         this.shards = shards;
     }
 
-    /** Half the machine's cores, at least one. */
-    public static int defaultShards() {
-        return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-    }
-
     /**
      * Creates {@code shards} shards, at least one; a thread starts with its shard's first task.
      *

@@ -31,7 +31,6 @@ final class ShardGroupTest {
             group.shard(i).execute(() -> name.complete(Thread.currentThread().getName()));
             assertThat(name.get(TIMEOUT_MS, TimeUnit.MILLISECONDS)).isEqualTo("shard-" + i);
         }
-        assertThat(ShardGroup.defaultShards()).isPositive();
     }
 
     @Test

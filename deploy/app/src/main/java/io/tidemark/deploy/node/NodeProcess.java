@@ -60,7 +60,9 @@ public final class NodeProcess {
     public void run() throws CommandException, IOException, InterruptedException {
         HostNames.shortenCaches();
         HaltingFaultHandler faults = new HaltingFaultHandler();
-        Node node = new Node(config(), new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
+        NodeConfig config = config();
+        NodeSizing.apply(config);
+        Node node = new Node(config, new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
                 SystemRandomness.INSTANCE, faults, LogbackLevels.ofProcess(), ProductVersion.read(), stop));
         Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "stop"));
         node.fatal().thenAccept(this::onFatalError);

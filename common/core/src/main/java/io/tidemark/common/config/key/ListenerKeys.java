@@ -74,15 +74,16 @@ public final class ListenerKeys {
                     + " when it can serve requests.");
     public static final ConfigKey<Integer> NUM_NETWORK_THREADS = TABLE.count("num.network.threads", 3)
             .atLeast(1).dynamic().perListener().noEffect()
-            .doc("Kafka's network threads. A node here has shards instead, one event loop each, by default "
-                    + "half as many as there are cores.");
+            .doc("Kafka's network threads. A node here has shards instead, which also serve the "
+                    + "requests; `num.shards` sets their number.");
     public static final ConfigKey<Integer> NUM_IO_THREADS = TABLE.count("num.io.threads", 8)
             .atLeast(1).dynamic().noEffect()
-            .doc("Kafka's request threads. Here a request is served by the shard that owns its partition.");
+            .doc("Kafka's request threads. Here a request is served by the shard that owns its partition, "
+                    + "and `num.disk.threads` limits the threads that wait for disks.");
     public static final ConfigKey<Integer> BACKGROUND_THREADS = TABLE.count("background.threads", 10)
             .atLeast(1).dynamic().noEffect()
-            .doc("Kafka's background threads. Here background tasks run on a small pool whose size"
-                    + " follows the number of cores.");
+            .doc("Kafka's background threads. Here background tasks run on the shards and on the"
+                    + " threads of `num.disk.threads`.");
     public static final ConfigKey<Integer> QUEUED_MAX_REQUESTS = TABLE.count("queued.max.requests", 500)
             .atLeast(1).noEffect()
             .doc("How many requests Kafka queues for its request threads. Here there is no such queue; "

@@ -18,7 +18,7 @@ public final class NodeKeys {
     private static final List<KeyTable> TABLES = Stream.concat(
             Stream.of(ListenerKeys.TABLE, QuorumKeys.TABLE, LogKeys.TABLE, CompactionKeys.TABLE,
                     ReplicationKeys.TABLE, BalanceKeys.TABLE, SecurityKeys.TABLE, NodeLoginKeys.TABLE,
-                    MetricKeys.TABLE, MemoryKeys.TABLE),
+                    MetricKeys.TABLE, MemoryKeys.TABLE, ThreadKeys.TABLE),
             ofFeatures(Scope.FILE)).toList();
 
     /** Two tables are not sections, since features {@link KeyTable#include} their keys. */

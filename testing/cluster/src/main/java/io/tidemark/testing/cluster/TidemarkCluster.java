@@ -103,7 +103,7 @@ public final class TidemarkCluster implements ServerCluster {
                 controller.quorum.voters=%3$s
                 log.dirs=%4$s
                 %5$s
-                """.formatted(id, listeners, voters(), data.apply(id), settings));
+                """.formatted(id, listeners, voters(), data.apply(id), TestShards.addTo(settings)));
     }
 
     /** Adds a node that is a broker alone; its number. It is not started yet. */
@@ -117,7 +117,9 @@ public final class TidemarkCluster implements ServerCluster {
                 listeners=PLAINTEXT://%5$s:%2$d
                 controller.quorum.voters=%3$s
                 log.dirs=%4$s
-                """.formatted(id, clientPort(id), voters(), data.apply(id), hosts.address(id)));
+                %6$s
+                """.formatted(id, clientPort(id), voters(), data.apply(id), hosts.address(id),
+                TestShards.addTo("")));
         return id;
     }
 

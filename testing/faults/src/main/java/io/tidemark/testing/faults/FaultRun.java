@@ -100,7 +100,7 @@ final class FaultRun implements AutoCloseable {
         RunLog log = new RunLog(directory);
         try {
             return new FaultRun(options, directory, log, Machines.create(directory.nodes(),
-                    new MachinePlan(options.platform(), options.software(), options.nodes(), settings,
+                    new MachinePlan(options.platform(), options.software(), options.shardsOfNodes(), settings,
                             equipment,
                             options.workloads().contains(FaultWorkload.TIERED))));
         } catch (Exception e) {

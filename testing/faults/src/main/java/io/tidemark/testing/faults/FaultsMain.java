@@ -32,6 +32,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "scripts/faults", sortOptions = false, abbreviateSynopsis = true, description = "Runs a cluster under faults, with clients that record each operation, and checks their history. Exits with 0 if all promises were kept, with 1 if one was broken, and with 2 if the run has no verdict.")
 final class FaultsMain implements Callable<Integer> {
     private static final int MAX_MINUTES = 24 * 60;
+    private static final int MAX_SHARDS = 64;
     private static final int NO_VERDICT = 2;
 
     @Spec
@@ -42,6 +43,9 @@ final class FaultsMain implements Callable<Integer> {
 
     @Option(names = "--nodes", paramLabel = "3|5", defaultValue = "3", description = "The number of nodes (default: 3).")
     private int nodes;
+
+    @Option(names = "--shards", paramLabel = "N", description = "The shards of each node; by default the seed gives each node 1 or 4.")
+    private @Nullable Integer shards;
 
     @Option(names = "--faults", split = ",", paramLabel = "NAME", description = "The kinds of faults; by default all but power and upgrade that the machines support.")
     private List<String> faults = List.of();
@@ -124,13 +128,15 @@ final class FaultsMain implements Callable<Integer> {
         for (NodeSoftware each : contenders)
             results.add(
                     run(new RunOptions(each, platform(), nodes, Duration.ofMillis((long) (minutes * 60_000)),
-                            kinds(), workloads(), chosenSeed, Map.of())));
+                            kinds(), workloads(), chosenSeed, shards, Map.of())));
         System.out.println("Report: " + RunResult.report(results));
         return results.getFirst().verdict().broken() == 0 ? 0 : 1;
     }
 
     private void validate() {
         require(nodes == 3 || nodes == 5, "--nodes is 3 or 5");
+        require(shards == null || (shards >= 1 && shards <= MAX_SHARDS),
+                "--shards is from 1 to " + MAX_SHARDS);
         require(minutes > 0 && minutes <= MAX_MINUTES, "--minutes is above 0, and at most " + MAX_MINUTES);
         require(against == null || against.equals("kafka"), "--against takes 'kafka' only");
         require(!inContainers || !inNamespaces, "--containers and --namespaces exclude each other");

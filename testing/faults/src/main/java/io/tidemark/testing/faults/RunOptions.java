@@ -12,9 +12,12 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is run.
@@ -22,11 +25,14 @@ import java.util.stream.Collectors;
  * @param duration for how long faults are injected
  * @param faults the kinds that are planned; those that are not {@link #isPossible} are left out of the rounds
  * @param workloads the workloads, each of which gets a process
+ * @param shards the shards of each node; null to let the seed choose
  * @param missing what the machines lack, each with the reason; known once they exist
  */
 record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration duration,
         List<FaultKind> faults,
-        List<FaultWorkload> workloads, long seed, Map<Equipment, String> missing) {
+        List<FaultWorkload> workloads, long seed, @Nullable Integer shards, Map<Equipment, String> missing) {
+    private static final int SEVERAL_SHARDS = 4;
+
     RunOptions {
         faults = List.copyOf(faults);
         workloads = List.copyOf(workloads);
@@ -38,7 +44,15 @@ record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration 
     }
 
     RunOptions withMissing(Map<Equipment, String> lacking) {
-        return new RunOptions(software, platform, nodes, duration, faults, workloads, seed, lacking);
+        return new RunOptions(software, platform, nodes, duration, faults, workloads, seed, shards, lacking);
+    }
+
+    /** The shards of each node. By default each has 1 or 4, by one bit of the seed; no random number is drawn. */
+    List<Integer> shardsOfNodes() {
+        return IntStream.range(0, nodes)
+                .mapToObj(node -> Objects.requireNonNullElse(shards,
+                        (seed >> node & 1) == 0 ? SEVERAL_SHARDS : 1))
+                .toList();
     }
 
     List<String> workloadNames() {
@@ -92,6 +106,7 @@ record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration 
                         : " --faults " + String.join(",", faults.stream().map(FaultKind::option).toList()))
                 + " --workload " + String.join(",", workloadNames()) + " --seed " + seed + " "
                 + platform.option()
+                + (shards == null ? "" : " --shards " + shards)
                 + (product() == Product.KAFKA ? " --against kafka" : "")
                 + (software.upgradeFrom() == null ? "" : " --upgrade-from " + software.upgradeFrom())
                 + (software.hasInsertedBug() ? " --insert-bug" : "");

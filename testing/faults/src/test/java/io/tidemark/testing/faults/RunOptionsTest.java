@@ -10,12 +10,13 @@ import io.tidemark.testing.faults.machine.Platform;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class RunOptionsTest {
     private final RunOptions withoutClocks = new RunOptions(NodeSoftware.BUILT, Platform.CONTAINERS, 3,
             Duration.ofMinutes(1),
-            RunOptions.usualFaults(), List.of(FaultWorkload.TIERED), 7,
+            RunOptions.usualFaults(), List.of(FaultWorkload.TIERED), 7, null,
             Map.of(Equipment.CLOCKS, "needs faketime"));
 
     @Test
@@ -37,9 +38,22 @@ class RunOptionsTest {
         assertThat(leftOutOn(Platform.NAMESPACES)).singleElement().asString().startsWith("store (");
     }
 
+    @Test
+    void theSeedMixesTheShardsUnlessTheyAreGiven() {
+        assertThat(withShards(6, null).shardsOfNodes()).containsExactly(4, 1, 1);
+        assertThat(withShards(1, null).shardsOfNodes()).containsExactly(1, 4, 4);
+        assertThat(withShards(1, 8).shardsOfNodes()).containsExactly(8, 8, 8);
+        assertThat(withShards(1, 8).command()).endsWith(" --shards 8");
+    }
+
+    private static RunOptions withShards(long seed, @Nullable Integer shards) {
+        return new RunOptions(NodeSoftware.BUILT, Platform.CONTAINERS, 3, Duration.ofMinutes(1), List.of(),
+                List.of(), seed, shards, Map.of());
+    }
+
     private static List<String> leftOutOn(Platform platform) {
         return new RunOptions(NodeSoftware.BUILT, platform, 3, Duration.ofMinutes(1),
                 List.of(FaultKind.values()),
-                List.of(FaultWorkload.values()), 7, Map.of()).leftOut();
+                List.of(FaultWorkload.values()), 7, null, Map.of()).leftOut();
     }
 }

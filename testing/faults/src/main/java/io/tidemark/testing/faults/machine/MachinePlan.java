@@ -1,16 +1,23 @@
 package io.tidemark.testing.faults.machine;
 
+import java.util.List;
 import java.util.Set;
 
 /**
  * The machines that a run wants.
  *
+ * @param shards the number of shards of each node, and so the number of nodes
  * @param settings lines of a properties file for each node, beside what a cluster needs
  * @param hasObjectStore whether topics can be tiered
  */
-public record MachinePlan(Platform platform, NodeSoftware software, int nodes, String settings,
+public record MachinePlan(Platform platform, NodeSoftware software, List<Integer> shards, String settings,
         Set<Equipment> equipment, boolean hasObjectStore) {
     public MachinePlan {
+        shards = List.copyOf(shards);
         equipment = Set.copyOf(equipment);
+    }
+
+    public int nodes() {
+        return shards.size();
     }
 }

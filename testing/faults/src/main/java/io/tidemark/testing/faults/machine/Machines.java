@@ -44,7 +44,7 @@ public final class Machines implements AutoCloseable {
                 earlier == null ? null : hosts.install(earlier).resolve(LAUNCHER));
         IntFunction<Path> data = node -> equipment.disks().map(disks -> disks.directory(node).resolve("data"))
                 .orElse(hosts.shared().resolve("data-" + node));
-        cluster = software.product().cluster(directory, data, launcher, plan.nodes(),
+        cluster = software.product().cluster(directory, data, launcher, plan.shards(),
                 plan.settings() + (store == null ? "" : store.settings()), starts);
         for (int node : cluster.nodes())
             hosts.upload(node, properties(node));

@@ -10,6 +10,7 @@ import io.tidemark.testing.cluster.TidemarkCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
@@ -23,10 +24,11 @@ public enum Product {
         }
 
         @Override
-        ServerCluster cluster(Path home, IntFunction<Path> data, Path launcher, int nodes,
+        ServerCluster cluster(Path home, IntFunction<Path> data, Path launcher, List<Integer> shards,
                 String settings, NodeLauncher hosts) throws Exception {
-            return TidemarkCluster.create(home, data, launcher, nodes,
-                    _ -> settings,
+            // An earlier release warns about the key and ignores it, so an upgrade may change the number.
+            return TidemarkCluster.create(home, data, launcher, shards.size(),
+                    node -> "num.shards=" + shards.get(node - 1) + "\n" + settings,
                     hosts);
         }
     },
@@ -45,9 +47,9 @@ public enum Product {
         }
 
         @Override
-        ServerCluster cluster(Path home, IntFunction<Path> data, Path launcher, int nodes,
+        ServerCluster cluster(Path home, IntFunction<Path> data, Path launcher, List<Integer> shards,
                 String settings, NodeLauncher hosts) throws Exception {
-            return KafkaCluster.format(home, data, KAFKA_JARS, nodes, settings, hosts);
+            return KafkaCluster.format(home, data, KAFKA_JARS, shards.size(), settings, hosts);
         }
     };
 
@@ -59,7 +61,8 @@ public enum Product {
      * Creates a cluster below a directory, without starting it.
      *
      * @param launcher where {@code hosts} have {@code bin/tidemark}
+     * @param shards the number of shards of each node, where the product has shards
      */
-    abstract ServerCluster cluster(Path home, IntFunction<Path> data, Path launcher, int nodes,
+    abstract ServerCluster cluster(Path home, IntFunction<Path> data, Path launcher, List<Integer> shards,
             String settings, NodeLauncher hosts) throws Exception;
 }

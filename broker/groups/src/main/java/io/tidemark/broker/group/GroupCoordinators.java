@@ -5,6 +5,7 @@ import io.tidemark.broker.coordinator.CoordinatorRuntime;
 import io.tidemark.broker.coordinator.CoordinatorRuntime.Query;
 import io.tidemark.broker.coordinator.CoordinatorRuntime.QueryCallback;
 import io.tidemark.broker.coordinator.CoordinatorRuntime.Request;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.share.ShareStateRequest;
 import io.tidemark.broker.group.share.StateCalls;
 import io.tidemark.broker.group.state.GroupKeys;
@@ -23,13 +24,17 @@ import io.tidemark.common.metadata.image.TopicDelta;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GroupCoordinators {
     private final CoordinatorRuntime<GroupStateMachine, GroupsState, GroupRecord> runtime;
+    private final Executor io;
 
     /**
      * Creates coordinators that start when this broker begins to lead their partitions.
@@ -49,17 +55,19 @@ public final class GroupCoordinators {
      * @param states stores what share groups have read
      */
     public GroupCoordinators(NodeConfig config, ReplicaHost replicas, MetadataCache images, Clock clock,
-            Executor io, Randomness randomness, ShareStateStore states) {
+            Executor io, Randomness randomness, ShareStateStore states, GroupBudgets budgets) {
+        this.io = io;
         GroupSettings settings = GroupSettings.of(config);
         Compression compression = Compression
                 .of(CompressionType.forId(config.get(GroupKeys.OFFSETS_TOPIC_COMPRESSION_CODEC))).build();
         StateCalls calls = new StateCalls(states, this::onResult);
-        runtime = new CoordinatorRuntime<>(
-                new CoordinatorKind<>(Topic.GROUP_METADATA_TOPIC_NAME, new GroupLogFormat(),
-                        _ -> new GroupStateMachine(settings, images, randomness, calls), compression,
-                        config.get(GroupKeys.OFFSETS_COMMIT_TIMEOUT_MS),
-                        config.get(GroupKeys.OFFSETS_LOAD_BUFFER_SIZE)),
-                replicas, images, clock, io);
+        CoordinatorKind<GroupStateMachine, GroupsState, GroupRecord> kind = new CoordinatorKind<>(
+                Topic.GROUP_METADATA_TOPIC_NAME, new GroupLogFormat(),
+                _ -> new GroupStateMachine(settings, images, randomness, calls, budgets), compression,
+                config.get(GroupKeys.OFFSETS_COMMIT_TIMEOUT_MS),
+                config.get(GroupKeys.OFFSETS_LOAD_BUFFER_SIZE));
+        runtime = new CoordinatorRuntime<>(kind.charging(budgets.offsets(), GroupsState::offsetBytes)
+                .charging(budgets.groups(), GroupsState::groupBytes), replicas, images, clock, io);
     }
 
     private void onResult(ShareStateRequest request, Map<SharePartitionId, Errors> failed) {
@@ -90,6 +98,23 @@ public final class GroupCoordinators {
     public <T> void queryAll(Query<GroupStateMachine, GroupsState, GroupRecord, T> query,
             QueryCallback<T> done) {
         runtime.queryAll(query, done);
+    }
+
+    /**
+     * Lists the groups of all coordinators of this broker. An I/O thread reads the states, since they may have many.
+     *
+     * @param done called on any thread, with the last error of a coordinator or NONE
+     */
+    public void list(Predicate<ListedGroup> isWanted, QueryCallback<ListedGroup> done) {
+        runtime.queryAll(GroupStateMachine::list, (lists, error) -> {
+            try {
+                io.execute(() -> done.accept(
+                        lists.stream().flatMap(each -> each.get().stream()).filter(isWanted).toList(),
+                        error));
+            } catch (RejectedExecutionException full) {
+                done.accept(List.of(), Errors.COORDINATOR_NOT_AVAILABLE);
+            }
+        });
     }
 
     /** Reads the groups of all coordinators of this broker; see {@link CoordinatorRuntime#committedStates}. */

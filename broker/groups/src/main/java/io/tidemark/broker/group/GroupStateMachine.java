@@ -2,6 +2,7 @@ package io.tidemark.broker.group;
 
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.coordinator.StateMachine;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.classic.ClassicGroups;
 import io.tidemark.broker.group.classic.GroupClient;
 import io.tidemark.broker.group.classic.JoinReply;
@@ -21,6 +22,7 @@ import io.tidemark.common.port.Randomness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
@@ -48,12 +50,12 @@ public final class GroupStateMachine implements StateMachine<GroupsState, GroupR
      * @param states carries out the requests of share groups; see {@link ShareGroups}
      */
     public GroupStateMachine(GroupSettings settings, MetadataCache metadata, Randomness randomness,
-            Consumer<ShareStateRequest> states) {
-        classic = new ClassicGroups(settings, randomness);
-        consumers = new ConsumerGroups(metadata, randomness, classic);
-        streams = new StreamsGroups(metadata, classic);
-        shares = new ShareGroups(metadata, classic, states);
-        offsets = new Offsets(settings, new MembersOfAllKinds(classic, consumers, streams));
+            Consumer<ShareStateRequest> states, GroupBudgets budgets) {
+        classic = new ClassicGroups(settings, randomness, budgets);
+        consumers = new ConsumerGroups(metadata, randomness, classic, budgets);
+        streams = new StreamsGroups(metadata, classic, budgets);
+        shares = new ShareGroups(metadata, classic, states, budgets);
+        offsets = new Offsets(settings, new MembersOfAllKinds(classic, consumers, streams), budgets);
     }
 
     public ClassicGroups classic() {
@@ -76,9 +78,17 @@ public final class GroupStateMachine implements StateMachine<GroupsState, GroupR
         return offsets;
     }
 
-    /** Lists the groups of all protocols, including those that only have offsets. */
-    public List<ListedGroup> list(CoordinatorStep<GroupsState, GroupRecord> step) {
-        return Stream.of(classic.list(step), consumers.list(step), streams.list(step), shares.list(step))
+    /**
+     * Lists the groups of all protocols as they are now, including those that only have offsets.
+     *
+     * @return does the work that grows with the stored groups and members; safe on any thread
+     */
+    public Supplier<List<ListedGroup>> list(CoordinatorStep<GroupsState, GroupRecord> step) {
+        Supplier<List<ListedGroup>> ofClassic = classic.list(step);
+        GroupsState committed = step.committed();
+        return () -> Stream
+                .of(ofClassic.get(), ConsumerGroups.list(committed), StreamsGroups.list(committed),
+                        ShareGroups.list(committed))
                 .flatMap(List::stream).toList();
     }
 

@@ -8,8 +8,9 @@
  * </pre>
  *
  * <p>{@code state} has the contents of the log; {@code classic} has the rebalance protocol that all clients support
- * (JoinGroup, SyncGroup); {@code offset} has the committed offsets, which are the same for all protocols. Further protocols
- * will be packages beside {@code classic}.
+ * (JoinGroup, SyncGroup); {@code offset} has the committed offsets, which are the same for all protocols, and
+ * {@code committed} their layout in memory; {@code budget} decides what new state a node has room for. The other protocols
+ * are packages beside {@code classic}.
  *
  * <p><b>Threads.</b> A state machine is owned by the shard of its partition.
  */

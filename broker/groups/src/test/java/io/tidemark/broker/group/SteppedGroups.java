@@ -3,6 +3,7 @@ package io.tidemark.broker.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.coordinator.SteppedMachine;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.share.ShareStateRequest;
 import io.tidemark.broker.group.state.GroupKeys;
 import io.tidemark.broker.group.state.GroupLogFormat;
@@ -34,12 +35,18 @@ public record SteppedGroups(GroupStateMachine groups, SteppedMachine<GroupsState
      */
     public static SteppedGroups start(MetadataCache metadata, GroupsState loaded, long nowMs,
             Consumer<ShareStateRequest> states) {
+        return start(metadata, loaded, nowMs, states, GroupBudgets.unlimited());
+    }
+
+    /** As above, with budgets. The test charges the state in the log to them, as the runtime would. */
+    public static SteppedGroups start(MetadataCache metadata, GroupsState loaded, long nowMs,
+            Consumer<ShareStateRequest> states, GroupBudgets budgets) {
         GroupStateMachine groups = new GroupStateMachine(
                 new GroupSettings(0, 6_000, 1_800_000,
                         metadata.settings().broker().file().get(GroupKeys.GROUP_MAX_SIZE), 4_096,
                         RETENTION_MS, CHECK_INTERVAL_MS),
                 metadata,
-                new SeededRandomness(nowMs + 1), states);
+                new SeededRandomness(nowMs + 1), states, budgets);
         return new SteppedGroups(groups, new SteppedMachine<>(new GroupLogFormat(), groups, loaded, nowMs));
     }
 

@@ -1,7 +1,9 @@
 package io.tidemark.broker.catalog;
 
+import com.google.protobuf.ByteString;
 import io.tidemark.broker.catalog.CatalogOffsets.Commit;
 import io.tidemark.broker.coordinator.CoordinatorRuntime.CommittedState;
+import io.tidemark.broker.group.committed.CommittedOffset;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.replica.TopicSettings;
 import io.tidemark.common.config.key.TopicKeys;
@@ -11,6 +13,10 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.replication.objectstore.JsonObject;
 import io.tidemark.replication.objectstore.ObjectStore.StoredObject;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -30,11 +37,14 @@ import org.apache.kafka.common.Uuid;
  * them. Used by one thread at a time; blocks.
  */
 final class OffsetPublisher {
+    /** A topic's id, and its text, which all its offsets share. */
+    private record TopicId(Uuid id, String text) {}
+
     private final Catalog catalog;
     private final TopicDescriptions descriptions;
 
-    /** What is in the store, by the names of the objects of the present coordinators. */
-    private final Map<String, CatalogOffsets> published = new HashMap<>();
+    /** The digests of what is in the store, by the names of the objects of the present coordinators. */
+    private final Map<String, ByteString> published = new HashMap<>();
 
     OffsetPublisher(Catalog catalog, TopicDescriptions descriptions) {
         this.catalog = catalog;
@@ -44,13 +54,14 @@ final class OffsetPublisher {
     void publish(List<CommittedState<GroupsState>> coordinators, ClusterImage image, TopicSettings settings)
             throws IOException {
         published.keySet().retainAll(coordinators.stream().map(OffsetPublisher::nameOf).toList());
-        Map<String, Optional<Uuid>> ids = new HashMap<>();
-        Function<String, Optional<Uuid>> idOf = topic -> ids.computeIfAbsent(topic, _ -> Optional
+        Map<String, Optional<TopicId>> ids = new HashMap<>();
+        Function<String, Optional<TopicId>> idOf = topic -> ids.computeIfAbsent(topic, _ -> Optional
                 .ofNullable(image.topics().topic(topic))
-                .filter(_ -> settings.of(topic).get(TopicKeys.REMOTE_STORAGE_ENABLE)).map(TopicImage::id));
+                .filter(_ -> settings.of(topic).get(TopicKeys.REMOTE_STORAGE_ENABLE))
+                .map(each -> new TopicId(each.id(), each.id().toString())));
         for (CommittedState<GroupsState> each : coordinators) {
             CatalogOffsets offsets = new CatalogOffsets(JsonObject.FORMAT, commitsOf(each.state(), idOf));
-            if (!offsets.equals(published.get(nameOf(each))))
+            if (!digestOf(offsets).equals(published.get(nameOf(each))))
                 publish(each, withoutChangesInRestoredTopics(each, offsets, image));
         }
     }
@@ -80,10 +91,8 @@ final class OffsetPublisher {
 
     /** Returns what this coordinator or its predecessor has stored last; nothing if that is damaged. */
     private List<Commit> stored(CommittedState<GroupsState> coordinator) throws IOException {
-        CatalogOffsets own = published.get(nameOf(coordinator));
-        return own != null ? own.offsets()
-                : catalog.offsetsBelow(Catalog.folderOf(coordinator.partition()), _ -> {}).values().stream()
-                        .flatMap(each -> each.offsets().stream()).toList();
+        return catalog.offsetsBelow(Catalog.folderOf(coordinator.partition()), _ -> {}).values().stream()
+                .flatMap(each -> each.offsets().stream()).toList();
     }
 
     private static String nameOf(CommittedState<GroupsState> coordinator) {
@@ -92,21 +101,26 @@ final class OffsetPublisher {
     }
 
     /** @param idOf returns the id of a topic if it uses the store */
-    private static List<Commit> commitsOf(GroupsState state, Function<String, Optional<Uuid>> idOf) {
+    private static List<Commit> commitsOf(GroupsState state, Function<String, Optional<TopicId>> idOf) {
         List<Commit> commits = new ArrayList<>();
-        for (String group : state.groupIds())
-            state.offsets(group).forEach((partition, committed) -> idOf.apply(partition.topic())
-                    .filter(id -> id.equals(committed.topicId())
-                            || committed.topicId().equals(Uuid.ZERO_UUID))
-                    .ifPresent(id -> commits.add(new Commit(group, id.toString(), partition.partition(),
-                            committed.offset(), committed.metadata(), committed.commitTimestampMs()))));
+        for (String group : state.groupIds()) {
+            for (Map.Entry<TopicPartition, CommittedOffset> each : state.offsets(group)
+                    .ofTopics(name -> idOf.apply(name).isPresent())) {
+                TopicId topic = idOf.apply(each.getKey().topic()).orElseThrow();
+                CommittedOffset committed = each.getValue();
+                if (committed.topicId().equals(topic.id()) || committed.topicId().equals(Uuid.ZERO_UUID))
+                    commits.add(new Commit(group, topic.text(), each.getKey().partition(), committed.offset(),
+                            committed.metadata(), committed.commitTimestampMs()));
+            }
+        }
         return commits;
     }
 
     private void publish(CommittedState<GroupsState> coordinator, CatalogOffsets offsets) throws IOException {
         String name = nameOf(coordinator);
-        CatalogOffsets before = published.remove(name);
-        if (!offsets.equals(before)) {
+        ByteString before = published.remove(name);
+        ByteString digest = digestOf(offsets);
+        if (!digest.equals(before)) {
             boolean isEmpty = offsets.offsets().isEmpty();
             if (!isEmpty)
                 catalog.put(name, offsets);
@@ -115,6 +129,27 @@ final class OffsetPublisher {
                         .map(StoredObject::name)
                         .filter(each -> each.compareTo(name) < 0 || (isEmpty && each.equals(name))).toList());
         }
-        published.put(name, offsets);
+        published.put(name, digest);
+    }
+
+    /** A copy of the offsets would take several times the memory of the coordinator's own. */
+    private static ByteString digestOf(CatalogOffsets offsets) {
+        MessageDigest digest = sha256();
+        ByteBuffer numbers = ByteBuffer.allocate(3 * Integer.BYTES + 2 * Long.BYTES);
+        for (Commit each : offsets.offsets()) {
+            digest.update(numbers.clear().putInt(each.partition()).putLong(each.offset())
+                    .putLong(each.commitTimestampMs())
+                    .putInt(each.group().length()).putInt(each.metadata().length()).flip());
+            digest.update((each.topicId() + each.group() + each.metadata()).getBytes(StandardCharsets.UTF_8));
+        }
+        return ByteString.copyFrom(digest.digest());
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every JDK has SHA-256", e);
+        }
     }
 }

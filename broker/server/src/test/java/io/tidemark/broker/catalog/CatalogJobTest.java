@@ -3,7 +3,7 @@ package io.tidemark.broker.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.coordinator.CoordinatorRuntime.CommittedState;
-import io.tidemark.broker.group.state.CommittedOffset;
+import io.tidemark.broker.group.committed.CommittedOffset;
 import io.tidemark.broker.group.state.GroupLogFormat;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;

@@ -4,6 +4,7 @@ import io.tidemark.broker.fetch.FetchSessionFactory;
 import io.tidemark.broker.follow.ShardFetchers;
 import io.tidemark.broker.follow.SimulatedFetchers;
 import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.replica.ControllerContact;
 import io.tidemark.broker.replica.LogEndReporter;
 import io.tidemark.broker.replica.MetadataCache;
@@ -144,7 +145,7 @@ final class ClusterBroker {
         /** Creates the process's group coordinators. */
         GroupCoordinators coordinateGroups(Executor io) {
             return new GroupCoordinators(world.configOf(id), replicas, images, world.scheduler.clock(), io,
-                    random, new MemoryShareStates());
+                    random, new MemoryShareStates(), GroupBudgets.unlimited());
         }
 
         private LogStore openLogs() {

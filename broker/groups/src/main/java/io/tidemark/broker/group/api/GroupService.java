@@ -4,6 +4,7 @@ import io.tidemark.broker.access.Authorization;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.coordinator.CoordinatorTopic;
 import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.lag.EndOffsets;
 import io.tidemark.broker.group.lag.GroupLag;
 import io.tidemark.broker.group.lag.RemotePartitions;
@@ -45,7 +46,7 @@ public final class GroupService implements BrokerService {
                 new CoordinatorTopic(context.config(), GroupKeys.OFFSETS_TOPIC_SEGMENT_BYTES).configs());
         groups = new GroupCoordinators(context.config(), context.replicas(), context.images(),
                 context.clock(),
-                context.io(), context.randomness(), shareStates);
+                context.io(), context.randomness(), shareStates, GroupBudgets.of(context.budgets()));
         leaders = context.peers().get();
         lag = new GroupLag(groups, context.images(), context.replicas(), context.readings(),
                 new RemotePartitions(context.firstShard(), leaders, context.images(), context.clock()),

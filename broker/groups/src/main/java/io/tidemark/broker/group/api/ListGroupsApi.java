@@ -49,12 +49,8 @@ public final class ListGroupsApi implements ApiHandler<ListGroupsRequestData, Li
     @Override
     public void handle(ApiRequest<ListGroupsRequestData> request,
             Responder<ListGroupsResponseData> responder) {
-        groups.<List<ListedGroup>>queryAll(
-                (machine, step) -> machine.list(step),
-                (groupsByShard,
-                        error) -> responder.respond(new ListGroupsResponseData().setErrorCode(error.code())
-                                .setGroups(groupsByShard.stream().flatMap(List::stream)
-                                        .filter(each -> matches(each, request.body())).toList())));
+        groups.list(each -> matches(each, request.body()), (listed, error) -> responder
+                .respond(new ListGroupsResponseData().setErrorCode(error.code()).setGroups(listed)));
     }
 
     private static boolean matches(ListedGroup group, ListGroupsRequestData request) {

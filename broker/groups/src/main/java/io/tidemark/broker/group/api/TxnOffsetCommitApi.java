@@ -127,6 +127,8 @@ public final class TxnOffsetCommitApi
         return switch (error) {
             case GROUP_ID_NOT_FOUND, STALE_MEMBER_EPOCH -> version >= FIRST_WITH_IDS ? error
                     : version >= FIRST_WITH_MEMBER ? Errors.ILLEGAL_GENERATION : Errors.INVALID_GROUP_ID;
+            case TRANSACTION_ABORTABLE ->
+                version < FIRST_WITH_ABORTABLE ? Errors.INVALID_COMMIT_OFFSET_SIZE : error;
             case COORDINATOR_LOAD_IN_PROGRESS ->
                 version < FIRST_WITH_LOADING ? Errors.COORDINATOR_NOT_AVAILABLE : error;
             default -> error;

@@ -3,9 +3,11 @@ package io.tidemark.broker.group.classic;
 import com.google.protobuf.ByteString;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.group.state.GroupRecord;
+import io.tidemark.broker.group.state.GroupSizes;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredGroup;
 import io.tidemark.broker.group.state.StoredMember;
+import io.tidemark.common.port.MemoryAccount;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** A group that has members, or had some until a moment ago. Empty groups are only in the log. */
 final class ClassicGroup {
     private final String id;
-    private final Members members = new Members();
+    private final Members members;
     private final SubscribedTopics topics = new SubscribedTopics();
     private String protocolType;
     private @Nullable String protocol;
@@ -26,16 +28,17 @@ final class ClassicGroup {
     private ClassicGroupState state = new ClassicGroupState.Empty();
 
     /** A group that gets its first member. Its generation continues from the stored one. */
-    ClassicGroup(String id, String protocolType, int generation) {
+    ClassicGroup(String id, String protocolType, int generation, MemoryAccount unstored) {
         this.id = id;
+        this.members = new Members(unstored, GroupSizes.ofEmptyGroup(id) + GroupSizes.ACTIVE_GROUP_BYTES);
         this.protocolType = protocolType;
         this.generation = generation;
     }
 
     /** Restores a group that an earlier coordinator has stored: its members need not join again. */
-    static ClassicGroup restored(String id, StoredGroup stored,
+    static ClassicGroup restored(String id, StoredGroup stored, MemoryAccount unstored,
             CoordinatorStep<GroupsState, GroupRecord> step) {
-        ClassicGroup group = new ClassicGroup(id, stored.protocolType(), stored.generation());
+        ClassicGroup group = new ClassicGroup(id, stored.protocolType(), stored.generation(), unstored);
         group.protocol = stored.protocol();
         for (StoredMember restored : stored.members()) {
             Member member = new Member(restored.memberId(), MemberMetadata.of(restored, stored.protocol()),
@@ -44,6 +47,7 @@ final class ClassicGroup {
             group.beginSession(member, step);
         }
         group.members.setLeader(stored.leader());
+        group.members.onStored(stored.protocol());
         group.state = new ClassicGroupState.Stable(new HashSet<>());
         return group;
     }
@@ -97,6 +101,7 @@ final class ClassicGroup {
     void endGenerations() {
         generation++;
         protocol = null;
+        members.onEmptied();
         state = new ClassicGroupState.Empty();
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.broker.group.classic;
 
 import io.tidemark.broker.coordinator.CoordinatorStep;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupMembers;
 import io.tidemark.broker.group.state.GroupMembers.Committer;
@@ -8,6 +9,7 @@ import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredGroup;
+import io.tidemark.common.port.MemoryAccount;
 import io.tidemark.common.port.Randomness;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
@@ -36,7 +39,9 @@ public final class ClassicGroups implements GroupMembers {
     private final GroupSettings settings;
     /** Groups with members, and those whose last member has just left. */
     private final Map<String, ClassicGroup> groups = new HashMap<>();
-    private final PendingMembers pending = new PendingMembers();
+    /** What is not in the log: member ids, and members that wait for their first assignment. */
+    private final MemoryAccount unstored;
+    private final PendingMembers pending;
     private final EmptyGroups empty = new EmptyGroups(groups);
     private final Descriptions descriptions = new Descriptions(groups);
     private final Rebalances rebalances;
@@ -45,10 +50,12 @@ public final class ClassicGroups implements GroupMembers {
     private final LeaveGroups leaveGroups;
 
     /** @param randomness generates member ids */
-    public ClassicGroups(GroupSettings settings, Randomness randomness) {
+    public ClassicGroups(GroupSettings settings, Randomness randomness, GroupBudgets budgets) {
         this.settings = settings;
+        this.unstored = new MemoryAccount(budgets.groups());
+        this.pending = new PendingMembers(unstored);
         this.rebalances = new Rebalances(settings, pending, empty);
-        this.joins = new JoinGroups(settings, randomness, groups, pending, rebalances);
+        this.joins = new JoinGroups(settings, randomness, groups, pending, rebalances, budgets, unstored);
         this.syncs = new SyncGroups(rebalances);
         this.leaveGroups = new LeaveGroups(pending, rebalances);
     }
@@ -59,7 +66,7 @@ public final class ClassicGroups implements GroupMembers {
             StoredGroup stored = step.newest().group(id);
             if (stored == null || stored.members().isEmpty())
                 continue;
-            ClassicGroup group = ClassicGroup.restored(id, stored, step);
+            ClassicGroup group = ClassicGroup.restored(id, stored, unstored, step);
             groups.put(id, group);
             if (group.members().size() > settings.maxSize())
                 rebalances.prepare(group, new RebalanceReason("it exceeds the maximum group size"),
@@ -91,7 +98,7 @@ public final class ClassicGroups implements GroupMembers {
     /** Takes over a consumer group whose members all use this protocol. They join again unless it is stable. */
     public void adopt(String groupId, ConvertedGroup converted,
             CoordinatorStep<GroupsState, GroupRecord> step) {
-        ClassicGroup group = ClassicGroup.restored(groupId, converted.stored(), step);
+        ClassicGroup group = ClassicGroup.restored(groupId, converted.stored(), unstored, step);
         for (Member member : group.members().all())
             group.members().update(member, member.metadata().with(converted.protocols(member.id())));
         groups.put(groupId, group);
@@ -110,6 +117,7 @@ public final class ClassicGroups implements GroupMembers {
         ClassicGroup group = groups.remove(groupId);
         if (group == null)
             return;
+        group.members().release();
         for (Member member : group.members().all()) {
             group.endSession(member, step);
             member.failPending(Errors.REBALANCE_IN_PROGRESS, member.id());
@@ -144,6 +152,7 @@ public final class ClassicGroups implements GroupMembers {
 
     /** Fails all pending requests. */
     public void end(Errors why) {
+        unstored.close();
         for (ClassicGroup group : groups.values())
             for (Member member : group.members().all())
                 member.failPending(why, member.id());
@@ -203,8 +212,8 @@ public final class ClassicGroups implements GroupMembers {
         return descriptions.describe(groupId, version, step);
     }
 
-    /** Lists all groups, including those that only have offsets. */
-    public List<ListedGroup> list(CoordinatorStep<GroupsState, GroupRecord> step) {
+    /** Lists all groups, including those that only have offsets; the result may be called on any thread. */
+    public Supplier<List<ListedGroup>> list(CoordinatorStep<GroupsState, GroupRecord> step) {
         return descriptions.list(step);
     }
 
@@ -220,7 +229,7 @@ public final class ClassicGroups implements GroupMembers {
         if (group == null || group.members().isEmpty()) {
             if (committer.generation() < 0)
                 return Errors.NONE;
-            return group == null && !step.newest().groupIds().contains(groupId)
+            return group == null && !step.newest().exists(groupId)
                     ? Errors.GROUP_ID_NOT_FOUND
                     : Errors.UNKNOWN_MEMBER_ID;
         }

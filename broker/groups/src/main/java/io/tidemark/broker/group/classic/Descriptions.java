@@ -5,12 +5,11 @@ import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredGroup;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
@@ -62,22 +61,25 @@ final class Descriptions {
         return group.state() instanceof ClassicGroupState.Stable;
     }
 
-    List<ListedGroup> list(CoordinatorStep<GroupsState, GroupRecord> step) {
-        Set<String> ids = new HashSet<>(step.committed().groupIds());
-        ids.addAll(groups.keySet());
-        List<ListedGroup> listed = new ArrayList<>(ids.size());
-        for (String id : ids) {
-            GroupKind kind = step.committed().kind(id);
-            if (kind != null && kind != GroupKind.CLASSIC)
-                continue;
-            ClassicGroup group = groups.get(id);
-            listed.add(new ListedGroup().setGroupId(id).setGroupType(GroupKind.CLASSIC.label())
-                    .setGroupState(group == null ? EMPTY : group.state().label())
-                    .setProtocolType(
-                            group == null ? protocolType(step.committed().group(id))
-                                    : group.protocolType()));
-        }
-        return listed;
+    /** Reads the groups with members now, and the others when the result is called. */
+    Supplier<List<ListedGroup>> list(CoordinatorStep<GroupsState, GroupRecord> step) {
+        GroupsState committed = step.committed();
+        List<ListedGroup> active = groups.values().stream()
+                .map(each -> listed(each.id(), each.state().label(), each.protocolType())).toList();
+        return () -> {
+            Map<String, ListedGroup> all = new LinkedHashMap<>();
+            for (String id : committed.groupIds(GroupKind.CLASSIC))
+                all.put(id, listed(id, EMPTY, protocolType(committed.group(id))));
+            for (ListedGroup each : active)
+                if (all.containsKey(each.groupId()) || !committed.exists(each.groupId()))
+                all.put(each.groupId(), each);
+            return List.copyOf(all.values());
+        };
+    }
+
+    private static ListedGroup listed(String id, String state, String protocolType) {
+        return new ListedGroup().setGroupId(id).setGroupType(GroupKind.CLASSIC.label()).setGroupState(state)
+                .setProtocolType(protocolType);
     }
 
     private static String protocolType(@Nullable StoredGroup stored) {

@@ -1,10 +1,12 @@
 package io.tidemark.broker.group.classic;
 
 import io.tidemark.broker.coordinator.CoordinatorStep;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredGroup;
+import io.tidemark.common.port.MemoryAccount;
 import io.tidemark.common.port.Randomness;
 import java.util.List;
 import java.util.Map;
@@ -29,14 +31,18 @@ final class JoinGroups {
     private final PendingMembers pending;
     private final Rebalances rebalances;
     private final StaticMembers staticMembers;
+    private final GroupBudgets budgets;
+    private final MemoryAccount unstored;
 
     JoinGroups(GroupSettings settings, Randomness randomness, Map<String, ClassicGroup> groups,
-            PendingMembers pending, Rebalances rebalances) {
+            PendingMembers pending, Rebalances rebalances, GroupBudgets budgets, MemoryAccount unstored) {
         this.settings = settings;
         this.randomness = randomness;
         this.groups = groups;
         this.pending = pending;
         this.rebalances = rebalances;
+        this.budgets = budgets;
+        this.unstored = unstored;
         this.staticMembers = new StaticMembers(rebalances);
     }
 
@@ -45,7 +51,7 @@ final class JoinGroups {
         ClassicGroup group = groups.get(request.groupId());
         MemberMetadata metadata = MemberMetadata.of(client, request);
         Errors invalid = JoinFields.check(client, request, settings);
-        Errors error = invalid == Errors.NONE ? check(group, request, metadata) : invalid;
+        Errors error = invalid == Errors.NONE ? check(group, request, metadata, step.newest()) : invalid;
         switch (error) {
             case NONE -> joinOrAssignId(group, client.version(), request, metadata, reply, step);
             case GROUP_MAX_SIZE_REACHED -> refuseFullGroup(group, request, reply, step);
@@ -71,8 +77,8 @@ final class JoinGroups {
             add(group, newId(metadata), request, metadata, reply, step);
     }
 
-    private Errors check(@Nullable ClassicGroup group, JoinGroupRequestData request,
-            MemberMetadata metadata) {
+    private Errors check(@Nullable ClassicGroup group, JoinGroupRequestData request, MemberMetadata metadata,
+            GroupsState newest) {
         boolean isNew = request.memberId().isEmpty();
         if (!isNew && group == null && !pending.has(request.groupId(), request.memberId()))
             return Errors.UNKNOWN_MEMBER_ID;
@@ -81,9 +87,11 @@ final class JoinGroups {
                         : group.members().find(request.memberId());
         if (group == null ? metadata.bytes() > MAX_GROUP_BYTES : !hasRoom(group, before, metadata))
             return Errors.GROUP_MAX_SIZE_REACHED;
-        return fits(group, before, request.protocolType(), metadata.protocols())
-                ? Errors.NONE
-                : Errors.INCONSISTENT_GROUP_PROTOCOL;
+        if (!fits(group, before, request.protocolType(), metadata.protocols()))
+            return Errors.INCONSISTENT_GROUP_PROTOCOL;
+        return budgets.admitsMember(before == null ? 0 : before.metadata().bytes(), metadata.bytes(),
+                group != null || newest.exists(request.groupId())) ? Errors.NONE
+                        : Errors.GROUP_MAX_SIZE_REACHED;
     }
 
     /** In a group that has become too large, the first members that join again stay. */
@@ -101,9 +109,10 @@ final class JoinGroups {
     private void refuseFullGroup(@Nullable ClassicGroup group, JoinGroupRequestData request, JoinReply reply,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         reply.refuse(Errors.GROUP_MAX_SIZE_REACHED, "");
+        boolean wasPending = pending.remove(request.groupId(), request.memberId(), step);
         if (group == null)
             return;
-        if (pending.remove(group.id(), request.memberId(), step))
+        if (wasPending)
             rebalances.completeIfAllHaveJoined(group, step);
         else if (group.members().check(request.memberId(), request.groupInstanceId()) == Errors.NONE)
             rebalances.remove(group, group.members().get(request.memberId()),
@@ -178,7 +187,7 @@ final class JoinGroups {
             CoordinatorStep<GroupsState, GroupRecord> step) {
         StoredGroup stored = step.newest().group(request.groupId());
         ClassicGroup group = new ClassicGroup(request.groupId(), request.protocolType(),
-                stored == null ? 0 : stored.generation());
+                stored == null ? 0 : stored.generation(), unstored);
         groups.put(group.id(), group);
         return group;
     }

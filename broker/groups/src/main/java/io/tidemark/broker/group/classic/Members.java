@@ -1,6 +1,7 @@
 package io.tidemark.broker.group.classic;
 
 import io.tidemark.broker.group.state.ConsumerMember.Protocol;
+import io.tidemark.common.port.MemoryAccount;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,6 +20,46 @@ final class Members {
     private long bytes;
     private long changes;
     private @Nullable String leader;
+
+    private final MemoryAccount unstored;
+    private final long groupBytes;
+    /** The part of the group's memory that the state in the log accounts for, and the rest. */
+    private long storedBytes;
+    private long chargedBytes;
+
+    /**
+     * @param unstored is charged with what the members take beyond those in the log
+     * @param groupBytes the memory of the group itself
+     */
+    Members(MemoryAccount unstored, long groupBytes) {
+        this.unstored = unstored;
+        this.groupBytes = groupBytes;
+    }
+
+    /** Called when the log has these members, each with the subscription of this protocol only. */
+    void onStored(@Nullable String protocol) {
+        storedBytes = groupBytes;
+        for (Member member : byId.values())
+            storedBytes += member.metadata().bytes() - member.metadata().protocols().bytesWithout(protocol);
+        charge();
+    }
+
+    /** Returns what was charged, when the group is dropped with its members. */
+    void release() {
+        storedBytes = Long.MAX_VALUE;
+        charge();
+    }
+
+    private void charge() {
+        long due = bytes == 0 ? 0 : Math.max(0, groupBytes + bytes - storedBytes);
+        unstored.add(due - chargedBytes);
+        chargedBytes = due;
+    }
+
+    /** Called when the last member has left. */
+    void onEmptied() {
+        storedBytes = 0;
+    }
 
     boolean isEmpty() {
         return byId.isEmpty();
@@ -109,6 +150,7 @@ final class Members {
     private void count(MemberMetadata metadata, int change) {
         changes++;
         bytes += change * metadata.bytes();
+        charge();
         for (Protocol protocol : metadata.protocols().all())
             supporters.merge(protocol.name(), change,
                     (before, more) -> before + more == 0 ? null : before + more);

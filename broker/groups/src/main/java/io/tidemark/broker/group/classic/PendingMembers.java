@@ -3,6 +3,7 @@ package io.tidemark.broker.group.classic;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
+import io.tidemark.common.port.MemoryAccount;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -19,9 +20,17 @@ final class PendingMembers {
     /** Bounds the memory, since group ids and client ids may be long. */
     static final int MAX_CHARS = 4 << 20;
 
+    /** The approximate memory of an id and its timer, without the characters. */
+    private static final int OVERHEAD_BYTES = 400;
+
     private final SequencedSet<GroupTimer.Pending> all = new LinkedHashSet<>();
     private final Map<String, Integer> perGroup = new HashMap<>();
+    private final MemoryAccount memory;
     private long chars;
+
+    PendingMembers(MemoryAccount memory) {
+        this.memory = memory;
+    }
 
     boolean areIn(String groupId) {
         return perGroup.containsKey(groupId);
@@ -37,6 +46,7 @@ final class PendingMembers {
         GroupTimer.Pending added = new GroupTimer.Pending(groupId, memberId);
         all.add(added);
         chars += chars(added);
+        memory.add(OVERHEAD_BYTES + chars(added));
         perGroup.merge(groupId, 1, Integer::sum);
         step.setTimer(added, timeoutMs);
         List<GroupTimer.Pending> evicted = new ArrayList<>();
@@ -58,6 +68,7 @@ final class PendingMembers {
         if (!all.remove(pending))
             return false;
         chars -= chars(pending);
+        memory.add(-OVERHEAD_BYTES - chars(pending));
         perGroup.computeIfPresent(groupId, (_, count) -> count == 1 ? null : count - 1);
         step.cancelTimer(pending);
         return true;

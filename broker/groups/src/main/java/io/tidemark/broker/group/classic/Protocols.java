@@ -48,7 +48,12 @@ public record Protocols(List<Protocol> all) {
     }
 
     long bytes() {
-        return all.stream()
+        return bytesWithout(null);
+    }
+
+    /** The approximate memory of all protocols but one. */
+    long bytesWithout(@Nullable String name) {
+        return all.stream().filter(each -> !each.name().equals(name))
                 .mapToLong(each -> OVERHEAD_BYTES + each.name().length() + each.subscription().size()).sum();
     }
 }

@@ -97,6 +97,7 @@ final class SyncGroups {
             return;
         }
         group.transitionTo(storing.stored());
+        group.members().onStored(group.protocol());
         for (Member member : group.members().all()) {
             member.setAssignment(assignments.getOrDefault(member.id(), ByteString.EMPTY));
             member.answerSync(group.syncResponse(member), step.nowMs());

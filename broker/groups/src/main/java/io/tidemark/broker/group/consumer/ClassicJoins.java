@@ -65,6 +65,10 @@ final class ClassicJoins {
         MemberUpdate update = update(client, group, request, memberId);
         if (update == null)
             reply.refuse(Errors.INCONSISTENT_GROUP_PROTOCOL, request.memberId());
+        else if (!admission.hasRoom(request.groupId(), memberId,
+                group.members().get(Objects.requireNonNullElse(update.replaced(), memberId)), update.member(),
+                step.newest()))
+            reply.refuse(Errors.GROUP_MAX_SIZE_REACHED, request.memberId());
         else if (isNew && !isStatic && client.version() >= FIRST_WITH_ASSIGNED_IDS)
             reply.refuse(Errors.MEMBER_ID_REQUIRED, memberId);
         else

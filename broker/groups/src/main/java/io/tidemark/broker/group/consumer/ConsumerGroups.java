@@ -5,6 +5,7 @@ import io.tidemark.broker.coordinator.config.GroupConfigs;
 import io.tidemark.broker.group.assignor.Assignor;
 import io.tidemark.broker.group.assignor.RangeAssignor;
 import io.tidemark.broker.group.assignor.UniformAssignor;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.classic.ClassicGroups;
 import io.tidemark.broker.group.classic.GroupClient;
 import io.tidemark.broker.group.classic.JoinReply;
@@ -61,13 +62,14 @@ public final class ConsumerGroups implements GroupMembers {
      * @param randomness generates member ids
      * @param classic the groups of the classic protocol, which may change to this one, and back
      */
-    public ConsumerGroups(MetadataCache metadata, Randomness randomness, ClassicGroups classic) {
+    public ConsumerGroups(MetadataCache metadata, Randomness randomness, ClassicGroups classic,
+            GroupBudgets budgets) {
         this.metadata = metadata;
         this.randomness = randomness;
         this.classic = classic;
         NodeConfig config = metadata.settings().broker().file();
         List<String> names = config.get(GroupKeys.GROUP_CONSUMER_ASSIGNORS);
-        GroupAdmission admission = new GroupAdmission(metadata, classic.settings());
+        GroupAdmission admission = new GroupAdmission(metadata, classic.settings(), budgets);
         fields = new HeartbeatFields(names);
         GroupConfigs configs = new GroupConfigs(metadata, GroupKeys.CONSUMER_SESSION_TIMEOUT_MS,
                 GroupKeys.CONSUMER_HEARTBEAT_INTERVAL_MS, GroupKeys.CONSUMER_ASSIGNMENT_INTERVAL_MS);
@@ -165,8 +167,8 @@ public final class ConsumerGroups implements GroupMembers {
         return descriptions.describe(groupId, step);
     }
 
-    public List<ListedGroup> list(CoordinatorStep<GroupsState, GroupRecord> step) {
-        return step.committed().list(GroupKind.CONSUMER, GroupsState::consumerGroup,
+    public static List<ListedGroup> list(GroupsState committed) {
+        return committed.list(GroupKind.CONSUMER, GroupsState::consumerGroup,
                 ConsumerDescriptions::state);
     }
 

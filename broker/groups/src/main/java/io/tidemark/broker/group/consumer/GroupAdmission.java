@@ -1,5 +1,6 @@
 package io.tidemark.broker.group.consumer;
 
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.classic.ConvertedGroup;
 import io.tidemark.broker.group.classic.GroupClient;
 import io.tidemark.broker.group.classic.JoinFields;
@@ -10,6 +11,8 @@ import io.tidemark.broker.group.state.ConsumerMember;
 import io.tidemark.broker.group.state.ConsumerMember.Classic;
 import io.tidemark.broker.group.state.GroupKeys;
 import io.tidemark.broker.group.state.GroupSettings;
+import io.tidemark.broker.group.state.GroupSizes;
+import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredConsumerGroup;
 import io.tidemark.broker.group.state.StoredMember;
 import io.tidemark.broker.replica.MetadataCache;
@@ -33,9 +36,11 @@ final class GroupAdmission {
     private final GroupSettings classicSettings;
     private final MigrationPolicy policy;
     private final int maxSize;
+    private final GroupBudgets budgets;
 
-    GroupAdmission(MetadataCache metadata, GroupSettings classicSettings) {
+    GroupAdmission(MetadataCache metadata, GroupSettings classicSettings, GroupBudgets budgets) {
         this.metadata = metadata;
+        this.budgets = budgets;
         this.classicSettings = classicSettings;
         NodeConfig config = metadata.settings().broker().file();
         policy = MigrationPolicy.of(config.get(GroupKeys.GROUP_CONSUMER_MIGRATION_POLICY));
@@ -48,6 +53,17 @@ final class GroupAdmission {
         return members < maxSize ? null
                 : new GroupRefusal(Errors.GROUP_MAX_SIZE_REACHED,
                         "The consumer group has reached its maximum capacity of " + maxSize + " members.");
+    }
+
+    /**
+     * Returns whether the budget has room for a member as it describes itself now.
+     *
+     * @param before the member or the static one that it replaces; null for a new one
+     */
+    boolean hasRoom(String groupId, String memberId, @Nullable ConsumerMember before, ConsumerMember after,
+            GroupsState newest) {
+        return after.equals(before) || budgets.admitsMember(GroupSizes.of(groupId, memberId, before),
+                GroupSizes.of(groupId, memberId, after), newest.exists(groupId));
     }
 
     /** Checks a JoinGroup for a consumer group with members. */

@@ -33,8 +33,8 @@ final class GroupChange extends PreparedChange<StoredConsumerGroup, ConsumerGrou
 
     /** Deletes the results for regular expressions that no member uses any more; returns these expressions. */
     List<String> dropUnusedExpressions() {
-        List<String> unused = group().expressions().keySet().stream().filter(expression -> group().members()
-                .values().stream().noneMatch(each -> each.expression().equals(expression))).toList();
+        List<String> unused = group().expressions().keySet().stream().filter(each -> !group().isUsed(each))
+                .toList();
         unused.forEach(each -> add(new ExpressionChanged(groupId(), each, null)));
         return unused;
     }

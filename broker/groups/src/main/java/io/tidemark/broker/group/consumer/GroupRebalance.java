@@ -54,8 +54,15 @@ final class GroupRebalance {
             int epoch = (isNew ? FIRST_EPOCH : group.epoch()) + (hasChanged || !isNew ? 1 : 0);
             change.add(new EpochChanged(change.groupId(), new GroupEpoch(epoch, hash)));
         }
-        if (change.group().isDistributionDue(wallMs, configs.assignmentIntervalMs(change.groupId())))
+        if (isDue(change, wallMs))
             distribute(change, partitions, wallMs);
+    }
+
+    /** Whether the partitions must be distributed now. */
+    boolean isDue(GroupChange change, long wallMs) {
+        StoredConsumerGroup group = change.group();
+        return group.epoch() != group.targetEpoch()
+                && group.isDistributionDue(wallMs, configs.assignmentIntervalMs(change.groupId()));
     }
 
     private void distribute(GroupChange change, SubscribedPartitions partitions, long wallMs) {

@@ -48,12 +48,12 @@ final class MemberHeartbeats {
         String memberId = heartbeat.body().memberId();
         SenderIdentity sender = sender(groupId, group, heartbeat);
         ConsumerMember before = group.members().get(sender.knownAs(memberId));
-        GroupRefusal refusal = refusal(groupId, group, heartbeat, sender, before);
+        ConsumerMember after = merged(before, heartbeat);
+        GroupRefusal refusal = refusal(group, heartbeat, sender, after, step.newest());
         if (refusal != null) {
             heartbeat.refuse(refusal);
             return;
         }
-        ConsumerMember after = merged(before, heartbeat);
         Search search = new Search(groupId, after.expression());
         ResolvedExpression found = after.expression().isEmpty() ? null
                 : searches.result(search, step.nowMs());
@@ -85,13 +85,18 @@ final class MemberHeartbeats {
         return live != null && live.reports().isConfirmed(memberId, epoch);
     }
 
-    private @Nullable GroupRefusal refusal(String groupId, StoredConsumerGroup group,
-            ConsumerHeartbeat heartbeat, SenderIdentity sender, @Nullable ConsumerMember before) {
+    private @Nullable GroupRefusal refusal(StoredConsumerGroup group, ConsumerHeartbeat heartbeat,
+            SenderIdentity sender, ConsumerMember after, GroupsState newest) {
+        String groupId = heartbeat.body().groupId();
+        String memberId = heartbeat.body().memberId();
         if (group.epoch() == 0 && !heartbeat.isJoining())
             return new GroupRefusal(Errors.GROUP_ID_NOT_FOUND, "Consumer group " + groupId + " not found.");
         if (sender.refusal() != null)
             return sender.refusal();
-        return before != null ? null : admission.refusalToGrow(group.members().size());
+        ConsumerMember before = group.members().get(sender.knownAs(memberId));
+        GroupRefusal tooMany = before != null ? null : admission.refusalToGrow(group.members().size());
+        return tooMany != null || admission.hasRoom(groupId, memberId, before, after, newest) ? tooMany
+                : GroupRefusal.overBudget();
     }
 
     /** Returns the member as its heartbeat describes it; what that leaves out is as before. */

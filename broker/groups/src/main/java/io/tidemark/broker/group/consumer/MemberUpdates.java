@@ -89,7 +89,7 @@ final class MemberUpdates {
         TopicsImage newest = metadata.get().topics();
         StoredConsumerGroup group = change.group();
         if (!hasChanged && !hasNewTopics && live.isChecked(newest) && group.epoch() > 0
-                && group.epoch() == group.targetEpoch())
+                && !rebalance.isDue(change, wallMs))
             return;
         if (hasChanged || hasNewTopics || live.topics() == null)
             live.subscribe(LiveGroup.subscribed(group));

@@ -1,9 +1,10 @@
 package io.tidemark.broker.group.lag;
 
-import io.tidemark.broker.group.state.CommittedOffset;
+import io.tidemark.broker.group.committed.CommittedOffset;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.image.TopicsImage;
+import io.tidemark.common.metrics.MetricFamily;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -11,12 +12,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/** The committed offsets of groups in existing partitions. Owned by the thread of the metrics. */
+/**
+ * The committed offsets of groups in existing partitions. There may be many millions, so it holds those of one group at a
+ * time. Owned by the thread of the metrics.
+ */
 final class CommittedOffsets {
     /** An offset of a group. */
     record Position(PartitionOffsets partition, long offset) {}
@@ -58,18 +63,26 @@ final class CommittedOffsets {
 
     private final TopicsImage images;
     private final Map<String, Topic> topics = new HashMap<>();
-    private final List<Group> groups = new ArrayList<>();
+    private final List<GroupsState> states;
+    /** How many more offsets can have a series of their own. */
+    private int seriesLeft = MetricFamily.MAX_SERIES;
 
     /** @param states the groups of the coordinators */
     CommittedOffsets(List<GroupsState> states, TopicsImage images) {
         this.images = images;
-        for (GroupsState state : states)
-            for (String groupId : state.groupIds())
-                groups.add(new Group(groupId, state.memberCount(groupId), positions(state.offsets(groupId))));
+        this.states = states;
+        forEachGroup(group -> group.positions().forEach(this::note));
+    }
+
+    /** The lag in seconds is needed only for offsets that have a series; a partition needs one to ask its leader. */
+    private void note(Position position) {
+        if (seriesLeft > 0 || position.partition().offsets().isEmpty())
+            position.partition().offsets().add(position.offset());
+        seriesLeft = Math.max(0, seriesLeft - 1);
     }
 
     private List<Position> positions(Map<TopicPartition, CommittedOffset> offsets) {
-        List<Position> positions = new ArrayList<>();
+        List<Position> positions = new ArrayList<>(offsets.size());
         String name = "";
         Topic topic = NONE;
         for (Map.Entry<TopicPartition, CommittedOffset> each : offsets.entrySet()) {
@@ -78,11 +91,8 @@ final class CommittedOffsets {
                 name = key.topic();
                 topic = topics.computeIfAbsent(name, this::topic);
             }
-            if (topic.has(key.partition(), each.getValue().topicId())) {
-                PartitionOffsets partition = topic.partition(key.partition());
-                partition.offsets().add(each.getValue().offset());
-                positions.add(new Position(partition, each.getValue().offset()));
-            }
+            if (topic.has(key.partition(), each.getValue().topicId()))
+                positions.add(new Position(topic.partition(key.partition()), each.getValue().offset()));
         }
         return positions;
     }
@@ -93,9 +103,12 @@ final class CommittedOffsets {
                 : new Topic(image.id(), image.name(), image.partitions().size());
     }
 
-    /** Returns the groups, sorted by id for each coordinator. */
-    List<Group> groups() {
-        return groups;
+    /** Visits the groups, sorted by id for each coordinator. */
+    void forEachGroup(Consumer<Group> visitor) {
+        for (GroupsState state : states)
+            for (String groupId : state.groupIds())
+                visitor.accept(
+                        new Group(groupId, state.memberCount(groupId), positions(state.offsets(groupId))));
     }
 
     /** Returns the partitions in which groups have committed. */

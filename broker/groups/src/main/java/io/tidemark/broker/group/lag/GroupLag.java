@@ -68,7 +68,7 @@ public final class GroupLag implements MetricSource {
         ReplicaEnds local = new ReplicaEnds(images.brokerId(), image.topics(), readings.take());
         setEnds(committed.partitions(), local, image);
         GroupSeries series = new GroupSeries(page, clock.wallMs());
-        committed.groups().forEach(series::add);
+        committed.forEachGroup(series::add);
         addPartitions(page, image, local);
         // Without contact to the controllers this broker may be fenced, and another one may report them.
         if (!images.isSessionExpired())

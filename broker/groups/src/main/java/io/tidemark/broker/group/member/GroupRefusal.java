@@ -1,6 +1,7 @@
 package io.tidemark.broker.group.member;
 
 import io.tidemark.broker.coordinator.AppendErrors;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,10 @@ public record GroupRefusal(Errors error, @Nullable String why) {
     /** Returns the refusal for an error of an append. */
     public static GroupRefusal notStored(Errors error) {
         return new GroupRefusal(AppendErrors.toClient(error, Errors.UNKNOWN_SERVER_ERROR), null);
+    }
+
+    public static GroupRefusal overBudget() {
+        return new GroupRefusal(Errors.GROUP_MAX_SIZE_REACHED, GroupBudgets.GROUPS_FULL);
     }
 
     public static GroupRefusal unknownMember(String groupId, String memberId) {

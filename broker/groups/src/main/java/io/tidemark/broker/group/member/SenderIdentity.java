@@ -37,12 +37,8 @@ public record SenderIdentity(@Nullable String replaced, @Nullable GroupRefusal r
         }
 
         /** Returns the id of the static member with an instance id; null if there is none. */
-        default @Nullable String memberOf(@Nullable String instanceId) {
-            return instanceId == null ? null
-                    : members().entrySet().stream()
-                            .filter(each -> instanceId.equals(each.getValue().instanceId()))
-                            .map(Map.Entry::getKey).findFirst().orElse(null);
-        }
+        @Nullable
+        String memberOf(@Nullable String instanceId);
 
         /** Whether a static member that joins with this one's instance id takes its place. */
         boolean isReplaceable(String memberId);

@@ -4,21 +4,24 @@ import io.tidemark.broker.coordinator.AppendCallback;
 import io.tidemark.broker.coordinator.AppendErrors;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.coordinator.FieldWriter;
-import io.tidemark.broker.group.state.CommittedOffset;
+import io.tidemark.broker.group.budget.GroupBudgets;
+import io.tidemark.broker.group.committed.CommittedOffset;
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupMembers;
 import io.tidemark.broker.group.state.GroupMembers.Committer;
 import io.tidemark.broker.group.state.GroupRecord;
+import io.tidemark.broker.group.state.GroupRecord.OffsetCommitted;
 import io.tidemark.broker.group.state.GroupsState;
-import io.tidemark.broker.group.state.ValueInterner;
 import io.tidemark.broker.transactional.TransactionalProducer;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -34,27 +37,30 @@ public final class OffsetCommits {
 
     private final int metadataMaxBytes;
     private final GroupMembers members;
-    private final ValueInterner recurring = new ValueInterner();
+    private final GroupBudgets budgets;
 
-    OffsetCommits(int metadataMaxBytes, GroupMembers members) {
+    OffsetCommits(int metadataMaxBytes, GroupMembers members, GroupBudgets budgets) {
         this.metadataMaxBytes = metadataMaxBytes;
         this.members = members;
+        this.budgets = budgets;
     }
 
     /**
-     * Stores offsets, all of them or none, except those whose metadata is too long. The caller translates
+     * Stores offsets, all of them or none, except those whose metadata is too long, and those that the budget has no room
+     * for, which get INVALID_COMMIT_OFFSET_SIZE. The caller translates
      * GROUP_ID_NOT_FOUND, which is new in version 9 of OffsetCommit, to ILLEGAL_GENERATION for older clients.
      *
      * @param callback called once they are committed
      */
     public void commit(OffsetCommitRequestData request, Consumer<OffsetCommitResponseData> callback,
             CoordinatorStep<GroupsState, GroupRecord> step) {
-        commit(request, mayCommit(request, step), step::append, callback, step);
+        commit(request, mayCommit(request, step), false, step::append, callback, step);
     }
 
     /**
      * As {@link #commit}, within a producer's transaction: the offsets take effect once it commits. A member of the
      * group may commit until the next generation begins; a request without member information is always accepted.
+     * If the budget has no room for them, all offsets get TRANSACTION_ABORTABLE.
      *
      * @param producer whose transaction is open and includes this partition
      */
@@ -63,7 +69,7 @@ public final class OffsetCommits {
         Errors error = isOfMember(request) ? mayCommit(request, step) : checkGroupId(request, step);
         // A member that has not sent SyncGroup yet has read nothing of its new assignment: these offsets are of its
         // last one.
-        commit(request, error == Errors.REBALANCE_IN_PROGRESS ? Errors.NONE : error,
+        commit(request, error == Errors.REBALANCE_IN_PROGRESS ? Errors.NONE : error, true,
                 (records, then) -> step.appendInTransaction(producer.id(), producer.epoch(), records, then),
                 callback, step);
     }
@@ -78,19 +84,31 @@ public final class OffsetCommits {
         void append(List<GroupRecord> records, AppendCallback<GroupsState, GroupRecord> then);
     }
 
-    private void commit(OffsetCommitRequestData request, Errors error, Appender appender,
+    private void commit(OffsetCommitRequestData request, Errors error, boolean isTransactional,
+            Appender appender,
             Consumer<OffsetCommitResponseData> callback, CoordinatorStep<GroupsState, GroupRecord> step) {
         if (error != Errors.NONE) {
-            callback.accept(response(request, _ -> error));
+            callback.accept(response(request, (_, _) -> error));
             return;
         }
-        List<GroupRecord> records = records(request, step.wallMs());
-        if (records.isEmpty())
-            callback.accept(response(request, partition -> partitionError(partition, Errors.NONE)));
+        List<OffsetCommitted> requested = records(request, step.wallMs());
+        OffsetAdmission admission = new OffsetAdmission(budgets, step.newest(), request.groupId(), requested);
+        List<OffsetCommitted> admitted = isTransactional ? admission.admittedInTransaction()
+                : admission.admitted();
+        Set<TopicPartition> refused = refused(requested, admitted);
+        Errors overBudget = isTransactional ? Errors.TRANSACTION_ABORTABLE
+                : Errors.INVALID_COMMIT_OFFSET_SIZE;
+        Consumer<Errors> respond = ofAppend -> callback.accept(response(request, (topic, partition) -> {
+            if (isMetadataTooLarge(partition))
+                return Errors.OFFSET_METADATA_TOO_LARGE;
+            return refused.contains(new TopicPartition(topic, partition.partitionIndex())) ? overBudget
+                    : ofAppend;
+        }));
+        if (admitted.isEmpty())
+            respond.accept(Errors.NONE);
         else
-            appender.append(records, (failure, _) -> callback
-                    .accept(response(request, partition -> partitionError(partition,
-                            AppendErrors.toClient(failure, Errors.INVALID_COMMIT_OFFSET_SIZE)))));
+            appender.append(Collections.unmodifiableList(admitted), (failure, _) -> respond
+                    .accept(AppendErrors.toClient(failure, Errors.INVALID_COMMIT_OFFSET_SIZE)));
     }
 
     private Errors mayCommit(OffsetCommitRequestData request,
@@ -109,19 +127,17 @@ public final class OffsetCommits {
         return FieldWriter.fits(request.groupId()) ? Errors.NONE : Errors.INVALID_GROUP_ID;
     }
 
-    private List<GroupRecord> records(OffsetCommitRequestData request, long nowMs) {
+    private List<OffsetCommitted> records(OffsetCommitRequestData request, long nowMs) {
         long expiresMs = expireTimestampMs(request.retentionTimeMs(), nowMs);
-        List<GroupRecord> records = new ArrayList<>();
+        List<OffsetCommitted> records = new ArrayList<>();
         for (OffsetCommitRequestTopic topic : request.topics()) {
-            String name = recurring.intern(topic.name());
-            Uuid topicId = recurring.intern(topic.topicId());
             for (OffsetCommitRequestPartition partition : topic.partitions())
                 if (!isMetadataTooLarge(partition))
-                records.add(new GroupRecord.OffsetCommitted(request.groupId(),
-                        new TopicPartition(name, partition.partitionIndex()),
+                records.add(new OffsetCommitted(request.groupId(),
+                        new TopicPartition(topic.name(), partition.partitionIndex()),
                         new CommittedOffset(partition.committedOffset(),
                                 partition.committedLeaderEpoch(), metadata(partition), nowMs, expiresMs,
-                                topicId)));
+                                topic.topicId())));
         }
         return records;
     }
@@ -142,12 +158,18 @@ public final class OffsetCommits {
         return metadata(partition).length() > metadataMaxBytes || !FieldWriter.fits(metadata(partition));
     }
 
-    private Errors partitionError(OffsetCommitRequestPartition partition, Errors ofRecords) {
-        return isMetadataTooLarge(partition) ? Errors.OFFSET_METADATA_TOO_LARGE : ofRecords;
+    private static Set<TopicPartition> refused(List<OffsetCommitted> requested,
+            List<OffsetCommitted> admitted) {
+        if (admitted.size() == requested.size())
+            return Set.of();
+        Set<TopicPartition> refused = new HashSet<>();
+        requested.forEach(each -> refused.add(each.partition()));
+        admitted.forEach(each -> refused.remove(each.partition()));
+        return refused;
     }
 
     private static OffsetCommitResponseData response(OffsetCommitRequestData request,
-            Function<OffsetCommitRequestPartition, Errors> partitionError) {
+            BiFunction<String, OffsetCommitRequestPartition, Errors> partitionError) {
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         for (OffsetCommitRequestTopic topic : request.topics()) {
             OffsetCommitResponseTopic topicResponse = new OffsetCommitResponseTopic().setName(topic.name())
@@ -155,7 +177,7 @@ public final class OffsetCommits {
             for (OffsetCommitRequestPartition partition : topic.partitions())
                 topicResponse.partitions().add(new OffsetCommitResponsePartition()
                         .setPartitionIndex(partition.partitionIndex())
-                        .setErrorCode(partitionError.apply(partition).code()));
+                        .setErrorCode(partitionError.apply(topic.name(), partition).code()));
             response.topics().add(topicResponse);
         }
         return response;

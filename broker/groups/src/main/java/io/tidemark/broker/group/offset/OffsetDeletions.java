@@ -2,7 +2,7 @@ package io.tidemark.broker.group.offset;
 
 import io.tidemark.broker.coordinator.AppendErrors;
 import io.tidemark.broker.coordinator.CoordinatorStep;
-import io.tidemark.broker.group.state.CommittedOffset;
+import io.tidemark.broker.group.committed.OffsetTable;
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupMembers;
 import io.tidemark.broker.group.state.GroupRecord;
@@ -10,9 +10,8 @@ import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredGroup;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -32,6 +31,7 @@ public final class OffsetDeletions {
     private static final String CONSUMERS = "consumer";
 
     private final GroupMembers members;
+    private final ObsoleteOffsets obsolete = new ObsoleteOffsets();
 
     OffsetDeletions(GroupMembers members) {
         this.members = members;
@@ -62,33 +62,23 @@ public final class OffsetDeletions {
         if (state.kind(groupId) == GroupKind.SHARE)
             return Errors.GROUP_ID_NOT_FOUND;
         if (!members.isInUse(groupId))
-            return state.groupIds().contains(groupId) ? Errors.NONE : Errors.GROUP_ID_NOT_FOUND;
+            return state.exists(groupId) ? Errors.NONE : Errors.GROUP_ID_NOT_FOUND;
         StoredGroup group = state.group(groupId);
         return group == null || group.protocolType().equals(CONSUMERS) ? Errors.NONE : Errors.NON_EMPTY_GROUP;
     }
 
     private List<GroupRecord> tombstones(OffsetDeleteRequestData request, GroupsState state) {
         String groupId = request.groupId();
-        Set<TopicPartition> existing = newest(groupId, state).keySet();
         List<GroupRecord> records = new ArrayList<>();
         for (OffsetDeleteRequestTopic topic : request.topics())
             if (!isRead(groupId, topic.name()))
             for (OffsetDeleteRequestPartition partition : topic.partitions()) {
                 TopicPartition deleted = new TopicPartition(topic.name(), partition.partitionIndex());
-                if (existing.contains(deleted))
+                if (state.offsets(groupId).containsKey(deleted)
+                        || state.pendingOffsets(groupId).containsKey(deleted))
                     records.add(new GroupRecord.OffsetDeleted(groupId, deleted));
             }
         return records;
-    }
-
-    /** The latest offset of each partition, committed or pending in a transaction. */
-    private static NavigableMap<TopicPartition, CommittedOffset> newest(String groupId, GroupsState state) {
-        if (state.pendingOffsets(groupId).isEmpty())
-            return state.offsets(groupId);
-        NavigableMap<TopicPartition, CommittedOffset> newest = new TreeMap<>(state.offsets(groupId));
-        state.pendingOffsets(groupId)
-                .forEach((partition, waiting) -> newest.put(partition, waiting.getLast().offset()));
-        return newest;
     }
 
     private boolean isRead(String groupId, String topic) {
@@ -134,7 +124,9 @@ public final class OffsetDeletions {
      * The group's own tombstone comes last: after a crash half way the group still exists, and can be deleted again.
      */
     private static List<GroupRecord> tombstones(String groupId, GroupsState state) {
-        Set<TopicPartition> partitions = newest(groupId, state).keySet();
+        Set<TopicPartition> partitions = new TreeSet<>(OffsetTable.BY_NAME);
+        state.offsets(groupId).forEach((partition, _) -> partitions.add(partition));
+        partitions.addAll(state.pendingOffsets(groupId).keySet());
         List<GroupRecord> records = new ArrayList<>(partitions.size() + 1);
         for (TopicPartition partition : partitions)
             records.add(new GroupRecord.OffsetDeleted(groupId, partition));
@@ -142,23 +134,13 @@ public final class OffsetDeletions {
         return records;
     }
 
-    /** Deletes the offsets of a deleted topic, so that a new topic with the same name starts without any. */
+    /** Deletes the offsets of a deleted topic; see {@link ObsoleteOffsets}. */
     public void topicDeleted(String topic, Uuid topicId, CoordinatorStep<GroupsState, GroupRecord> step) {
-        GroupsState state = step.newest();
-        List<GroupRecord> records = new ArrayList<>();
-        TopicPartition first = new TopicPartition(topic, 0);
-        TopicPartition last = new TopicPartition(topic, Integer.MAX_VALUE);
-        for (String groupId : state.groupIds())
-            newest(groupId, state).subMap(first, true, last, true).forEach((partition, offset) -> {
-                if (isOfTopic(offset, topicId))
-                    records.add(new GroupRecord.OffsetDeleted(groupId, partition));
-            });
-        if (!records.isEmpty())
-            // After an error the offsets stay until they expire.
-            step.appendInParts(records, (_, _) -> {});
+        obsolete.add(topic, topicId, step);
     }
 
-    private static boolean isOfTopic(CommittedOffset offset, Uuid topicId) {
-        return offset.topicId().equals(topicId) || offset.topicId().equals(Uuid.ZERO_UUID);
+    /** Handles a timer of this class; returns false for any other timer. */
+    boolean onTimer(Object name, CoordinatorStep<GroupsState, GroupRecord> step) {
+        return obsolete.onTimer(name, step);
     }
 }

@@ -1,7 +1,7 @@
 package io.tidemark.broker.group.offset;
 
 import io.tidemark.broker.coordinator.CoordinatorStep;
-import io.tidemark.broker.group.state.CommittedOffset;
+import io.tidemark.broker.group.committed.CommittedOffset;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import java.util.ArrayList;

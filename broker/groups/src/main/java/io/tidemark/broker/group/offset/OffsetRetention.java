@@ -1,7 +1,7 @@
 package io.tidemark.broker.group.offset;
 
 import io.tidemark.broker.coordinator.RecordExpiry;
-import io.tidemark.broker.group.state.CommittedOffset;
+import io.tidemark.broker.group.committed.CommittedOffset;
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupMembers;
 import io.tidemark.broker.group.state.GroupRecord;

@@ -2,6 +2,7 @@ package io.tidemark.broker.group.offset;
 
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.coordinator.RecordExpiry;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.state.GroupMembers;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupSettings;
@@ -20,9 +21,9 @@ public final class Offsets {
     private final OffsetDeletions deletions;
     private final RecordExpiry<GroupsState, GroupRecord> expiry;
 
-    public Offsets(GroupSettings settings, GroupMembers members) {
+    public Offsets(GroupSettings settings, GroupMembers members, GroupBudgets budgets) {
         this.members = members;
-        this.commits = new OffsetCommits(settings.offsetMetadataMaxBytes(), members);
+        this.commits = new OffsetCommits(settings.offsetMetadataMaxBytes(), members, budgets);
         this.deletions = new OffsetDeletions(members);
         this.expiry = new RecordExpiry<>(settings.offsetsRetentionCheckIntervalMs(),
                 new OffsetRetention(settings.offsetsRetentionMs(), members));
@@ -42,7 +43,7 @@ public final class Offsets {
 
     /** Handles a timer of this class; returns false for any other timer. */
     public boolean onTimer(Object name, CoordinatorStep<GroupsState, GroupRecord> step) {
-        return expiry.onTimer(name, step);
+        return expiry.onTimer(name, step) || deletions.onTimer(name, step);
     }
 
     /**

@@ -3,12 +3,14 @@ package io.tidemark.broker.group.share;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.broker.coordinator.config.GroupConfigs;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.classic.ClassicGroups;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.session.MemberSessions;
 import io.tidemark.broker.group.session.MemberTimer;
 import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupRecord;
+import io.tidemark.broker.group.state.GroupSizes;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.PartitionSet;
 import io.tidemark.broker.group.state.StoredShareGroup;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** The share groups of one partition of {@code __consumer_offsets}; see the package. */
 public final class ShareGroups {
     private final ClassicGroups classic;
+    private final GroupBudgets budgets;
     private final MemberSessions<StoredShareGroup> sessions;
     private final ShareHeartbeats heartbeats;
     private final ShareDepartures departures;
@@ -45,7 +48,9 @@ public final class ShareGroups {
      * @param classic the groups of the classic protocol, which keep their names
      * @param store carries out requests, whose results come back through {@link #onResult}
      */
-    public ShareGroups(MetadataCache metadata, ClassicGroups classic, Consumer<ShareStateRequest> store) {
+    public ShareGroups(MetadataCache metadata, ClassicGroups classic, Consumer<ShareStateRequest> store,
+            GroupBudgets budgets) {
+        this.budgets = budgets;
         this.classic = classic;
         GroupConfigs configs = new GroupConfigs(metadata, ShareKeys.SHARE_SESSION_TIMEOUT_MS,
                 ShareKeys.SHARE_HEARTBEAT_INTERVAL_MS, ShareKeys.SHARE_ASSIGNMENT_INTERVAL_MS);
@@ -53,8 +58,7 @@ public final class ShareGroups {
         jobs = new StateJobs(store);
         states = new PartitionStates(metadata, jobs);
         ShareRebalance rebalance = new ShareRebalance(metadata, configs);
-        heartbeats = new ShareHeartbeats(metadata, configs, sessions, rebalance, states, jobs,
-                metadata.settings().broker().file().get(ShareKeys.GROUP_SHARE_MAX_SIZE));
+        heartbeats = new ShareHeartbeats(metadata, configs, sessions, rebalance, states, jobs, budgets);
         departures = new ShareDepartures(sessions, rebalance);
         offsets = new ShareOffsets(sessions, rebalance, states, jobs);
         offsetRequests = new OffsetRequests(metadata, offsets);
@@ -69,7 +73,7 @@ public final class ShareGroups {
 
     /** Deletes the states of topics that have been deleted. */
     public void cleanUp(CoordinatorStep<GroupsState, GroupRecord> step) {
-        for (String groupId : step.newest().groupIds())
+        for (String groupId : step.newest().groupIds(GroupKind.SHARE))
             states.cleanUp(groupId, step);
     }
 
@@ -134,8 +138,8 @@ public final class ShareGroups {
         return group == null ? PartitionSet.EMPTY : group.states().initialized();
     }
 
-    public List<ListedGroup> list(CoordinatorStep<GroupsState, GroupRecord> step) {
-        return step.committed().list(GroupKind.SHARE, GroupsState::shareGroup, ShareDescriptions::state);
+    public static List<ListedGroup> list(GroupsState committed) {
+        return committed.list(GroupKind.SHARE, GroupsState::shareGroup, ShareDescriptions::state);
     }
 
     /** Handles AlterShareGroupOffsets for a group without members, which need not exist. */
@@ -144,6 +148,9 @@ public final class ShareGroups {
             CoordinatorStep<GroupsState, GroupRecord> step) {
         GroupRefusal refusal = FieldWriter.fits(request.groupId()) ? otherKind(request.groupId(), step)
                 : new GroupRefusal(Errors.INVALID_GROUP_ID, "GroupId is too long.");
+        if (refusal == null && !step.newest().exists(request.groupId())
+                && !budgets.admitsToGroup(GroupSizes.ofEmptyGroup(request.groupId()), false))
+            refusal = GroupRefusal.overBudget();
         if (refusal == null)
             offsetRequests.alter(request, callback, step);
         else

@@ -2,9 +2,11 @@ package io.tidemark.broker.group.share;
 
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.coordinator.config.GroupConfigs;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.session.MemberSessions;
 import io.tidemark.broker.group.state.GroupRecord;
+import io.tidemark.broker.group.state.GroupSizes;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.PartitionSet;
 import io.tidemark.broker.group.state.ShareGroupRecord.AssignmentChanged;
@@ -14,6 +16,7 @@ import io.tidemark.broker.group.state.ShareMemberAssignment;
 import io.tidemark.broker.group.state.StoredShareGroup;
 import io.tidemark.broker.group.state.StoredStates;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.broker.share.ShareKeys;
 import io.tidemark.common.metadata.image.TopicsImage;
 import java.util.HashMap;
 import java.util.List;
@@ -42,19 +45,20 @@ final class ShareHeartbeats {
     private final ShareRebalance rebalance;
     private final PartitionStates states;
     private final StateJobs jobs;
+    private final GroupBudgets budgets;
     private final int maxSize;
     private final Map<String, Checked> checked = new HashMap<>();
 
-    /** @param maxSize the most members of a group */
     ShareHeartbeats(MetadataCache metadata, GroupConfigs configs, MemberSessions<StoredShareGroup> sessions,
-            ShareRebalance rebalance, PartitionStates states, StateJobs jobs, int maxSize) {
+            ShareRebalance rebalance, PartitionStates states, StateJobs jobs, GroupBudgets budgets) {
         this.metadata = metadata;
         this.configs = configs;
         this.sessions = sessions;
         this.rebalance = rebalance;
         this.states = states;
         this.jobs = jobs;
-        this.maxSize = maxSize;
+        this.budgets = budgets;
+        maxSize = metadata.settings().broker().file().get(ShareKeys.GROUP_SHARE_MAX_SIZE);
     }
 
     void handle(ShareHeartbeat heartbeat, CoordinatorStep<GroupsState, GroupRecord> step) {
@@ -68,7 +72,13 @@ final class ShareHeartbeats {
         }
         ShareGroupChange change = new ShareGroupChange(groupId,
                 Objects.requireNonNullElse(group, StoredShareGroup.NOTHING));
+        ShareMember before = change.group().members().get(memberId);
         boolean hasChanged = update(change, heartbeat);
+        if (!change.records().isEmpty() && !budgets.admitsMember(GroupSizes.of(groupId, memberId, before),
+                GroupSizes.of(groupId, memberId, change.group().members().get(memberId)), group != null)) {
+            heartbeat.refuse(GroupRefusal.overBudget());
+            return;
+        }
         sessions.renew(groupId, memberId, step);
         ShareStateRequest request = rebalance(change, hasChanged, step);
         ShareMemberAssignment assignment = reconcile(change, memberId);

@@ -1,6 +1,8 @@
 package io.tidemark.broker.group.state;
 
-import java.util.Comparator;
+import io.tidemark.broker.group.committed.CommittedOffset;
+import io.tidemark.broker.group.committed.OffsetTable;
+import io.tidemark.broker.group.committed.PendingOffset;
 import java.util.Objects;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -20,47 +22,66 @@ import org.pcollections.TreePVector;
  * @param shares the share group; without any record if there is none
  * @param pendingOffsets the pending offsets of open transactions, in the order in which they were written; one for each
  *             producer, and no list is empty
+ * @param pendingBytes the heap that the pending offsets take
  */
 record GroupEntry(@Nullable StoredGroup group, StoredConsumerGroup consumers, StoredStreamsGroup streams,
         StoredShareGroup shares,
-        PSortedMap<TopicPartition, CommittedOffset> offsets,
-        PSortedMap<TopicPartition, PVector<PendingOffset>> pendingOffsets) {
-    private static final Comparator<TopicPartition> BY_NAME = Comparator.comparing(TopicPartition::topic)
-            .thenComparingInt(TopicPartition::partition);
+        OffsetTable offsets,
+        PSortedMap<TopicPartition, PVector<PendingOffset>> pendingOffsets, long pendingBytes) {
+    /** The entry, its table of offsets and its node among the groups. */
+    private static final int ENTRY_BYTES = 140;
 
     static final GroupEntry NOTHING = new GroupEntry(null, StoredConsumerGroup.NOTHING,
-            StoredStreamsGroup.NOTHING, StoredShareGroup.NOTHING, TreePMap.empty(BY_NAME),
-            TreePMap.empty(BY_NAME));
+            StoredStreamsGroup.NOTHING, StoredShareGroup.NOTHING, OffsetTable.EMPTY,
+            TreePMap.empty(OffsetTable.BY_NAME), 0);
 
     boolean isNothing() {
         return group == null && consumers.isNothing() && streams.isNothing() && shares.isNothing()
                 && offsets.isEmpty() && pendingOffsets.isEmpty();
     }
 
+    @Nullable
+    GroupKind kind() {
+        if (!shares.isNothing())
+            return GroupKind.SHARE;
+        if (streams.epoch() > 0)
+            return GroupKind.STREAMS;
+        if (consumers.epoch() > 0)
+            return GroupKind.CONSUMER;
+        return isNothing() ? null : GroupKind.CLASSIC;
+    }
+
+    /** Returns the heap of the committed and pending offsets; the entry itself counts if it has any. */
+    long offsetBytes(long idBytes) {
+        long bytes = offsets.bytes() + pendingBytes;
+        return bytes == 0 ? 0 : ENTRY_BYTES + idBytes + bytes;
+    }
+
     GroupEntry withGroup(@Nullable StoredGroup stored) {
-        return new GroupEntry(stored, consumers, streams, shares, offsets, pendingOffsets);
+        return new GroupEntry(stored, consumers, streams, shares, offsets, pendingOffsets, pendingBytes);
     }
 
     GroupEntry with(ConsumerGroupRecord record) {
-        return new GroupEntry(group, consumers.with(record), streams, shares, offsets, pendingOffsets);
+        return new GroupEntry(group, consumers.with(record), streams, shares, offsets, pendingOffsets,
+                pendingBytes);
     }
 
     GroupEntry with(StreamsGroupRecord record) {
-        return new GroupEntry(group, consumers, streams.with(record), shares, offsets, pendingOffsets);
+        return new GroupEntry(group, consumers, streams.with(record), shares, offsets, pendingOffsets,
+                pendingBytes);
     }
 
     GroupEntry with(ShareGroupRecord record) {
-        return new GroupEntry(group, consumers, streams, shares.with(record), offsets, pendingOffsets);
+        return new GroupEntry(group, consumers, streams, shares.with(record), offsets, pendingOffsets,
+                pendingBytes);
     }
 
     GroupEntry committed(TopicPartition partition, CommittedOffset offset) {
-        return new GroupEntry(group, consumers, streams, shares, offsets.plus(partition, offset),
-                pendingOffsets.minus(partition));
+        return with(offsets.plus(partition, offset), partition, TreePVector.empty());
     }
 
     GroupEntry withoutOffset(TopicPartition partition) {
-        return new GroupEntry(group, consumers, streams, shares, offsets.minus(partition),
-                pendingOffsets.minus(partition));
+        return with(offsets.minus(partition), partition, TreePVector.empty());
     }
 
     /** Adds a pending offset; it replaces an earlier one of the same transaction and partition. */
@@ -87,8 +108,18 @@ record GroupEntry(@Nullable StoredGroup group, StoredConsumerGroup consumers, St
     }
 
     private GroupEntry withPending(TopicPartition partition, PVector<PendingOffset> left) {
-        return new GroupEntry(group, consumers, streams, shares, offsets,
-                left.isEmpty() ? pendingOffsets.minus(partition) : pendingOffsets.plus(partition, left));
+        return with(offsets, partition, left);
+    }
+
+    private GroupEntry with(OffsetTable committed, TopicPartition partition, PVector<PendingOffset> pending) {
+        return new GroupEntry(group, consumers, streams, shares, committed,
+                pending.isEmpty() ? pendingOffsets.minus(partition) : pendingOffsets.plus(partition, pending),
+                pendingBytes + bytes(pending) - bytes(pendingIn(partition)));
+    }
+
+    private static long bytes(PVector<PendingOffset> pending) {
+        return pending.isEmpty() ? 0
+                : pending.stream().mapToLong(each -> PendingOffset.bytes(each.offset())).sum();
     }
 
     private static int indexOf(long producerId, PVector<PendingOffset> offsets) {

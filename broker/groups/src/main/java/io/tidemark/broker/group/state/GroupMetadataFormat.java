@@ -3,6 +3,7 @@ package io.tidemark.broker.group.state;
 import com.google.protobuf.ByteString;
 import io.tidemark.broker.coordinator.FieldReader;
 import io.tidemark.broker.coordinator.FieldWriter;
+import io.tidemark.broker.group.committed.CommittedOffset;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.tidemark.broker.group.state;
 
+import io.tidemark.broker.group.committed.CommittedOffset;
 import org.apache.kafka.common.TopicPartition;
 
 /** A record of the topic {@code __consumer_offsets}. */

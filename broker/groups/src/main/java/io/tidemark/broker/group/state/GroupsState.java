@@ -1,5 +1,8 @@
 package io.tidemark.broker.group.state;
 
+import io.tidemark.broker.group.budget.TextSize;
+import io.tidemark.broker.group.committed.OffsetTable;
+import io.tidemark.broker.group.committed.PendingOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,12 +23,14 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * All groups of one partition of {@code __consumer_offsets}. Immutable; a change copies only what it affects. An offset
- * takes about 115 bytes; a million of them, of ten thousand groups, are loaded in one or two seconds.
+ * All groups of one partition of {@code __consumer_offsets}. Immutable; a change copies only what it affects.
  */
 public final class GroupsState {
     public static final GroupsState EMPTY = new GroupsState(TreePMap.empty(), "", GroupEntry.NOTHING,
-            HashTreePMap.empty());
+            HashTreePMap.empty(), new Sizes(0, 0, 0));
+
+    /** The estimated heap; the offsets include the pending ones. */
+    private record Sizes(long offsetBytes, long pendingBytes, long groupBytes) {}
 
     /** The key of an offset. */
     private record OffsetKey(String groupId, TopicPartition partition) {
@@ -44,18 +49,50 @@ public final class GroupsState {
     private final GroupEntry latest;
     /** The offsets that each producer has written in its open transaction; some may have been superseded. */
     private final PMap<Long, PSortedSet<OffsetKey>> written;
+    private final Sizes sizes;
 
     private GroupsState(PSortedMap<String, GroupEntry> groups, String latestId, GroupEntry latest,
-            PMap<Long, PSortedSet<OffsetKey>> written) {
+            PMap<Long, PSortedSet<OffsetKey>> written, Sizes sizes) {
         this.groups = groups;
         this.latestId = latestId;
         this.latest = latest;
         this.written = written;
+        this.sizes = sizes;
+    }
+
+    /** Returns the estimated heap of all committed and pending offsets. */
+    public long offsetBytes() {
+        return sizes.offsetBytes();
+    }
+
+    /** Returns the estimated heap of the pending offsets. */
+    public long pendingBytes() {
+        return sizes.pendingBytes();
+    }
+
+    /** Returns the estimated heap of all groups and members; see {@link GroupSizes}. */
+    public long groupBytes() {
+        return sizes.groupBytes();
+    }
+
+    /** Whether there is a group of any protocol with this id, or offsets. */
+    public boolean exists(String groupId) {
+        return !entry(groupId).isNothing();
     }
 
     /** All groups that have members or offsets, including pending transactional offsets; sorted. */
     public NavigableSet<String> groupIds() {
         return all().keySet();
+    }
+
+    /** The groups of one protocol; sorted. */
+    public List<String> groupIds(GroupKind kind) {
+        List<String> ids = new ArrayList<>();
+        all().forEach((groupId, entry) -> {
+            if (entry.kind() == kind)
+                ids.add(groupId);
+        });
+        return ids;
     }
 
     /** A classic group; null if there is none, though it may have offsets. */
@@ -83,14 +120,7 @@ public final class GroupsState {
 
     /** The protocol of a group; null if there is no such group. */
     public @Nullable GroupKind kind(String groupId) {
-        GroupEntry entry = entry(groupId);
-        if (!entry.shares().isNothing())
-            return GroupKind.SHARE;
-        if (streamsGroup(groupId) != null)
-            return GroupKind.STREAMS;
-        if (consumerGroup(groupId) != null)
-            return GroupKind.CONSUMER;
-        return entry.isNothing() ? null : GroupKind.CLASSIC;
+        return entry(groupId).kind();
     }
 
     /** The number of members of a group of any protocol. */
@@ -121,7 +151,7 @@ public final class GroupsState {
     }
 
     /** The committed offsets of a group. */
-    public NavigableMap<TopicPartition, CommittedOffset> offsets(String groupId) {
+    public OffsetTable offsets(String groupId) {
         return entry(groupId).offsets();
     }
 
@@ -144,7 +174,7 @@ public final class GroupsState {
 
     GroupsState with(GroupRecord record) {
         GroupEntry before = entry(record.groupId());
-        return with(record.groupId(), switch (record) {
+        GroupEntry after = switch (record) {
             case GroupRecord.OffsetCommitted committed ->
                 before.committed(committed.partition(), committed.offset());
             case GroupRecord.OffsetDeleted deleted -> before.withoutOffset(deleted.partition());
@@ -153,7 +183,9 @@ public final class GroupsState {
             case ConsumerGroupRecord ofConsumers -> before.with(ofConsumers);
             case StreamsGroupRecord ofStreams -> before.with(ofStreams);
             case ShareGroupRecord ofShares -> before.with(ofShares);
-        }, written);
+        };
+        return with(record.groupId(), after, written,
+                GroupSizes.affectedBy(record, after) - GroupSizes.affectedBy(record, before));
     }
 
     /** Applies a record of an open transaction: an offset stays pending until the end; no other type is written so. */
@@ -163,7 +195,7 @@ public final class GroupsState {
         OffsetKey key = new OffsetKey(committed.groupId(), committed.partition());
         PendingOffset pending = new PendingOffset(producerId, committed.offset());
         return with(key.groupId(), entry(key.groupId()).written(key.partition(), pending),
-                written.plus(producerId, written.getOrDefault(producerId, OffsetKey.NONE).plus(key)));
+                written.plus(producerId, written.getOrDefault(producerId, OffsetKey.NONE).plus(key)), 0);
     }
 
     /** Applies the end of a producer's transaction. */
@@ -172,12 +204,18 @@ public final class GroupsState {
         for (OffsetKey key : written.getOrDefault(producerId, OffsetKey.NONE))
             state = state.with(key.groupId(),
                     state.entry(key.groupId()).endTransaction(key.partition(), producerId, isCommit),
-                    written.minus(producerId));
+                    written.minus(producerId), 0);
         return state;
     }
 
-    private GroupsState with(String groupId, GroupEntry after, PMap<Long, PSortedSet<OffsetKey>> nowWritten) {
-        return new GroupsState(groupId.equals(latestId) ? groups : all(), groupId, after, nowWritten);
+    private GroupsState with(String groupId, GroupEntry after, PMap<Long, PSortedSet<OffsetKey>> nowWritten,
+            long addedGroupBytes) {
+        GroupEntry before = entry(groupId);
+        long idBytes = TextSize.of(groupId);
+        return new GroupsState(groupId.equals(latestId) ? groups : all(), groupId, after, nowWritten,
+                new Sizes(sizes.offsetBytes() + after.offsetBytes(idBytes) - before.offsetBytes(idBytes),
+                        sizes.pendingBytes() + after.pendingBytes() - before.pendingBytes(),
+                        sizes.groupBytes() + addedGroupBytes));
     }
 
     /**
@@ -188,7 +226,7 @@ public final class GroupsState {
     public <G> List<ListedGroup> list(GroupKind kind, BiFunction<GroupsState, String, @Nullable G> group,
             Function<G, String> state) {
         List<ListedGroup> listed = new ArrayList<>();
-        for (String groupId : groupIds()) {
+        for (String groupId : groupIds(kind)) {
             G found = group.apply(this, groupId);
             if (found != null)
                 listed.add(new ListedGroup().setGroupId(groupId).setProtocolType(kind.label())

@@ -2,6 +2,7 @@ package io.tidemark.broker.group.state;
 
 import io.tidemark.broker.coordinator.FieldReader;
 import io.tidemark.broker.coordinator.FieldWriter;
+import io.tidemark.broker.group.committed.CommittedOffset;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -27,6 +28,9 @@ final class OffsetCommitFormat {
     private static final short WITH_TAGGED_FIELDS = 4;
     private static final int TOPIC_ID_TAG = 0;
     private static final int TOPIC_ID_BYTES = 16;
+
+    /** The longest metadata that is shared: the interner keeps values that no budget counts any more. */
+    private static final int MAX_SHARED_CHARS = 64;
 
     private final ValueInterner recurring = new ValueInterner();
 
@@ -70,7 +74,9 @@ final class OffsetCommitFormat {
         Uuid topicId = version >= WITH_TAGGED_FIELDS
                 ? fields.tagged(TOPIC_ID_TAG, fields::uuid, Uuid.ZERO_UUID)
                 : Uuid.ZERO_UUID;
-        return new CommittedOffset(offset, leaderEpoch, recurring.intern(metadata), committed, expires,
+        return new CommittedOffset(offset, leaderEpoch,
+                metadata.length() <= MAX_SHARED_CHARS ? recurring.intern(metadata) : metadata, committed,
+                expires,
                 recurring.intern(topicId));
     }
 }

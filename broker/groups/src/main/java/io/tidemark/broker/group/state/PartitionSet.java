@@ -114,7 +114,7 @@ public final class PartitionSet {
         return of(left);
     }
 
-    private PartitionSet filtered(BiFunction<Uuid, Integer, Boolean> filter) {
+    PartitionSet filtered(BiFunction<Uuid, Integer, Boolean> filter) {
         SortedMap<Uuid, int[]> left = new TreeMap<>();
         topics.forEach((topicId, numbers) -> {
             IntPredicate isLeft = number -> filter.apply(topicId, number);

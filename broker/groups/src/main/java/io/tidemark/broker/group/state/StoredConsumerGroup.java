@@ -31,11 +31,12 @@ import org.pcollections.TreePMap;
 public record StoredConsumerGroup(GroupEpoch groupEpoch, TargetEpoch target,
         PSortedMap<String, ConsumerMember> members, PMap<String, PartitionSet> targets,
         PMap<String, MemberAssignment> assignments, PSortedMap<String, ResolvedExpression> expressions,
-        PMap<Partition, String> holders) implements AssignedGroup, Roster {
+        PMap<Partition, String> holders, MemberIndex byInstance,
+        MemberIndex byExpression) implements AssignedGroup, Roster {
     /** A group without any record; it does not exist. */
     public static final StoredConsumerGroup NOTHING = new StoredConsumerGroup(new GroupEpoch(0, 0),
             new TargetEpoch(0, 0), TreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(),
-            TreePMap.empty(), HashTreePMap.empty());
+            TreePMap.empty(), HashTreePMap.empty(), MemberIndex.EMPTY, MemberIndex.EMPTY);
 
     private record Partition(Uuid topicId, int number) {}
 
@@ -52,6 +53,16 @@ public record StoredConsumerGroup(GroupEpoch groupEpoch, TargetEpoch target,
     @Override
     public String kind() {
         return "consumer";
+    }
+
+    @Override
+    public @Nullable String memberOf(@Nullable String instanceId) {
+        return byInstance.first(instanceId);
+    }
+
+    /** Whether a member subscribes to a regular expression. */
+    public boolean isUsed(String expression) {
+        return byExpression.first(expression) != null;
     }
 
     @Override
@@ -84,13 +95,8 @@ public record StoredConsumerGroup(GroupEpoch groupEpoch, TargetEpoch target,
 
     /** Returns those of these partitions that no other member holds. */
     public PartitionSet free(PartitionSet wanted, String memberId) {
-        List<PartitionSet> held = new ArrayList<>();
-        wanted.forEach((topicId, number) -> {
-            String holder = holders.get(new Partition(topicId, number));
-            if (holder != null && !holder.equals(memberId))
-                held.add(PartitionSet.of(topicId, number));
-        });
-        return wanted.minus(held.stream().reduce(PartitionSet.EMPTY, PartitionSet::plus));
+        return wanted.filtered((topicId, number) -> holders
+                .getOrDefault(new Partition(topicId, number), memberId).equals(memberId));
     }
 
     /** Returns the records that delete the group, which must have no members. */
@@ -110,19 +116,34 @@ public record StoredConsumerGroup(GroupEpoch groupEpoch, TargetEpoch target,
         return switch (record) {
             case EpochChanged changed -> new StoredConsumerGroup(
                     Objects.requireNonNullElse(changed.value(), NOTHING.groupEpoch), target, members, targets,
-                    assignments, expressions, holders);
+                    assignments, expressions, holders, byInstance, byExpression);
             case TargetCompleted completed -> new StoredConsumerGroup(groupEpoch,
                     Objects.requireNonNullElse(completed.value(), NOTHING.target), members, targets,
-                    assignments, expressions, holders);
-            case MemberChanged changed -> new StoredConsumerGroup(groupEpoch, target,
-                    with(members, changed.memberId(), changed.value()), targets, assignments, expressions,
-                    holders);
+                    assignments, expressions, holders, byInstance, byExpression);
+            case MemberChanged changed -> with(changed);
             case TargetChanged changed -> new StoredConsumerGroup(groupEpoch, target, members,
-                    with(targets, changed.memberId(), changed.value()), assignments, expressions, holders);
+                    with(targets, changed.memberId(), changed.value()), assignments, expressions, holders,
+                    byInstance, byExpression);
             case AssignmentChanged changed -> with(changed);
             case ExpressionChanged changed -> new StoredConsumerGroup(groupEpoch, target, members, targets,
-                    assignments, with(expressions, changed.expression(), changed.value()), holders);
+                    assignments, with(expressions, changed.expression(), changed.value()), holders,
+                    byInstance, byExpression);
         };
+    }
+
+    private StoredConsumerGroup with(MemberChanged changed) {
+        String memberId = changed.memberId();
+        ConsumerMember before = members.get(memberId);
+        ConsumerMember after = changed.value();
+        return new StoredConsumerGroup(groupEpoch, target, with(members, memberId, after), targets,
+                assignments, expressions, holders,
+                byInstance.changed(memberId, before == null ? null : before.instanceId(),
+                        after == null ? null : after.instanceId()),
+                byExpression.changed(memberId, expression(before), expression(after)));
+    }
+
+    private static @Nullable String expression(@Nullable ConsumerMember member) {
+        return member == null || member.expression().isEmpty() ? null : member.expression();
     }
 
     private StoredConsumerGroup with(AssignmentChanged changed) {
@@ -140,7 +161,7 @@ public record StoredConsumerGroup(GroupEpoch groupEpoch, TargetEpoch target,
                 .forEach((topicId, number) -> taken.put(new Partition(topicId, number), memberId));
         return new StoredConsumerGroup(groupEpoch, target, members, targets,
                 with(assignments, memberId, changed.value()), expressions,
-                holders.minusAll(released).plusAll(taken));
+                holders.minusAll(released).plusAll(taken), byInstance, byExpression);
     }
 
     private static <V> PMap<String, V> with(PMap<String, V> map, String key, @Nullable V value) {

@@ -38,14 +38,16 @@ import org.pcollections.TreePMap;
  */
 public record StoredStreamsGroup(StreamsEpoch groupEpoch, TargetEpoch target,
         @Nullable StreamsTopology topology, PSortedMap<String, StreamsMember> members,
-        PMap<String, Tasks> targets, PMap<String, MemberTasks> tasks, PMap<TaskId, PSet<String>> holders)
+        PMap<String, Tasks> targets, PMap<String, MemberTasks> tasks, PMap<TaskId, PSet<String>> holders,
+        MemberIndex byInstance)
         implements
             AssignedGroup,
             Roster {
     /** A group without any record; it does not exist. */
     public static final StoredStreamsGroup NOTHING = new StoredStreamsGroup(
             new StreamsEpoch(0, 0, -1, Collections.emptySortedMap()), new TargetEpoch(0, 0), null,
-            TreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty());
+            TreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(),
+            MemberIndex.EMPTY);
 
     @Override
     public int epoch() {
@@ -55,6 +57,11 @@ public record StoredStreamsGroup(StreamsEpoch groupEpoch, TargetEpoch target,
     @Override
     public String kind() {
         return "streams";
+    }
+
+    @Override
+    public @Nullable String memberOf(@Nullable String instanceId) {
+        return byInstance.first(instanceId);
     }
 
     @Override
@@ -110,22 +117,30 @@ public record StoredStreamsGroup(StreamsEpoch groupEpoch, TargetEpoch target,
         return switch (record) {
             case StreamsEpochChanged changed ->
                 new StoredStreamsGroup(Objects.requireNonNullElse(changed.value(), NOTHING.groupEpoch),
-                        target, topology, members, targets, tasks, holders);
+                        target, topology, members, targets, tasks, holders, byInstance);
             case TargetTasksCompleted completed -> new StoredStreamsGroup(groupEpoch,
                     Objects.requireNonNullElse(completed.value(), NOTHING.target), topology, members, targets,
-                    tasks, holders);
+                    tasks, holders, byInstance);
             case TopologyChanged changed -> new StoredStreamsGroup(groupEpoch, target, changed.value(),
-                    members, targets, tasks, holders);
-            case StreamsMemberChanged changed -> new StoredStreamsGroup(groupEpoch, target, topology,
-                    changed.value() == null ? members.minus(changed.memberId())
-                            : members.plus(changed.memberId(), changed.value()),
-                    targets, tasks, holders);
+                    members, targets, tasks, holders, byInstance);
+            case StreamsMemberChanged changed -> with(changed);
             case TargetTasksChanged changed -> new StoredStreamsGroup(groupEpoch, target, topology, members,
                     changed.value() == null ? targets.minus(changed.memberId())
                             : targets.plus(changed.memberId(), changed.value()),
-                    tasks, holders);
+                    tasks, holders, byInstance);
             case MemberTasksChanged changed -> with(changed);
         };
+    }
+
+    private StoredStreamsGroup with(StreamsMemberChanged changed) {
+        String memberId = changed.memberId();
+        StreamsMember before = members.get(memberId);
+        StreamsMember after = changed.value();
+        return new StoredStreamsGroup(groupEpoch, target, topology,
+                after == null ? members.minus(memberId) : members.plus(memberId, after), targets, tasks,
+                holders,
+                byInstance.changed(memberId, before == null ? null : before.instanceId(),
+                        after == null ? null : after.instanceId()));
     }
 
     private StoredStreamsGroup with(MemberTasksChanged changed) {
@@ -145,7 +160,7 @@ public record StoredStreamsGroup(StreamsEpoch groupEpoch, TargetEpoch target,
             taken.put(each, holders.getOrDefault(each, HashTreePSet.empty()).plus(memberId));
         return new StoredStreamsGroup(groupEpoch, target, topology, members, targets,
                 changed.value() == null ? tasks.minus(memberId) : tasks.plus(memberId, changed.value()),
-                holders.minusAll(free).plusAll(taken));
+                holders.minusAll(free).plusAll(taken), byInstance);
     }
 
     private static Set<TaskId> held(MemberTasks tasks) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Replaces equal values by one object, to save memory: topic names and ids recur in many thousand offsets, and each
  * record is decoded with its own copies. Keeps a bounded number of values. For immutable values; thread-safe.
  */
-public final class ValueInterner {
+final class ValueInterner {
     /** A power of two. */
     private static final int CAPACITY = 4_096;
 
@@ -15,7 +15,7 @@ public final class ValueInterner {
 
     /** Returns an equal value that was passed before, or else the value itself. */
     @SuppressWarnings("unchecked")
-    public <T> T intern(T value) {
+    <T> T intern(T value) {
         int hash = value.hashCode();
         int at = (hash ^ hash >>> 16) & CAPACITY - 1;
         Object before = seen[at];

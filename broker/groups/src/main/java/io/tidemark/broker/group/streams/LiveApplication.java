@@ -34,8 +34,8 @@ final class LiveApplication {
         }
     }
 
-    /** The endpoints of the members of a group as it was at some time. */
-    private record Endpoints(StoredStreamsGroup group, TopologyPlan plan, List<EndpointToPartitions> all) {
+    /** The endpoints of the members of a group as it was at some time, and their {@link EndpointPartitions#epoch}. */
+    record Endpoints(StoredStreamsGroup group, TopologyPlan plan, List<EndpointToPartitions> all, int epoch) {
         @SuppressWarnings("ReferenceEquality") // Unchanged ones are the same objects.
         private boolean areOf(StoredStreamsGroup newest, TopologyPlan newestPlan) {
             return group == newest && plan == newestPlan;
@@ -68,13 +68,14 @@ final class LiveApplication {
     }
 
     /** Returns the endpoints of the members; see {@link EndpointPartitions}. */
-    List<EndpointToPartitions> endpoints(StoredStreamsGroup group, TopologyPlan plan) {
+    Endpoints endpoints(StoredStreamsGroup group, TopologyPlan plan) {
         Endpoints last = endpoints;
         if (last != null && last.areOf(group, plan))
-            return last.all();
-        Endpoints next = new Endpoints(group, plan, EndpointPartitions.of(group, plan));
+            return last;
+        List<EndpointToPartitions> all = EndpointPartitions.of(group, plan);
+        Endpoints next = new Endpoints(group, plan, all, EndpointPartitions.epoch(all));
         endpoints = next;
-        return next.all();
+        return next;
     }
 
     MemberReports<Tasks> reports() {

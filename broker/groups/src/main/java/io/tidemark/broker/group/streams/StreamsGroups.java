@@ -1,6 +1,7 @@
 package io.tidemark.broker.group.streams;
 
 import io.tidemark.broker.coordinator.CoordinatorStep;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.classic.ClassicGroups;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.member.SenderIdentity;
@@ -30,12 +31,12 @@ public final class StreamsGroups implements GroupMembers {
      *
      * @param classic the groups of the classic protocol; one without members may become a streams group
      */
-    public StreamsGroups(MetadataCache metadata, ClassicGroups classic) {
+    public StreamsGroups(MetadataCache metadata, ClassicGroups classic, GroupBudgets budgets) {
         this.classic = classic;
         StreamsConfigs configs = new StreamsConfigs(metadata);
         sessions = new StreamsSessions(configs);
         TaskRebalance rebalance = new TaskRebalance(configs);
-        heartbeats = new StreamsMemberHeartbeats(metadata, configs, sessions, rebalance);
+        heartbeats = new StreamsMemberHeartbeats(metadata, configs, sessions, rebalance, budgets);
         departures = new StreamsDepartures(metadata, sessions, rebalance);
         descriptions = new StreamsDescriptions(metadata, configs, sessions);
     }
@@ -83,8 +84,8 @@ public final class StreamsGroups implements GroupMembers {
         return descriptions.describe(groupId, step);
     }
 
-    public List<ListedGroup> list(CoordinatorStep<GroupsState, GroupRecord> step) {
-        return step.committed().list(GroupKind.STREAMS, GroupsState::streamsGroup,
+    public static List<ListedGroup> list(GroupsState committed) {
+        return committed.list(GroupKind.STREAMS, GroupsState::streamsGroup,
                 StreamsDescriptions::state);
     }
 

@@ -1,11 +1,13 @@
 package io.tidemark.broker.group.streams;
 
 import io.tidemark.broker.coordinator.CoordinatorStep;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.member.SenderIdentity;
 import io.tidemark.broker.group.member.SenderIdentity.Claim;
 import io.tidemark.broker.group.session.MemberSessions.Revoking;
 import io.tidemark.broker.group.state.GroupRecord;
+import io.tidemark.broker.group.state.GroupSizes;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.MemberAssignment.Phase;
 import io.tidemark.broker.group.state.MemberTasks;
@@ -35,13 +37,15 @@ final class StreamsMemberHeartbeats {
     private final StreamsSessions sessions;
     private final TaskRebalance rebalance;
     private final StreamsResponses responses;
+    private final GroupBudgets budgets;
 
     StreamsMemberHeartbeats(MetadataCache metadata, StreamsConfigs configs, StreamsSessions sessions,
-            TaskRebalance rebalance) {
+            TaskRebalance rebalance, GroupBudgets budgets) {
         this.metadata = metadata;
         this.configs = configs;
         this.sessions = sessions;
         this.rebalance = rebalance;
+        this.budgets = budgets;
         responses = new StreamsResponses(configs, sessions);
     }
 
@@ -75,17 +79,37 @@ final class StreamsMemberHeartbeats {
                     new GroupRefusal(Errors.UNKNOWN_MEMBER_ID, "The group has no topology; join again.")));
             return;
         }
-        Planned planned = sessions.group(groupId).planned(topology, metadata.get());
-        String unknown = unknownTask(planned, owned);
+        Update update = new Update(memberId, sender.replaced(), before, merged(before, heartbeat), topology,
+                owned);
+        if (hasRoom(groupId, group, update, step.newest()))
+            accept(heartbeat, group, update, step);
+        else
+            heartbeat.refuse(GroupRefusal.overBudget());
+    }
+
+    private boolean hasRoom(String groupId, StoredStreamsGroup group, Update update, GroupsState newest) {
+        if (update.after().equals(update.before()))
+            return true;
+        long topologyBytes = group.members().isEmpty()
+                ? GroupSizes.of(update.topology()) - GroupSizes.of(group.topology()) : 0;
+        return budgets.admitsMember(GroupSizes.of(groupId, update.memberId(), update.before()),
+                GroupSizes.of(groupId, update.memberId(), update.after()) + topologyBytes,
+                newest.exists(groupId));
+    }
+
+    private void accept(StreamsHeartbeat heartbeat, StoredStreamsGroup group, Update update,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        String groupId = heartbeat.body().groupId();
+        Planned planned = sessions.group(groupId).planned(update.topology(), metadata.get());
+        String unknown = unknownTask(planned, update.owned());
         if (unknown != null) {
             heartbeat.refuse(GroupRefusal.invalid(unknown));
             return;
         }
         StreamsChange change = new StreamsChange(groupId, group);
-        update(change, new Update(memberId, sender.replaced(), before, merged(before, heartbeat), topology,
-                owned), heartbeat, planned, step);
+        update(change, update, heartbeat, planned, step);
         sessions.respond(change, heartbeat, responses.of(change.group(), heartbeat, planned, step.nowMs()),
-                each -> each.tasks(memberId), step);
+                each -> each.tasks(update.memberId()), step);
     }
 
     /**

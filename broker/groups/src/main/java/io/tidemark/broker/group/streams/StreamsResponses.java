@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
-import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.EndpointToPartitions;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.Status;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.TaskIds;
 import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse;
@@ -49,11 +48,10 @@ final class StreamsResponses {
             response.setActiveTasks(ids(tasks.assigned(), TaskRole.ACTIVE))
                     .setStandbyTasks(ids(tasks.assigned(), TaskRole.STANDBY))
                     .setWarmupTasks(ids(tasks.assigned(), TaskRole.WARMUP));
-        List<EndpointToPartitions> endpoints = live.endpoints(group, planned.plan());
-        int epoch = EndpointPartitions.epoch(endpoints);
-        response.setEndpointInformationEpoch(epoch);
-        if (epoch != heartbeat.body().endpointInformationEpoch())
-            response.setPartitionsByUserEndpoint(endpoints);
+        LiveApplication.Endpoints endpoints = live.endpoints(group, planned.plan());
+        response.setEndpointInformationEpoch(endpoints.epoch());
+        if (endpoints.epoch() != heartbeat.body().endpointInformationEpoch())
+            response.setPartitionsByUserEndpoint(endpoints.all());
         return new StreamsHeartbeat.Result(response, planned.plan().missing());
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.coordinator.SteppedMachine;
 import io.tidemark.broker.group.GroupStateMachine;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.state.GroupLogFormat;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupSettings;
@@ -50,7 +51,7 @@ final class ClassicGroupsFixture {
     /** Starts from the state of an earlier coordinator. */
     ClassicGroupsFixture(GroupSettings settings, GroupsState loaded, long nowMs) {
         GroupStateMachine created = new GroupStateMachine(settings, new MetadataCache(NodeConfigs.of(), null),
-                new SeededRandomness(nowMs + 1), _ -> {});
+                new SeededRandomness(nowMs + 1), _ -> {}, GroupBudgets.unlimited());
         this.groups = created.classic();
         this.machine = new SteppedMachine<>(new GroupLogFormat(), created, loaded, nowMs);
     }

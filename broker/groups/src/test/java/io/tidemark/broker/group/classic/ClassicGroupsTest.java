@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.tidemark.broker.coordinator.SteppedMachine;
 import io.tidemark.broker.coordinator.SteppedMachine.Log;
-import io.tidemark.broker.group.state.CommittedOffset;
+import io.tidemark.broker.group.committed.CommittedOffset;
 import io.tidemark.broker.group.state.GroupMembers.Committer;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupReplay;
@@ -184,7 +184,7 @@ class ClassicGroupsTest {
                         new TopicPartition("t", 0), new CommittedOffset(1, -1, "", 0, -1, Uuid.ZERO_UUID))));
         ClassicGroupsFixture next = new ClassicGroupsFixture(SETTINGS, offsets, 0);
         next.joinAsNewMember("range").get();
-        List<ListedGroup> listed = next.ask(next.groups::list);
+        List<ListedGroup> listed = next.ask(next.groups::list).get();
         assertThat(listed)
                 .extracting(ListedGroup::groupId, ListedGroup::groupState, ListedGroup::protocolType)
                 .containsExactlyInAnyOrder(tuple("offsets", "Empty", ""),

@@ -3,7 +3,7 @@ package io.tidemark.broker.group.lag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.tidemark.broker.group.state.CommittedOffset;
+import io.tidemark.broker.group.committed.CommittedOffset;
 import io.tidemark.broker.group.state.GroupLogFormat;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
@@ -65,7 +65,7 @@ class GroupSeriesTest {
         for (PartitionOffsets each : groups.partitions())
             each.setEnds(new PartitionEnds(each.partition(), 0, 100, 100));
         GroupSeries series = new GroupSeries(page, NOW_MS);
-        groups.groups().forEach(series::add);
+        groups.forEachGroup(series::add);
 
         assertThat(lines()).containsExactly(
                 "kafka_consumergroup_current_offset{consumergroup=\"billing\",topic=\"orders\",partition=\"0\"} 70",
@@ -105,7 +105,9 @@ class GroupSeriesTest {
         assertThat(groups.partitions()).extracting(PartitionOffsets::number, PartitionOffsets::offsets)
                 .containsExactly(tuple("0", new TreeSet<>(List.of(4L))),
                         tuple("1", new TreeSet<>(List.of(3L))));
-        assertThat(groups.groups()).extracting(each -> each.positions().size()).containsExactly(1, 1);
+        List<Integer> sizes = new ArrayList<>();
+        groups.forEachGroup(each -> sizes.add(each.positions().size()));
+        assertThat(sizes).containsExactly(1, 1);
     }
 
     @Test

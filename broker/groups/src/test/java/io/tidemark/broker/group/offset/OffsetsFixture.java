@@ -3,6 +3,7 @@ package io.tidemark.broker.group.offset;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.coordinator.StateMachine;
 import io.tidemark.broker.coordinator.SteppedMachine;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.state.GroupLogFormat;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupSettings;
@@ -31,9 +32,18 @@ final class OffsetsFixture {
     static final int METADATA_MAX = 10;
 
     final FakeMembers members = new FakeMembers();
-    final Offsets offsets = new Offsets(
-            new GroupSettings(0, 1, 1, 1, METADATA_MAX, RETENTION_MS, CHECK_INTERVAL_MS), members);
-    SteppedMachine<GroupsState, GroupRecord> runtime = load(GroupsState.EMPTY, 0);
+    final Offsets offsets;
+    SteppedMachine<GroupsState, GroupRecord> runtime;
+
+    OffsetsFixture() {
+        this(GroupBudgets.unlimited());
+    }
+
+    OffsetsFixture(GroupBudgets budgets) {
+        offsets = new Offsets(new GroupSettings(0, 1, 1, 1, METADATA_MAX, RETENTION_MS, CHECK_INTERVAL_MS),
+                members, budgets);
+        runtime = load(GroupsState.EMPTY, 0);
+    }
 
     private SteppedMachine<GroupsState, GroupRecord> load(GroupsState state, long nowMs) {
         return new SteppedMachine<>(new GroupLogFormat(), new StateMachine<>() {

@@ -3,6 +3,7 @@ package io.tidemark.broker.group.share;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.coordinator.SteppedMachine;
 import io.tidemark.broker.group.GroupStateMachine;
+import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.classic.GroupClient;
 import io.tidemark.broker.group.member.TestTopics;
 import io.tidemark.broker.group.state.GroupLogFormat;
@@ -69,7 +70,8 @@ final class ShareGroupsFixture {
                 deliverAll();
         });
         groups = new GroupStateMachine(new GroupSettings(0, 6_000, 1_800_000, 100, 4_096, 604_800_000L,
-                600_000L), metadata, new SeededRandomness(nowMs + 1), store == null ? own : store);
+                600_000L), metadata, new SeededRandomness(nowMs + 1), store == null ? own : store,
+                GroupBudgets.unlimited());
         machine = new SteppedMachine<>(new GroupLogFormat(), groups, loaded, nowMs);
         isReady = true;
         deliverAll();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.tidemark.broker.coordinator.FieldWriter;
+import io.tidemark.broker.group.committed.CommittedOffset;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;

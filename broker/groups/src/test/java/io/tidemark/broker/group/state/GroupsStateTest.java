@@ -2,6 +2,8 @@ package io.tidemark.broker.group.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.group.committed.CommittedOffset;
+import io.tidemark.broker.group.state.ConsumerGroupRecord.MemberChanged;
 import io.tidemark.sim.SeededRandomness;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +35,23 @@ class GroupsStateTest {
         assertThat(offsets.with(new GroupRecord.OffsetDeleted("g", partition)).groupIds()).isEmpty();
         assertThat(members.with(new GroupRecord.GroupDeleted("g")).groupIds()).isEmpty();
         assertThat(both.offsets("g")).as("as it was").containsOnlyKeys(partition);
+    }
+
+    @Test
+    void aStaticMemberIsFoundWhileAndAfterItIsReplaced() {
+        ConsumerMember member = new ConsumerMember("i", null, "", "", List.of(), "t.*", 1, null, null);
+        StoredConsumerGroup both = StoredConsumerGroup.NOTHING.with(new MemberChanged("g", "a", member))
+                .with(new MemberChanged("g", "b", member));
+        StoredConsumerGroup replaced = both.with(new MemberChanged("g", "a", null));
+        StoredConsumerGroup empty = replaced.with(new MemberChanged("g", "b", null));
+
+        assertThat(both.memberOf("i")).isEqualTo("a");
+        assertThat(both.memberOf("h")).isNull();
+        assertThat(both.with(new MemberChanged("g", "b", null)).memberOf("i")).isEqualTo("a");
+        assertThat(replaced.memberOf("i")).isEqualTo("b");
+        assertThat(replaced.isUsed("t.*")).isTrue();
+        assertThat(empty.memberOf("i")).isNull();
+        assertThat(empty.isUsed("t.*")).isFalse();
     }
 
     @Test

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.broker.coordinator.KafkaCoordinatorClasses;
+import io.tidemark.broker.group.committed.CommittedOffset;
 import io.tidemark.sim.SeededRandomness;
 import java.nio.ByteBuffer;
 import java.util.HashMap;

@@ -2,6 +2,8 @@ package io.tidemark.broker.group.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.group.committed.CommittedOffset;
+import io.tidemark.broker.group.committed.PendingOffset;
 import io.tidemark.sim.SeededRandomness;
 import java.util.ArrayList;
 import java.util.HashMap;

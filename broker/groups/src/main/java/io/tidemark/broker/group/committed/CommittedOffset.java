@@ -1,4 +1,4 @@
-package io.tidemark.broker.group.state;
+package io.tidemark.broker.group.committed;
 
 import org.apache.kafka.common.Uuid;
 

@@ -10,6 +10,7 @@ import io.tidemark.testing.bench.speed.ColdProducerPart;
 import io.tidemark.testing.bench.speed.FanOutPart;
 import io.tidemark.testing.bench.speed.FlushPart;
 import io.tidemark.testing.bench.speed.ServerBoundPart;
+import io.tidemark.testing.bench.speed.ShardsPart;
 import io.tidemark.testing.bench.speed.SingleRecordsPart;
 import io.tidemark.testing.bench.tier.RemoteReadPart;
 import java.util.LinkedHashMap;
@@ -36,6 +37,7 @@ final class ClusterBench {
         PARTS.put("cold", new ColdProducerPart());
         PARTS.put("single-records", new SingleRecordsPart());
         PARTS.put("flush", new FlushPart());
+        PARTS.put("shards", new ShardsPart());
         PARTS.put("fan-out", new FanOutPart());
         PARTS.put("transactions", new TransactionsPart());
         PARTS.put("resting", new RestingPart());
@@ -68,7 +70,8 @@ final class ClusterBench {
             atMost("server_1k_floor_ratio", 1.5), atMost("cold_100b_cpu_s_per_gb_ratio", 0.22),
             atMost("cold_1k_cpu_s_per_gb_ratio", 0.22), atMost("single_first_cpu_us_ratio", 0.35),
             atMost("single_warm_cpu_us_ratio", 0.35), atMost("single_first_ack_p99_ms_ratio", 0.5),
-            atMost("single_warm_ack_p99_ms_ratio", 0.5), atLeast("flush_records_per_s_ratio", 5)));
+            atMost("single_warm_ack_p99_ms_ratio", 0.5), atLeast("flush_records_per_s_ratio", 5),
+            atMost("shards_100b_cpu_s_per_gb_ratio", 1.15), atMost("shards_1k_cpu_s_per_gb_ratio", 1.15)));
 
     private ClusterBench() {}
 

@@ -26,8 +26,7 @@ public final class BuildComparison {
     private static final int WARM_UP_ROUNDS = Integer.getInteger("warm.rounds", 3);
     private static final double TURN_S = Integer.getInteger("turn.ms", 1_000) / 1e3;
     private static final int NODES = 3;
-    private static final String SETTINGS = LoadTopic.NODE_SETTINGS + TidemarkCluster.PATIENT
-            + TidemarkCluster.FEW_PARTITIONS;
+    private static final String SETTINGS = LoadTopic.NODE_SETTINGS + TidemarkCluster.FEW_PARTITIONS;
 
     private final Path current;
     private final Path earlier;

@@ -3,6 +3,7 @@ package io.tidemark.testing.bench.load;
 import io.tidemark.testing.bench.Clusters;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
+import io.tidemark.testing.cluster.TidemarkCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -33,7 +34,10 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
  */
 public final class LoadTopic implements AutoCloseable {
     /** Settings for nodes, with which {@link #close} does not wait a minute for the deletion of files. */
-    public static final String NODE_SETTINGS = "log.segment.delete.delay.ms=100\n";
+    public static final String QUICK_DELETION = "log.segment.delete.delay.ms=100\n";
+
+    /** The same for nodes that a load saturates: the generator fails if one is fenced and its partitions move. */
+    public static final String NODE_SETTINGS = QUICK_DELETION + TidemarkCluster.PATIENT;
 
     private static final int MAX_ATTEMPTS = 600;
     private static final int RETRY_MS = 50;

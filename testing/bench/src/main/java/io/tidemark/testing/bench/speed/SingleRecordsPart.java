@@ -33,9 +33,9 @@ public final class SingleRecordsPart implements Part {
     @Override
     public void measure(Path directory, Figures figures) throws Exception {
         new FreshClusters(directory).ofTidemark(cluster -> firstTurn(cluster, TURN_S));
-        try (ServerCluster kafka = Clusters.kafka(directory, 3, LoadTopic.NODE_SETTINGS);
+        try (ServerCluster kafka = Clusters.kafka(directory, 3, LoadTopic.QUICK_DELETION);
                 ServerCluster tidemark = ChosenServers.create(directory.resolve("tidemark"), 3,
-                        LoadTopic.NODE_SETTINGS)) {
+                        LoadTopic.QUICK_DELETION)) {
             kafka.startAll();
             Turn ofKafka = firstTurn(kafka, FIRST_S);
             tidemark.startAll();

@@ -7,6 +7,8 @@ import io.tidemark.broker.group.classic.GroupClient;
 import io.tidemark.broker.group.consumer.ConsumerHeartbeat;
 import io.tidemark.broker.net.Waits;
 import io.tidemark.broker.transactional.TransactionEnd;
+import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.port.StateKind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -105,6 +107,15 @@ class TxnOffsetCommitApiTest {
             assertThat(end(true)).isEqualTo(Errors.NONE);
             assertThat(fetch(group, true)).isEqualTo("NONE 77tx");
         }
+    }
+
+    @Test
+    void aFullBudgetAbortsTheTransactionOfClientsThatKnowHow() throws Exception {
+        MemoryBudget budget = broker.budget(StateKind.OFFSETS);
+        budget.add(budget.limitBytes());
+        for (int version = 0; version <= 6; version++)
+            assertThat(commit(version, request("g", topicId, 0))).isEqualTo(
+                    version < 4 ? Errors.INVALID_COMMIT_OFFSET_SIZE : Errors.TRANSACTION_ABORTABLE);
     }
 
     /** Expects the errors of Kafka 4.3, and those of later versions. */

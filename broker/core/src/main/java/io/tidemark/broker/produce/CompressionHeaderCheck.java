@@ -8,7 +8,7 @@ import org.apache.kafka.common.record.internal.CompressionType;
  * Checks by the first bytes of compressed records whether they can have the codec that their batch declares, before
  * they are decompressed. This rejects data that would make a decompressor allocate more memory than there is.
  */
-final class CompressionHeaderCheck {
+public final class CompressionHeaderCheck {
     private static final short GZIP = 0x1f8b;
     private static final int LZ4 = 0x184D2204;
     private static final int ZSTD = 0xFD2FB528;
@@ -24,8 +24,8 @@ final class CompressionHeaderCheck {
 
     private CompressionHeaderCheck() {}
 
-    /** @param bytes the batch's records, from the position to the limit */
-    static boolean isPlausible(CompressionType codec, ByteBuffer bytes) {
+    /** Checks compressed bytes, from the position to the limit. */
+    public static boolean isPlausible(CompressionType codec, ByteBuffer bytes) {
         return switch (codec) {
             case NONE -> true;
             case GZIP -> bytes.remaining() >= Short.BYTES && bytes.getShort(bytes.position()) == GZIP;

@@ -1,5 +1,6 @@
 package io.tidemark.broker.telemetry;
 
+import io.tidemark.broker.produce.CompressionHeaderCheck;
 import io.tidemark.broker.telemetry.PushedValue.SeriesKey;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -53,6 +54,8 @@ final class PushedMetrics {
     static List<PushedValue> read(ByteBuffer payload, CompressionType compression, int maxBytes,
             int maxValues)
             throws InvalidProtocolBufferException {
+        if (!CompressionHeaderCheck.isPlausible(compression, payload))
+            throw new KafkaException("The metrics are not compressed with " + compression);
         ByteBuffer unpacked = compression == CompressionType.NONE ? payload.duplicate()
                 : ClientTelemetryUtils.decompress(payload.duplicate(), compression, maxBytes);
         PushedMetrics metrics = new PushedMetrics(maxValues);

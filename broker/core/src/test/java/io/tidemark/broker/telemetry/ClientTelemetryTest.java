@@ -2,6 +2,7 @@ package io.tidemark.broker.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.tidemark.broker.net.ClientSoftware;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
@@ -9,6 +10,7 @@ import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -202,6 +204,16 @@ class ClientTelemetryTest {
                 .isEqualTo(Errors.INVALID_RECORD);
         assertThat(push(new GetTelemetrySubscriptionsResponseData().setClientInstanceId(Uuid.ONE_UUID)))
                 .isEqualTo(Errors.INVALID_REQUEST);
+    }
+
+    @Test
+    void aSnappyBlockThatClaimsTooMuchIsRefusedBeforeThatIsAllocated() {
+        ByteBuffer claim = ByteBuffer.wrap(new byte[] {-128, -128, -128, -128, 1, 0, 0, 0}); // 256 MiB
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        long before = threads.getCurrentThreadAllocatedBytes();
+        assertThat(push(ask(NEW, "app-1"), CompressionType.SNAPPY, claim, false))
+                .isEqualTo(Errors.INVALID_RECORD);
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(64 << 20);
     }
 
     @Test

@@ -7,7 +7,10 @@
 SMALL_HEAP=256
 # A larger heap needs references of 8 bytes instead of 4, which the class caches do not fit.
 MAX_HEAP=30720
-MIN_DIRECT=256
+# What the JVM needs beside the heap and the direct memory: classes, compiled code and stacks.
+JVM_OVERHEAD=128
+MIN_DIRECT=64
+USUAL_DIRECT=256
 MAX_DIRECT=4096
 # A pause copies what survives of the young generation: all of it while a node loads state. G1 predicts from the past, so
 # only a limit keeps the first such pause short.
@@ -148,24 +151,41 @@ choose_collector() {
   memory_flags+=("-XX:+Use${collector}GC")
 }
 
+# limit_young SIZE: adds a limit of the young generation, unless its size is given in any way.
+limit_young() {
+  is_given '(-Xmn|-XX:(NewSize|NewRatio|G1NewSizePercent|G1MaxNewSizePercent)=)' || add_defaults "-XX:MaxNewSize=$1m"
+}
+
 tune_g1() {
   local young=$((cores * YOUNG_PER_CORE))
   young=$((young < MIN_YOUNG ? MIN_YOUNG : young > MAX_YOUNG ? MAX_YOUNG : young))
-  ((young <= heap / 4)) || young=$((heap / 4))
-  is_given '(-Xmn|-XX:(NewSize|NewRatio|G1NewSizePercent|G1MaxNewSizePercent)=)' ||
-    add_defaults "-XX:MaxNewSize=${young}m"
+  limit_young $((young < heap / 4 ? young : heap / 4))
   # G1 spreads the old generation's garbage over this many pauses at most, whatever their goal. The JDK calls
   # System.gc() when direct memory is short, which would otherwise stop the node for seconds.
   add_defaults -XX:MaxGCPauseMillis=50 -XX:G1MixedGCCountTarget=64 -XX:+ExplicitGCInvokesConcurrent
   # After five minutes without a collection, one in the background returns unused heap to the system.
   add_defaults -XX:G1PeriodicGCInterval=300000
+  # More threads than the largest young generation needs would only wait for each other. The JVM has 16 for 21 cores.
+  ((cores <= 21)) || add_defaults -XX:ParallelGCThreads=16
   # Larger regions would leave the young generation only a few.
   ((heap <= 8192)) || add_defaults -XX:G1HeapRegionSize=4m
 }
 
+# limit_direct_memory: adds a limit of a sixteenth of the memory, or of what a small container has left.
+limit_direct_memory() {
+  local direct=$((memory / 16)) left=$((memory - heap - JVM_OVERHEAD))
+  direct=$((direct < USUAL_DIRECT ? USUAL_DIRECT : direct > MAX_DIRECT ? MAX_DIRECT : direct))
+  ((direct <= left)) || direct=$((left < MIN_DIRECT ? MIN_DIRECT : left))
+  # An operator who sets the heap expects the JVM's rule: as much direct memory as heap.
+  if is_given '(-Xmx|-XX:(MaxHeapSize|MaxRAMPercentage)=)' && ((heap > direct)); then
+    direct=$heap
+  fi
+  add_defaults "-XX:MaxDirectMemorySize=${direct}m"
+}
+
 # size_node ROOT: sets memory_flags for a node.
 size_node() {
-  local memory cores heap collector direct size given_flags
+  local memory cores heap collector size given_flags
   find_given_flags
   find_memory "$1"
   ! given_size -XX:MaxRAM= || memory=$size
@@ -176,13 +196,16 @@ size_node() {
     find_cores "$1"
     ! is_given '-XX:ActiveProcessorCount=([0-9]+)' || cores=$((10#${BASH_REMATCH[1]}))
     tune_g1
+  elif [[ $collector == Serial ]]; then
+    # With the JVM's third, the old generation would be too small for full budgets, and each collection a full one.
+    limit_young $((heap / 8))
   fi
-  direct=$((memory / 16 < MIN_DIRECT ? MIN_DIRECT : memory / 16 > MAX_DIRECT ? MAX_DIRECT : memory / 16))
-  # An operator who sets the heap expects the JVM's rule: as much direct memory as heap.
-  if is_given '(-Xmx|-XX:(MaxHeapSize|MaxRAMPercentage)=)' && ((heap > direct)); then
-    direct=$heap
-  fi
-  add_defaults "-XX:MaxDirectMemorySize=${direct}m"
+  limit_direct_memory
+  # The C library keeps what the compilers have freed, which is a tenth of an idle node.
+  [[ $OSTYPE != linux-gnu* ]] || add_defaults -XX:TrimNativeHeapInterval=60000
+  # Without this flag any library could catch the error, and the node would go on with state that is half changed.
+  # shellcheck disable=SC2016 # The JVM runs the command in a shell.
+  add_defaults -XX:+ExitOnOutOfMemoryError '-XX:OnOutOfMemoryError="$TIDEMARK_BIN/report-out-of-memory"'
 }
 
 # size_command HEAP: sets memory_flags for a command. The serial collector starts fastest.

@@ -6,8 +6,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.frame.FrameReceiver;
+import io.tidemark.broker.net.frame.NoMemoryForFrame;
 import io.tidemark.broker.net.security.TlsFailure;
 import io.tidemark.common.port.EventLoopShard;
+import io.tidemark.common.port.OutOfMemory;
 import io.tidemark.common.wire.MalformedFrame;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -274,8 +276,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext unused, Throwable cause) {
+        OutOfMemory.escalate(cause);
         if (cause instanceof MalformedFrame || cause.getCause() instanceof MalformedFrame)
             close(CloseReason.MALFORMED, cause.getMessage());
+        else if (cause instanceof NoMemoryForFrame)
+            close(CloseReason.NO_MEMORY, cause.getMessage());
         else {
             LOG.debug("Connection from {} failed: {}", socketAddress(), cause.toString());
             end();

@@ -6,6 +6,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.security.TlsFailure;
+import io.tidemark.common.port.OutOfMemory;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +62,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     /** Ignores the exception of a failed handshake, of which the event has told already. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        OutOfMemory.escalate(cause);
         LOG.debug("TLS handshake with {} failed: {}", connection, cause.toString());
         context.close();
     }

@@ -1,7 +1,9 @@
 package io.tidemark.broker.net;
 
+import io.tidemark.common.config.ConfigSource;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
+import io.tidemark.common.port.DirectMemory;
 
 /**
  * The limits on clients' connections and requests.
@@ -55,7 +57,7 @@ public record NetLimits(int maxFrameBytes, long requestMemoryBytes, long maxIdle
     static final long SLOWEST_FRAME_MS = 60_000;
 
     public NetLimits {
-        if (maxFrameBytes < 1 || requestMemoryBytes < maxFrameBytes || maxIdleMs < 0 || maxFrameMs < 1
+        if (maxFrameBytes < 1 || requestMemoryBytes < 1 || maxIdleMs < 0 || maxFrameMs < 1
                 || maxLoginMs < 1)
             throw new IllegalArgumentException("invalid network limits: " + maxFrameBytes + ", "
                     + requestMemoryBytes + ", " + maxIdleMs + ", " + maxFrameMs);
@@ -71,7 +73,9 @@ public record NetLimits(int maxFrameBytes, long requestMemoryBytes, long maxIdle
         int frame = config.get(ListenerKeys.SOCKET_REQUEST_MAX_BYTES);
         long memory = config.get(ListenerKeys.QUEUED_MAX_REQUEST_BYTES);
         long idleMs = Math.max(0, config.get(ListenerKeys.CONNECTIONS_MAX_IDLE_MS));
-        return new NetLimits(frame, memory <= 0 ? Long.MAX_VALUE : Math.max(memory, frame), idleMs,
-                SLOWEST_FRAME_MS, LONGEST_LOGIN_MS);
+        if (config.source(ListenerKeys.QUEUED_MAX_REQUEST_BYTES) == ConfigSource.DEFAULT_CONFIG)
+            memory = Math.min(memory, DirectMemory.maxBytes() / 2);
+        return new NetLimits(frame, memory <= 0 ? Long.MAX_VALUE : memory, idleMs, SLOWEST_FRAME_MS,
+                LONGEST_LOGIN_MS);
     }
 }

@@ -10,11 +10,21 @@ public final class DirectMemory {
     /** An arena keeps up to three chunks of 4 MiB, and all together should keep at most half of the memory. */
     private static final long BYTES_PER_ARENA = 24L << 20;
 
+    private static final int RESERVED_ONE_IN = 8;
+
     private DirectMemory() {}
 
     /** Returns the limit, which {@code -XX:MaxDirectMemorySize} sets. */
     public static long maxBytes() {
         return PlatformDependent.maxDirectMemory();
+    }
+
+    /**
+     * Returns whether this many more bytes would leave an eighth of the memory free. Buffers whose size a peer decides
+     * must, so that no peer can make another allocation fail, which would halt the node.
+     */
+    public static boolean hasRoomFor(long bytes) {
+        return PlatformDependent.usedDirectMemory() + bytes <= maxBytes() - maxBytes() / RESERVED_ONE_IN;
     }
 
     /**

@@ -19,6 +19,7 @@ import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import io.tidemark.common.port.DeadPeerDetection;
+import io.tidemark.common.port.OutOfMemory;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.HelloResponse;
@@ -252,6 +253,7 @@ final class PeerConnection {
             startTimer(call, timeoutMs);
         transport.counters().requested();
         channel.writeAndFlush(frame).addListener(written -> {
+            OutOfMemory.escalate(written.cause());
             if (!written.isSuccess())
                 call.fail(new RemotingException(endpoint + " is gone", written.cause()));
         });
@@ -287,6 +289,7 @@ final class PeerConnection {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            OutOfMemory.escalate(cause);
             connected.tryFailure(HandshakeFailed.of(cause));
             context.close();
         }

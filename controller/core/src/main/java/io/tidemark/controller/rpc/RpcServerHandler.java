@@ -13,6 +13,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
+import io.tidemark.common.port.OutOfMemory;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.DirectoryId;
 import io.tidemark.controller.call.HelloRequest;
@@ -257,6 +258,7 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        OutOfMemory.escalate(cause);
         switch (cause) {
             case RefusedFrame frame -> refuse(frame.refusal(), frame.getMessage());
             case DecoderException e when e.getCause() instanceof NotSslRecordException ->

@@ -60,10 +60,8 @@ public final class NodeProcess {
     public void run() throws CommandException, IOException, InterruptedException {
         HostNames.shortenCaches();
         HaltingFaultHandler faults = new HaltingFaultHandler();
-        NodeConfig config = config();
-        NodeSizing.apply(config);
-        Node node = new Node(config, new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
-                SystemRandomness.INSTANCE, faults, LogbackLevels.ofProcess(), ProductVersion.read(), stop));
+        new MemoryWatch(SystemClock.INSTANCE).begin(stopped);
+        Node node = createNode(faults);
         Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "stop"));
         node.fatal().thenAccept(this::onFatalError);
         try {
@@ -85,6 +83,13 @@ public final class NodeProcess {
         String why = fatalError.get();
         if (why != null)
             throw new CommandException(why);
+    }
+
+    private Node createNode(HaltingFaultHandler faults) throws CommandException, IOException {
+        NodeConfig config = config();
+        NodeSizing.apply(config);
+        return new Node(config, new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
+                SystemRandomness.INSTANCE, faults, LogbackLevels.ofProcess(), ProductVersion.read(), stop));
     }
 
     private NodeConfig config() throws CommandException {

@@ -21,7 +21,7 @@ final class NodeSizing {
         int shards = isBroker ? config.get(ThreadKeys.NUM_SHARDS) : 1;
         int arenas = DirectMemory.divideAmong(shards);
         Runtime runtime = Runtime.getRuntime();
-        LOG.info("Sizing: cores={} heap={}MiB collector={} direct={}MiB arenas={}{}",
+        LOG.info("Running with cores={} heap={}MiB collector={} direct={}MiB arenas={}{}",
                 runtime.availableProcessors(), runtime.maxMemory() >> 20, collector(),
                 DirectMemory.maxBytes() >> 20, arenas,
                 isBroker ? " num.shards=" + shards + " num.disk.threads="

@@ -2,9 +2,14 @@ package io.tidemark.broker.net.frame;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.tidemark.common.port.DirectMemory;
+import io.tidemark.common.port.LogLimiter;
+import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.wire.Framer;
 import io.tidemark.common.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Assembles frames from the bytes of one connection. A large frame is read directly into a buffer of its own, which
@@ -23,6 +28,12 @@ public final class FrameReceiver {
     static final int MAX_FIRST_BUFFER_BYTES = 128 << 10;
 
     private static final short TLS_HANDSHAKE = 0x1603;
+    private static final int WARN_EVERY_MS = 60_000;
+    private static final Logger LOG = LoggerFactory.getLogger(FrameReceiver.class);
+
+    /** For the whole process, like the direct memory. */
+    private static final LogLimiter<Class<?>> WARNINGS = new LogLimiter<>(SystemClock.INSTANCE, WARN_EVERY_MS,
+            1);
 
     private final ByteBufAllocator allocator;
     private WireLimits limits;
@@ -51,10 +62,16 @@ public final class FrameReceiver {
         limits = ofFrames;
     }
 
-    /** Returns a buffer with free space, retained for the caller, who must pass it to {@link #received}. */
+    /**
+     * Returns a buffer with free space, retained for the caller, who must pass it to {@link #received}.
+     *
+     * @throws NoMemoryForFrame if the current frame does not fit into the direct memory
+     */
     ByteBuf nextBuffer() {
         ByteBuf current = buffer;
         if (current == null) {
+            if (firstBytes > FIRST_BUFFER_BYTES && !DirectMemory.hasRoomFor(firstBytes))
+                firstBytes = FIRST_BUFFER_BYTES;
             current = allocator.directBuffer(firstBytes, firstBytes);
             buffer = current;
             isContinued = false;
@@ -146,12 +163,25 @@ public final class FrameReceiver {
         // Bytes from TLS may hold several frames, of which the first one is complete and tells nothing of the rest.
         int wanted = whole > received ? whole : 2 * received;
         int capacity = Math.max(firstBytes, Math.min(wanted, Math.max(8 * FIRST_BUFFER_BYTES, 2 * received)));
+        if (!DirectMemory.hasRoomFor(capacity))
+            throw refuse(whole);
         ByteBuf larger = allocator.directBuffer(capacity, capacity);
         larger.writeBytes(full, full.readerIndex(), received);
         full.release();
         buffer = larger;
         isContinued = true;
         return larger;
+    }
+
+    private static NoMemoryForFrame refuse(int frameBytes) {
+        String why = "no room for a frame of %d bytes in %d MiB of direct memory".formatted(frameBytes,
+                DirectMemory.maxBytes() >> 20);
+        if (WARNINGS.admit(NoMemoryForFrame.class).isPresent())
+            LOG.warn(
+                    "Closing a connection: {}. Raise -XX:MaxDirectMemorySize in TIDEMARK_OPTS if such frames are"
+                            + " expected",
+                    why);
+        return new NoMemoryForFrame(why);
     }
 
     public void release() {

@@ -20,6 +20,7 @@ import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.broker.net.security.TlsFailure;
 import io.tidemark.common.port.DeadPeerDetection;
 import io.tidemark.common.port.EventLoopShard;
+import io.tidemark.common.port.OutOfMemory;
 import io.tidemark.common.wire.MalformedFrame;
 import io.tidemark.common.wire.OutgoingFrame;
 import io.tidemark.common.wire.RequestEncoder;
@@ -306,6 +307,7 @@ public final class BrokerLink implements RequestLink {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            OutOfMemory.escalate(cause);
             fail(cause.toString());
         }
     }

@@ -102,7 +102,8 @@ public final class ListenerKeys {
                             + " is in memory.")
             .served()
             .doc("How many bytes of requests may be in memory at once, over all connections. Beyond it no "
-                    + "further request is read until one is answered. 0 and -1 mean no bound.");
+                    + "further request is read until one is answered. 0 and -1 mean no bound. "
+                    + "Unless it is set, it is at most half of the direct memory.");
     public static final ConfigKey<Integer> SOCKET_SEND_BUFFER_BYTES = TABLE
             .bytes("socket.send.buffer.bytes", 102_400)
             .matching("-1 (the system's choice) or a number of bytes (plain, or such as 64KiB) of at "

@@ -30,7 +30,7 @@ class JvmMemoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"256, 128, Serial, 256", "512, 256, Serial, 256", "1024, 256, Serial, 256",
+    @CsvSource({"256, 128, Serial, 64", "512, 256, Serial, 128", "1024, 256, Serial, 256",
         "2048, 512, G1, 256", "24576, 6144, G1, 1536", "1048576, 30720, G1, 4096"})
     void theHeapIsAQuarterOfTheMemoryWithinBounds(long mib, int heap, String collector, int direct)
             throws Exception {
@@ -65,7 +65,8 @@ class JvmMemoryTest {
         write("sys/fs/cgroup/memory/memory.limit_in_bytes", 9_223_372_036_854_771_712L);
         write("sys/fs/cgroup/cpu/cpu.cfs_quota_us", -1);
         write("sys/fs/cgroup/cpu/cpu.cfs_period_us", 100_000);
-        assertThat(flags(NODE, Map.of())).contains("-Xmx16384m", "-XX:MaxNewSize=512m");
+        assertThat(flags(NODE, Map.of())).contains("-Xmx16384m", "-XX:MaxNewSize=512m",
+                "-XX:ParallelGCThreads=16");
 
         write("sys/fs/cgroup/memory/memory.limit_in_bytes", 4L << 30);
         write("sys/fs/cgroup/cpu/cpu.cfs_quota_us", 50_000);
@@ -90,8 +91,8 @@ class JvmMemoryTest {
     @ValueSource(strings = {"TIDEMARK_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
     void aGivenCollectorIsTheOnlyOne(String variable) throws Exception {
         Map<String, String> given = Map.of(variable, "-Da=b -XX:+UseZGC");
-        assertThat(flags(NODE, given)).containsExactly("-Xmx16384m", "-Xms16m",
-                "-XX:MaxDirectMemorySize=4096m");
+        assertThat(flags(NODE, given)).filteredOn(flag -> !flag.matches(".*(OutOfMemory|TrimNative).*"))
+                .containsExactly("-Xmx16384m", "-Xms16m", "-XX:MaxDirectMemorySize=4096m");
         assertThat(flags("size_command 256", given)).containsExactly("-Xmx256m", "-Xms16m");
     }
 

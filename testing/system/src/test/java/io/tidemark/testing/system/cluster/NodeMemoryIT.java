@@ -1,0 +1,160 @@
+package io.tidemark.testing.system.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.tidemark.common.port.OutOfMemory;
+import io.tidemark.testing.cluster.AotCache;
+import io.tidemark.testing.cluster.ChosenServers;
+import io.tidemark.testing.cluster.CreatedTopics;
+import io.tidemark.testing.cluster.FreePorts;
+import io.tidemark.testing.cluster.ServerProcess;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Starts a node of the distribution with little memory of each kind. */
+class NodeMemoryIT {
+    private static final Path LAUNCHER = ChosenServers.script("tidemark");
+    private static final String TOPIC = "filled";
+    private static final int PARTITIONS = 20;
+    private static final int METADATA_CHARS = 30_000;
+    private static final int MAX_GROUPS = 1_000;
+    private static final int COMMIT_TIMEOUT_MS = 3_000;
+
+    @TempDir
+    Path directory;
+
+    private List<Integer> ports = List.of();
+
+    @BeforeEach
+    void takePorts() throws IOException {
+        ports = FreePorts.take(2);
+    }
+
+    /** With {@code AOTMode=on} the JVM fails instead of starting without a cache that does not fit. */
+    @ParameterizedTest
+    @CsvSource({"-Xmx256m, Serial", "-Xmx30g, G1", "-XX:+UseParallelGC, Parallel"})
+    void theClassCacheFitsEachHeapAndCollector(String flag, String collector) throws Exception {
+        try (ServerProcess node = start(AotCache.environment(LAUNCHER, "-XX:AOTMode=on " + flag))) {
+            awaitServing(node);
+            assertThat(node.output()).containsOnlyOnce("Running with cores=")
+                    .contains(" collector=" + collector + " ");
+        }
+    }
+
+    @Test
+    void aFullHeapEndsTheNodeWithARemedy() throws Exception {
+        try (ServerProcess node = start(AotCache.environment(LAUNCHER, "-Xmx48m"))) {
+            awaitServing(node);
+            CreatedTopics.create(address(), List.of(TOPIC), PARTITIONS, 1);
+            commitUntilItEnds(node);
+            assertHalts(node, "a larger heap (-Xmx in TIDEMARK_OPTS)");
+        }
+    }
+
+    @Test
+    void aFullMetaspaceEndsTheNodeWithARemedy() throws Exception {
+        try (ServerProcess node = start(Map.of("TIDEMARK_OPTS", "-XX:AOTMode=off -XX:MaxMetaspaceSize=6m"))) {
+            assertHalts(node, "raise -XX:MaxMetaspaceSize");
+            assertThat(node.output()).contains("OutOfMemoryError: Metaspace");
+        }
+    }
+
+    /** The pool's first chunk does not fit, and Netty catches the error. */
+    @Test
+    void aLackOfDirectMemoryEndsTheNodeWithARemedy() throws Exception {
+        try (ServerProcess node = start(AotCache.environment(LAUNCHER, "-XX:MaxDirectMemorySize=3m"))) {
+            assertHalts(node, "Raise -XX:MaxDirectMemorySize");
+        }
+    }
+
+    @Test
+    void aRequestThatDoesNotFitEndsOnlyItsConnection() throws Exception {
+        try (ServerProcess node = start(AotCache.environment(LAUNCHER, "-XX:MaxDirectMemorySize=48m"))) {
+            awaitServing(node);
+            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), ports.getFirst())) {
+                DataOutputStream out = new DataOutputStream(socket.getOutputStream());
+                byte[] frame = new byte[90 << 20];
+                out.writeInt(frame.length);
+                assertThatIOException().isThrownBy(() -> out.write(frame));
+            }
+            CreatedTopics.createUnreplicated(address(), TOPIC);
+            assertThat(node.output()).contains("no room for a frame of 94371844 bytes in 48 MiB");
+        }
+    }
+
+    private void commitUntilItEnds(ServerProcess node) throws InterruptedException {
+        Admin admin = Admin.create(Map.of("bootstrap.servers", address()));
+        for (int group = 0; group < MAX_GROUPS && node.isAlive(); group++) {
+            String name = "group-" + group;
+            Map<TopicPartition, OffsetAndMetadata> offsets = IntStream.range(0, PARTITIONS).boxed()
+                    .collect(Collectors.toMap(each -> new TopicPartition(TOPIC, each),
+                            each -> new OffsetAndMetadata(0, name + each + "x".repeat(METADATA_CHARS))));
+            try {
+                admin.alterConsumerGroupOffsets(name, offsets,
+                        new AlterConsumerGroupOffsetsOptions().timeoutMs(COMMIT_TIMEOUT_MS)).all().get();
+            } catch (ExecutionException e) {
+                assertThat(e).hasCauseInstanceOf(TimeoutException.class);
+            }
+        }
+        admin.close(Duration.ZERO);
+    }
+
+    private static void assertHalts(ServerProcess node, String remedy) throws Exception {
+        assertThat(node.awaitEnd()).as(node.output()).isEqualTo(OutOfMemory.EXIT_STATUS);
+        assertThat(node.output()).contains("Out of memory, halting: ", remedy);
+    }
+
+    private static void awaitServing(ServerProcess node) throws Exception {
+        node.await("the node serves", () -> {
+            try {
+                return node.output().contains(" serves ");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    private String address() {
+        return "127.0.0.1:" + ports.getFirst();
+    }
+
+    /** The budget of offsets is far above the heap, as an operator could set it. */
+    private ServerProcess start(Map<String, String> environment) throws Exception {
+        Path file = Files.writeString(directory.resolve("server.properties"), """
+                process.roles=broker,controller
+                node.id=1
+                listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d
+                controller.quorum.voters=1@127.0.0.1:%2$d
+                log.dirs=%3$s
+                num.shards=1
+                offsets.topic.replication.factor=1
+                offsets.topic.num.partitions=1
+                offset.metadata.max.bytes=32000
+                memory.budget.offsets.bytes=10000000000
+                """.formatted(ports.getFirst(), ports.getLast(), directory.resolve("data")));
+        return ServerProcess.start(List.of(LAUNCHER.toString(), "node", file.toString()), environment,
+                directory.resolve("node.out"));
+    }
+}

@@ -5,11 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The logs that wait for an I/O thread to open or create them, from all shards. Each has a task of its own. A task that
- * finds many waiting takes them along, so that they share their syncs. Holds at most one entry for each replica. Shards
- * only add to it, without a lock.
+ * finds many waiting takes them along, so that they share their syncs. Holds at most one entry for each replica. Lock-free,
+ * and safe on any thread.
  */
 final class LogOpeningQueue {
     /** How many logs one task takes if more are waiting: none of them serves before all are synced. */
@@ -19,8 +20,7 @@ final class LogOpeningQueue {
     private static final class Waiting {
         final LogStore.NewLog log;
         final Runnable open;
-        /** Guarded by the queue's lock. */
-        boolean isTaken;
+        final AtomicBoolean isTaken = new AtomicBoolean();
 
         Waiting(LogStore.NewLog log, Runnable open) {
             this.log = log;
@@ -52,14 +52,19 @@ final class LogOpeningQueue {
         batch.forEach(each -> each.open.run());
     }
 
-    private synchronized List<Waiting> take(Waiting own) {
-        if (own.isTaken)
+    private List<Waiting> take(Waiting own) {
+        if (own.isTaken.getAndSet(true))
             return List.of();
         int size = batchSize(waiting.size());
         waiting.remove(own);
         List<Waiting> batch = new ArrayList<>(List.of(own));
-        while (batch.size() < size) batch.add(waiting.remove());
-        batch.forEach(each -> each.isTaken = true);
+        while (batch.size() < size) {
+            Waiting next = waiting.poll();
+            if (next == null)
+                break;
+            if (!next.isTaken.getAndSet(true))
+                batch.add(next);
+        }
         return batch;
     }
 

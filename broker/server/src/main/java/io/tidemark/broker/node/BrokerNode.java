@@ -153,8 +153,7 @@ final class BrokerNode {
         ControllerClient started = client(clusterId, opened);
         client = started;
         BrokerServices created = new BrokerServices(
-                new NodeContext(config, environment, shards, opened, io, lookups,
-                        images,
+                new NodeContext(config, environment, shards, opened, io, lookups, images,
                         new StoreCheck(config.nodeId(), new ForwardingToController(shard(), started),
                                 () -> images.settings().broker(), this::validate, io),
                         tls, security.authentication(), LinkSecurity.of(config.listeners(), security),

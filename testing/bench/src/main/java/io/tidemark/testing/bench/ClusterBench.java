@@ -4,6 +4,7 @@ import static io.tidemark.testing.bench.Targets.atLeast;
 import static io.tidemark.testing.bench.Targets.atMost;
 
 import io.tidemark.testing.bench.balance.JoiningBrokerPart;
+import io.tidemark.testing.bench.partitions.ThirtyThousandPart;
 import io.tidemark.testing.bench.scrape.ScrapePart;
 import io.tidemark.testing.bench.scrape.ScrapedWritesPart;
 import io.tidemark.testing.bench.speed.ColdProducerPart;
@@ -44,6 +45,7 @@ final class ClusterBench {
         PARTS.put("ready", new ReadyPart());
         PARTS.put("partitions", new ManyInOneTopicPart());
         PARTS.put("partitions-5000", new FiveThousandPart());
+        PARTS.put("partitions-30000", new ThirtyThousandPart());
         PARTS.put("joined", new JoiningBrokerPart());
         PARTS.put("tier", new RemoteReadPart("tier", false));
         PARTS.put("tier-s3", new RemoteReadPart("tier_s3", true));
@@ -60,6 +62,9 @@ final class ClusterBench {
             atLeast("transactions_4_per_s_ratio", 1), atMost("resting_rss_mb_ratio", 0.4),
             atMost("resting_threads_ratio", 0.25), atMost("resting_cpu_pct_ratio", 0.3),
             atMost("ready_s_ratio", 0.3), atMost("partitions_5000_wrong", 0),
+            atMost("partitions_5000_written_s", 5), atMost("partitions_30000_written_s", 60),
+            atMost("partitions_30000_kill_pause_ms", 3_000), atMost("partitions_30000_wrong", 0),
+            atMost("partitions_30000_fenced", 0),
             atMost("partitions_5000_restart_s", 10), atMost("partitions_5000_restart_wrong", 0),
             atMost("partitions_5000_wrong_after_restart", 0), atMost("scrape_median_ms", 200),
             atMost("joined_leaders_off_pct", 10), atMost("joined_replicas_off_pct", 10),

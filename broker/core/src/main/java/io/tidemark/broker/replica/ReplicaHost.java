@@ -21,6 +21,7 @@ import io.tidemark.common.port.Countdown;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.FetchSchedule;
 import io.tidemark.replication.partition.ReplicaContext;
@@ -90,6 +91,9 @@ public final class ReplicaHost {
     private final BackgroundCopyThrottle scrubs;
     private final List<ShardReplicas> shards = new ArrayList<>();
     private final ReplicationThrottles throttles;
+    /** Most topics have equal configs, and share one object. */
+    private LogConfig lastLogConfig = LogConfig.DEFAULT;
+
     private long ownEpoch = -1;
     private boolean isAssigned;
     private boolean hasAppliedImage;
@@ -283,11 +287,10 @@ public final class ReplicaHost {
         TopicImage after = topic.after();
         if (after == null)
             return;
-        TopicConfig config = dependencies.cache().settings().of(after.name());
-        TopicThrottle throttle = TopicThrottle.of(config, brokerId);
+        SharedSettings settings = settingsOf(after);
         topic.changedPartitions().forEach(number -> {
             if (isOurs(topic.after(number)))
-                assign(after, number, config, throttle);
+                assign(after, number, settings);
             else if (isOurs(topic.before(number)))
                 unassign(id(after, number));
         });
@@ -309,11 +312,10 @@ public final class ReplicaHost {
     private void onConfig(@Nullable TopicImage topic) {
         if (topic == null)
             return;
-        TopicConfig config = dependencies.cache().settings().of(topic.name());
-        TopicThrottle throttle = TopicThrottle.of(config, brokerId);
+        SharedSettings settings = settingsOf(topic);
         for (int number = 0; number < topic.partitions().size(); number++) {
             if (isOurs(topic.partitions().get(number)))
-                assign(topic, number, config, throttle);
+                assign(topic, number, settings);
         }
     }
 
@@ -325,11 +327,23 @@ public final class ReplicaHost {
         return new TopicIdPartition(topic.id(), number, topic.name());
     }
 
-    private void assign(TopicImage topic, int number, TopicConfig config, TopicThrottle throttle) {
+    /** The settings that all partitions of a topic share. */
+    private record SharedSettings(TopicConfig topic, LogConfig log, TopicThrottle throttle) {}
+
+    private SharedSettings settingsOf(TopicImage topic) {
+        TopicSettings settings = dependencies.cache().settings();
+        TopicConfig config = settings.of(topic.name());
+        LogConfig log = settings.logConfig(config);
+        if (!log.equals(lastLogConfig))
+            lastLogConfig = log;
+        return new SharedSettings(config, lastLogConfig, TopicThrottle.of(config, brokerId));
+    }
+
+    private void assign(TopicImage topic, int number, SharedSettings settings) {
         PartitionImage partition = topic.partitions().get(number);
         AssignedPartition assignedPartition = new AssignedPartition(id(topic, number),
-                PartitionRegistration.of(partition), dependencies.cache().settings().logConfig(config),
-                TopicSettings.minInsyncReplicas(config, partition), throttle.of(number));
+                PartitionRegistration.of(partition), settings.log(),
+                TopicSettings.minInsyncReplicas(settings.topic(), partition), settings.throttle().of(number));
         ShardReplicas on = of(assignedPartition.partition().topicPartition());
         on.shard().execute(() -> on.assign(assignedPartition));
     }

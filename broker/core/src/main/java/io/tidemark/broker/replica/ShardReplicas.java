@@ -145,6 +145,11 @@ public final class ShardReplicas {
         return context.traffic();
     }
 
+    /** Returns the heap in bytes that grows with the records of the logs. On any thread. */
+    long segmentBytes() {
+        return periodic.segmentMemory().bytes();
+    }
+
     /** Returns how many logs could not be opened. */
     public int failedCount() {
         shard.requireOwner(this);

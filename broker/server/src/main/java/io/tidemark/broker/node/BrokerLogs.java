@@ -3,6 +3,9 @@ package io.tidemark.broker.node;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.LogKeys;
+import io.tidemark.common.port.MemoryBudgets;
+import io.tidemark.common.port.ProcessFiles;
+import io.tidemark.common.port.StateKind;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
@@ -10,14 +13,24 @@ import io.tidemark.replication.directory.MetaProperties;
 import io.tidemark.replication.inspect.IoReason;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.shard.SegmentMemory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Identifies and opens the log directories of a node. */
 final class BrokerLogs {
+    /** A segment's log and its two indexes. */
+    private static final int FILES_PER_SEGMENT = 3;
+
+    /** The part of the process's file descriptors that segments may use; the rest is for connections. */
+    private static final int SEGMENT_FILES_PERCENT = 75;
+
+    private static final int MIN_OPEN_SEGMENTS_PER_SHARD = 16;
+
     private BrokerLogs() {}
 
     /** Returns the cluster id in the log directories, or an empty one if none of them has been used yet. */
@@ -38,9 +51,13 @@ final class BrokerLogs {
     }
 
     /** @param shards how many shards own the partitions */
-    static LogStore open(NodeConfig config, NodeEnvironment environment, int shards, String clusterId)
+    static LogStore open(NodeConfig config, NodeEnvironment environment, int shards, MemoryBudgets budgets,
+            String clusterId)
             throws NodeStartException {
-        List<LogEnvironment> owners = Stream.generate(() -> ofShard(environment)).limit(shards).toList();
+        int maxOpen = maxOpenSegments(ProcessFiles.maxOpenFiles(),
+                budgets.of(StateKind.PARTITIONS).limitBytes(), shards);
+        List<LogEnvironment> owners = Stream.generate(() -> ofShard(environment, maxOpen)).limit(shards)
+                .toList();
         LogStore.Setup setup = new LogStore.Setup(environment.disk(), environment.clock(),
                 environment.randomness(), environment.faults(),
                 partition -> owners.get(ReplicaHost.shardOf(partition, owners.size())),
@@ -57,8 +74,16 @@ final class BrokerLogs {
         }
     }
 
-    private static LogEnvironment ofShard(NodeEnvironment environment) {
+    /** Returns how many segments of one shard may have open files, so that neither descriptors nor the heap run out. */
+    static int maxOpenSegments(OptionalLong maxOpenFiles, long budgetBytes, int shards) {
+        long byFiles = maxOpenFiles.isEmpty() ? LogEnvironment.DEFAULT_MAX_OPEN_SEGMENTS
+                : maxOpenFiles.getAsLong() / FILES_PER_SEGMENT * SEGMENT_FILES_PERCENT / 100;
+        return Math.clamp(Math.min(byFiles, budgetBytes / SegmentMemory.MAX_OPEN_BYTES) / shards,
+                MIN_OPEN_SEGMENTS_PER_SHARD, Integer.MAX_VALUE);
+    }
+
+    private static LogEnvironment ofShard(NodeEnvironment environment, int maxOpenSegments) {
         return new LogEnvironment(environment.disk(), environment.clock(), environment.randomness(),
-                environment.faults(), LogEnvironment.DEFAULT_MAX_OPEN_SEGMENTS);
+                environment.faults(), maxOpenSegments);
     }
 }

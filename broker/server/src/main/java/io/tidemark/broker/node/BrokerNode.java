@@ -142,13 +142,11 @@ final class BrokerNode {
      */
     void serve() throws IOException, NodeStartException, InterruptedException {
         if (voters.ids().isEmpty())
-            voters.setBootstrapVoters(
-                    await(BootstrapSearch
-                            .of(shard(), calls, voters.servers(), handshake::hello, rejectionTimeoutMs())
-                            .begin()));
+            findVoters();
         String clusterId = clusterId();
         handshake.clusterId(clusterId);
-        LogStore opened = BrokerLogs.open(config, environment, shards.size(), clusterId);
+        LogStore opened = BrokerLogs.open(config, environment, shards.size(),
+                budgets, clusterId);
         store = opened;
         ControllerClient started = client(clusterId, opened);
         client = started;
@@ -171,9 +169,16 @@ final class BrokerNode {
         StaticConfigMismatch.warn(config, images.get());
     }
 
+    private void findVoters() throws NodeStartException, InterruptedException {
+        BootstrapSearch search = BootstrapSearch.of(shard(), calls, voters.servers(), handshake::hello,
+                rejectionTimeoutMs());
+        voters.setBootstrapVoters(await(search.begin()));
+    }
+
     private void start(ControllerClient created, LogStore logs, Executor pool, ReplicaService reporting) {
         created.watch(new LogStoreStatus(logs, reporting.damaged(), reporting.logEnds(), pool));
         created.compare(environment.clock(), environment.clock()::onCompared);
+        created.reportCapacity(reporting.memory()::replicaCapacity);
         created.balance(reporting.loadReporter());
         created.start();
     }

@@ -16,6 +16,7 @@ import io.tidemark.broker.repair.DamageRecheck;
 import io.tidemark.broker.repair.DamagedReplicas;
 import io.tidemark.broker.repair.ReplicaCopies;
 import io.tidemark.broker.replica.LogEndReporter;
+import io.tidemark.broker.replica.PartitionMemory;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.metadata.image.ClusterDelta;
@@ -26,6 +27,7 @@ import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.port.StateKind;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.repair.RepairSource;
 import java.util.ArrayList;
@@ -70,6 +72,7 @@ final class ReplicaService implements BrokerService {
     private final Optional<RemoteStorage> remoteStorage;
     private final LoadReporter loadReporter;
     private final LogEndReporter logEnds;
+    private final PartitionMemory memory;
 
     ReplicaService(NodeContext context) {
         this.context = context;
@@ -89,6 +92,8 @@ final class ReplicaService implements BrokerService {
                 context.images(), fetchers::get, this::propose, this::copies, damaged, this::extend));
         recheck = new DamageRecheck(context.config().nodeId(), host, damaged);
         logEnds = new LogEndReporter(context.config().nodeId(), context.firstShard(), host);
+        memory = new PartitionMemory(context.config(), context.images(), host,
+                context.budgets().of(StateKind.PARTITIONS));
         readings = new ReplicaReadings(host.shards(), context.images());
         loadReporter = LoadReporter.of(context.firstShard(), context.environment().clock(),
                 context.config().nodeId(), context.images(), host, context.io(), context.store(),
@@ -138,6 +143,10 @@ final class ReplicaService implements BrokerService {
 
     LogEndReporter logEnds() {
         return logEnds;
+    }
+
+    PartitionMemory memory() {
+        return memory;
     }
 
     Optional<RemoteStorage> remoteStorage() {

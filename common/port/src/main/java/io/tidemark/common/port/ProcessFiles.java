@@ -5,13 +5,28 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Reads what Linux says of this process in files below {@code /proc/self}. Safe on any thread that may block. */
 public final class ProcessFiles {
     private static final Path SELF = Path.of("/proc/self");
+    private static final Pattern MAX_OPEN_FILES = Pattern.compile("Max open files +(\\d{1,18}) ");
 
     private ProcessFiles() {}
+
+    /** Returns how many files the process may have open; empty if that is unlimited or unknown. */
+    public static OptionalLong maxOpenFiles() {
+        try {
+            Matcher limit = MAX_OPEN_FILES
+                    .matcher(Files.readString(SELF.resolve("limits"), StandardCharsets.ISO_8859_1));
+            return limit.find() ? OptionalLong.of(Long.parseLong(limit.group(1))) : OptionalLong.empty();
+        } catch (IOException e) {
+            return OptionalLong.empty();
+        }
+    }
 
     /**
      * Returns the numbers in a file of lines such as {@code read_bytes: 4096}; none where the system has no such file.

@@ -19,6 +19,7 @@ import io.tidemark.controller.active.RunningSweeps.Running;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Refusal;
+import io.tidemark.controller.decision.ReplicaCapacities;
 import io.tidemark.controller.decision.ReportedLogEnds;
 import io.tidemark.controller.decision.Sweep;
 import java.util.ArrayList;
@@ -54,6 +55,7 @@ public final class QuorumController implements QuorumListener {
     private final RunningSweeps sweeps;
     private ClusterImage committed = ClusterImage.EMPTY;
     private ReportedLogEnds logEnds = ReportedLogEnds.NONE;
+    private ReplicaCapacities capacities = ReplicaCapacities.NONE;
     private Role role = new Standby();
     /** The last term in which this node proposed something. */
     private int lastClaimed;
@@ -90,6 +92,12 @@ public final class QuorumController implements QuorumListener {
     public void use(ReportedLogEnds reported) {
         shard.requireOwner(this);
         logEnds = reported;
+    }
+
+    /** Sets the capacities that limit new replicas from now on. */
+    public void limitBy(ReplicaCapacities reported) {
+        shard.requireOwner(this);
+        capacities = reported;
     }
 
     /** Returns the image of all committed records that this node has replayed. */
@@ -418,6 +426,6 @@ public final class QuorumController implements QuorumListener {
 
     private DecisionContext context() {
         return new DecisionContext(clock.wallMs(), randomness, config, sweeps.leaving(),
-                controllerLimits.stepSize()).with(logEnds);
+                controllerLimits.stepSize()).with(logEnds).limitedBy(capacities);
     }
 }

@@ -15,10 +15,15 @@ import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitions;
 import org.apache.kafka.common.message.ElectLeadersResponseData;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The commands of a step, as an operator's tool would send them. */
 final class BalanceCommands {
+    private static final Logger LOG = LoggerFactory.getLogger(BalanceCommands.class);
+
     private BalanceCommands() {}
 
     /** Starts moves, without those whose partitions somebody has changed since the step was decided. */
@@ -30,8 +35,17 @@ final class BalanceCommands {
                 if (now != null && !now.isReassigning() && now.replicas().toList().equals(each.from()))
                     add(request, each.partition(), each.to());
             }
-            return new AlterPartitionReassignments().decide(image, request, context);
+            var result = new AlterPartitionReassignments().decide(image, request, context);
+            logFirstRefusal(result.response());
+            return result;
         };
+    }
+
+    private static void logFirstRefusal(AlterPartitionReassignmentsResponseData response) {
+        response.responses().stream().flatMap(topic -> topic.partitions().stream())
+                .filter(each -> each.errorCode() != Errors.NONE.code()).findFirst()
+                .ifPresent(
+                        each -> LOG.warn("Automatic balance: a move was refused: {}", each.errorMessage()));
     }
 
     /** Cancels reassignments, without those that have ended. */

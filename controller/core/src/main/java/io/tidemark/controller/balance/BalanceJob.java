@@ -197,7 +197,7 @@ final class BalanceJob {
         plan.addMoved(ended.done().size());
         if (!ended.replaced().isEmpty())
             giveUp(plan, "a manual reassignment has cancelled or replaced the move of "
-                    + ended.replaced().getFirst());
+                    + ended.replaced().getFirst() + ", or a broker has no room for it");
         else if (!now.settings().isEnabled())
             giveUp(plan, "it is disabled");
         else if (plan.waiting() > 0 && ofOthers(now) > 0)

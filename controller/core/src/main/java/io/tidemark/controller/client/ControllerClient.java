@@ -12,6 +12,7 @@ import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.identity.BootstrapSearch;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /**
  * A broker's client of the controllers: see the package. There is one per process. Confined to its shard, on which
@@ -59,6 +60,12 @@ public final class ControllerClient {
         shard.requireOwner(this);
         session.watch(directories, (request, timeoutMs, callback) -> forwarder
                 .forward(KafkaCall.LOST_REPLICAS.request(request), timeoutMs, callback));
+    }
+
+    /** Reports with each heartbeat how many replicas this broker can have; to be called before {@link #start}. */
+    public void reportCapacity(IntSupplier replicas) {
+        shard.requireOwner(this);
+        session.reportCapacity(replicas);
     }
 
     /** Has a clock compared with those of the other nodes; to be called before {@link #start}. */

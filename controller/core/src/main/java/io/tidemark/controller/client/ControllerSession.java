@@ -13,6 +13,7 @@ import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.call.LogEndField;
+import io.tidemark.controller.call.ReplicaCapacityField;
 import io.tidemark.controller.client.SessionState.Registered;
 import io.tidemark.controller.client.SessionState.Registering;
 import io.tidemark.controller.client.SessionState.Running;
@@ -21,7 +22,10 @@ import io.tidemark.controller.client.SessionState.Starting;
 import io.tidemark.controller.client.SessionState.Stopped;
 import io.tidemark.controller.client.SessionState.WithEpoch;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
@@ -79,6 +83,7 @@ final class ControllerSession {
     private boolean epochUnknown;
     private LogDirectoryStatus logDirectoryStatus = LogDirectoryStatus.NO_FAILURES;
     private DirectoryAssignmentReporter reporter;
+    private Supplier<OptionalInt> replicaCapacity = OptionalInt::empty;
 
     /**
      * Creates the session of a broker that has not started yet.
@@ -110,6 +115,10 @@ final class ControllerSession {
         shard.requireOwner(this);
         logDirectoryStatus = directories;
         reporter = new DirectoryAssignmentReporter(broker.nodeId(), directories, sender);
+    }
+
+    void reportCapacity(IntSupplier replicas) {
+        replicaCapacity = () -> OptionalInt.of(replicas.getAsInt());
     }
 
     /** The cluster id; empty until it is known. */
@@ -358,6 +367,7 @@ final class ControllerSession {
                 .setWantShutDown(wantShutDown)
                 .setOfflineLogDirs(List.copyOf(offline));
         LogEndField.add(request, logDirectoryStatus.logEnds());
+        ReplicaCapacityField.add(request, replicaCapacity.get());
         return request;
     }
 

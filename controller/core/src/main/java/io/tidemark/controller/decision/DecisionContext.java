@@ -18,9 +18,11 @@ import java.util.Set;
  * @param quota of the client that made the request
  * @param principal that the request is made for, such as User:alice; empty for the cluster itself
  * @param logEnds for elections among replicas that may all lack records
+ * @param capacities limit the replicas that a request may add to each broker
  */
 public record DecisionContext(long nowMs, Randomness randomness, NodeConfig config, Set<Integer> leaving,
-        StepSize stepSize, PartitionQuota quota, String principal, ReportedLogEnds logEnds) {
+        StepSize stepSize, PartitionQuota quota, String principal, ReportedLogEnds logEnds,
+        ReplicaCapacities capacities) {
     public DecisionContext {
         leaving = Set.copyOf(leaving);
     }
@@ -29,23 +31,31 @@ public record DecisionContext(long nowMs, Randomness randomness, NodeConfig conf
     public DecisionContext(long nowMs, Randomness randomness, NodeConfig config, Set<Integer> leaving,
             StepSize stepSize) {
         this(nowMs, randomness, config, leaving, stepSize, PartitionQuota.UNLIMITED, "",
-                ReportedLogEnds.NONE);
+                ReportedLogEnds.NONE, ReplicaCapacities.NONE);
     }
 
     /** Returns the same context with the quota of a client. */
     public DecisionContext with(PartitionQuota ofClient) {
-        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, ofClient, principal,
-                logEnds);
+        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, ofClient, principal, logEnds,
+                capacities);
     }
 
     /** Returns the same context for a request of a principal. */
     public DecisionContext forPrincipal(String client) {
-        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, client, logEnds);
+        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, client, logEnds,
+                capacities);
     }
 
     /** Returns the same context with the reports of brokers. */
     public DecisionContext with(ReportedLogEnds reported) {
-        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, reported);
+        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, reported,
+                capacities);
+    }
+
+    /** Returns the same context with the capacities of brokers. */
+    public DecisionContext limitedBy(ReplicaCapacities reported) {
+        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, logEnds,
+                reported);
     }
 
     /** Returns whether a broker can be elected, or added to an ISR by a leader. */

@@ -80,6 +80,7 @@ public final class BrokerLifecycle implements ControllerActivationListener {
     @Override
     public void onActive(int epoch, ClusterImage image) {
         controller.use(logEnds);
+        controller.limitBy(heartbeats::capacityOf);
         fencing.begin(image);
         controller.start(UncleanElectionSweep.ofAllTopics(), Set.of(), _ -> {});
         if (rebalancesLeaders)

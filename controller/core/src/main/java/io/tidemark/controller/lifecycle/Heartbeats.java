@@ -8,6 +8,8 @@ import io.tidemark.common.port.Outcome.Answered;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.call.CallerConnection;
 import io.tidemark.controller.call.LogEndField;
+import io.tidemark.controller.call.ReplicaCapacityField;
+import io.tidemark.controller.decision.ReplicaCapacities;
 import io.tidemark.controller.decision.partition.ControlledShutdownSweep;
 import io.tidemark.controller.decision.partition.UnfenceSweep;
 import io.tidemark.controller.lifecycle.BrokerSweeps.Kind;
@@ -36,6 +38,9 @@ final class Heartbeats {
     private final OfflineLogDirectories offlineLogDirectories;
     private final Map<Integer, Stopping> stopping = new HashMap<>();
 
+    /** The last capacity that each broker has reported; it outlasts the broker's restart. */
+    private final Map<Integer, Integer> capacities = new HashMap<>();
+
     Heartbeats(Clock clock, QuorumController controller, BrokerHeartbeatTracker tracker, BrokerSweeps sweeps,
             Fencing fencing, Registrations registrations, LogEndReports logEnds) {
         this.logEnds = logEnds;
@@ -60,6 +65,8 @@ final class Heartbeats {
         } else {
             HeartbeatAction action = onContact(connection, broker, request, response);
             logEnds.onHeartbeat(broker, LogEndField.read(request));
+            capacities.put(broker.id(),
+                    ReplicaCapacityField.read(request).orElse(ReplicaCapacities.UNLIMITED));
             startChange(broker, action);
             offlineLogDirectories.onHeartbeat(broker, request.offlineLogDirs());
             response.setIsFenced(broker.isFenced()).setShouldShutDown(action == HeartbeatAction.SHUT_DOWN);
@@ -134,7 +141,13 @@ final class Heartbeats {
         return least;
     }
 
+    /** As {@link ReplicaCapacities#of}. */
+    int capacityOf(int brokerId) {
+        return capacities.getOrDefault(brokerId, ReplicaCapacities.UNLIMITED);
+    }
+
     void forget() {
+        capacities.clear();
         stopping.clear();
         offlineLogDirectories.forget();
     }

@@ -6,10 +6,12 @@ import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Outcome.Answered;
 import io.tidemark.controller.active.FakeConnection;
 import io.tidemark.controller.call.PortProbe.ProbeResult;
+import io.tidemark.controller.call.ReplicaCapacityField;
 import io.tidemark.sim.SimulatedShard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
@@ -41,6 +43,7 @@ final class HeartbeatingBroker {
     private final List<Uuid> offline = new ArrayList<>();
     private boolean wantsFence;
     private boolean stops;
+    private OptionalInt capacity = OptionalInt.empty();
 
     HeartbeatingBroker(LifecycleFixture fixture, int id, int incarnation) {
         this.fixture = fixture;
@@ -109,6 +112,7 @@ final class HeartbeatingBroker {
                 .setBrokerEpoch(epoch).setWantFence(wantsFence).setWantShutDown(stops)
                 .setCurrentMetadataOffset(fixture.endOffset() - heldBackBy)
                 .setOfflineLogDirs(List.copyOf(offline));
+        ReplicaCapacityField.add(request, capacity);
         fixture.onController(HOP_MS, () -> fixture.lifecycle().heartbeat(by, request, outcome -> {
             if (outcome instanceof Answered<BrokerHeartbeatResponseData>(var response))
                 shard.schedule(HOP_MS, () -> onHeartbeatResponse(response));
@@ -163,6 +167,11 @@ final class HeartbeatingBroker {
     /** Reports a log directory as failed in all further heartbeats. */
     void lose(Uuid directory) {
         offline.add(directory);
+    }
+
+    /** Reports a capacity in all further heartbeats; empty for a release that reports none. */
+    void reportCapacity(OptionalInt replicas) {
+        capacity = replicas;
     }
 
     /** Requests a controlled shutdown in all further heartbeats. */

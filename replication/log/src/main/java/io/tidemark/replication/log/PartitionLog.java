@@ -159,6 +159,11 @@ public final class PartitionLog {
         return parts.segments().count();
     }
 
+    /** The heap in bytes for index entries of the active segment that are not written yet. */
+    public int indexBufferBytes() {
+        return parts.segments().active().indexBufferBytes();
+    }
+
     /** Whether an offset is in the active segment. */
     public boolean isInActiveSegment(long offset) {
         return offset >= parts.segments().active().baseOffset();

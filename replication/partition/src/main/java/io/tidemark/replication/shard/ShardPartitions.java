@@ -40,6 +40,7 @@ public final class ShardPartitions {
     private final @Nullable ShardCleaner cleaner;
     private final ShardScrubber scrubber;
     private final Map<TopicIdPartition, Partition> partitions = new HashMap<>();
+    private final SegmentMemory segmentMemory = new SegmentMemory();
     private long nextLagSweepMs;
 
     /** What the logs of the shard share; null until it has one. */
@@ -134,8 +135,18 @@ public final class ShardPartitions {
             return;
         boolean wasStalled = context.nowMs() - nextLagSweepMs > STALLED_PERIODS * lagCheckMs();
         isAnyBehind = false;
-        sweep(partition -> isAnyBehind |= partition.checkLag(wasStalled),
-                () -> scheduleLagSweep(isAnyBehind ? lagCheckMs() : IDLE_PERIODS * lagCheckMs()));
+        sweep(partition -> {
+            isAnyBehind |= partition.checkLag(wasStalled);
+            segmentMemory.add(partition);
+        }, () -> {
+            segmentMemory.endSweep(logs == null ? 0 : logs.openSegments());
+            scheduleLagSweep(isAnyBehind ? lagCheckMs() : IDLE_PERIODS * lagCheckMs());
+        });
+    }
+
+    /** Returns the heap of the logs' segments, which each check for lagging followers updates. */
+    public SegmentMemory segmentMemory() {
+        return segmentMemory;
     }
 
     private void sweepRetention() {

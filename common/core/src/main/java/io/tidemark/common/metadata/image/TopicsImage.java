@@ -11,16 +11,20 @@ import org.pcollections.TreePMap;
  * of ids (and of names, for {@link #names}).
  */
 public final class TopicsImage {
-    static final TopicsImage EMPTY = new TopicsImage(TreePMap.empty(), TreePMap.empty(), 0);
+    static final TopicsImage EMPTY = new TopicsImage(TreePMap.empty(), TreePMap.empty(), 0,
+            ReplicaCounts.NONE);
 
     private final TreePMap<Uuid, TopicImage> byId;
     private final TreePMap<String, Uuid> idsByName;
     private final int partitionCount;
+    private final ReplicaCounts replicaCounts;
 
-    TopicsImage(TreePMap<Uuid, TopicImage> byId, TreePMap<String, Uuid> idsByName, int partitionCount) {
+    TopicsImage(TreePMap<Uuid, TopicImage> byId, TreePMap<String, Uuid> idsByName, int partitionCount,
+            ReplicaCounts replicaCounts) {
         this.byId = byId;
         this.idsByName = idsByName;
         this.partitionCount = partitionCount;
+        this.replicaCounts = replicaCounts;
     }
 
     TreePMap<Uuid, TopicImage> byId() {
@@ -29,6 +33,10 @@ public final class TopicsImage {
 
     TreePMap<String, Uuid> idsByName() {
         return idsByName;
+    }
+
+    ReplicaCounts replicaCounts() {
+        return replicaCounts;
     }
 
     public @Nullable TopicImage topic(Uuid id) {
@@ -76,6 +84,11 @@ public final class TopicsImage {
     /** The number of partitions of all topics. */
     public int partitionCount() {
         return partitionCount;
+    }
+
+    /** The number of replicas that are assigned to a broker, including those that a reassignment adds or removes. */
+    public int replicaCount(int brokerId) {
+        return replicaCounts.of(brokerId);
     }
 
     @Override

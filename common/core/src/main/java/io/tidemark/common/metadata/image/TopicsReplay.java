@@ -141,7 +141,8 @@ final class TopicsReplay {
             if (now != was)
                 deltas.put(each.getKey(), new TopicDelta(was, now, each.getValue().changed));
         }
-        return new Finished(new TopicsImage(topics.build(), names.build(), partitionCount), deltas);
+        return new Finished(new TopicsImage(topics.build(), names.build(), partitionCount,
+                before.replicaCounts().after(deltas.values())), deltas);
     }
 
     /** The result of a replay. */

@@ -8,6 +8,8 @@ import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.Decision;
 import io.tidemark.controller.decision.DecisionContext;
+import io.tidemark.controller.decision.Refusal;
+import io.tidemark.controller.decision.ReplicaRoom;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -56,6 +58,7 @@ public final class AlterPartitionReassignments
         private final ClusterImage image;
         private final boolean mayChangeFactor;
         private final PartitionDecisions partitions;
+        private final ReplicaRoom room;
         private final NamedPartitions named = new NamedPartitions();
         private final List<MetadataRecord> records = new ArrayList<>();
 
@@ -63,6 +66,7 @@ public final class AlterPartitionReassignments
             this.image = image;
             this.mayChangeFactor = mayChangeFactor;
             partitions = new PartitionDecisions(image, context);
+            room = new ReplicaRoom(image, context);
         }
 
         ReassignablePartitionResponse decide(String name, ReassignablePartition request) {
@@ -100,6 +104,12 @@ public final class AlterPartitionReassignments
                 return answer(request, Errors.INVALID_REPLICATION_FACTOR,
                         "The replication factor would change from "
                                 + factor + " to " + request.replicas().size() + ".");
+            List<BrokerIds> added = List.of(BrokerIds
+                    .copyOf(request.replicas().stream().filter(id -> !was.replicas().contains(id)).toList()));
+            Refusal refusal = room.refuse(topic.name(), added).orElse(null);
+            if (refusal != null)
+                return answer(request, refusal.error(), refusal.why());
+            room.take(added);
             return reassign(topic, was, request, BrokerIds.copyOf(request.replicas()));
         }
 

@@ -1,7 +1,10 @@
 package io.tidemark.controller.decision.placement;
 
+import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.PartitionImage;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -21,13 +24,20 @@ public record TopicLoad(Map<Integer, Integer> replicas, Map<Integer, Integer> le
 
     /** Returns the load of a topic's partitions. */
     public static TopicLoad of(Iterable<PartitionImage> partitions) {
-        Map<Integer, Integer> replicas = new HashMap<>();
-        Map<Integer, Integer> leaders = new HashMap<>();
-        for (PartitionImage partition : partitions) {
-            for (int i = 0; i < partition.replicas().size(); i++)
-                replicas.merge(partition.replicas().get(i), 1, Integer::sum);
-            leaders.merge(partition.preferredLeader(), 1, Integer::sum);
+        List<BrokerIds> assignments = new ArrayList<>();
+        partitions.forEach(each -> assignments.add(each.replicas()));
+        return NONE.plus(assignments);
+    }
+
+    /** Returns the load with further partitions, given by their replicas. */
+    TopicLoad plus(List<BrokerIds> partitions) {
+        Map<Integer, Integer> allReplicas = new HashMap<>(replicas);
+        Map<Integer, Integer> allLeaders = new HashMap<>(leaders);
+        for (BrokerIds partition : partitions) {
+            for (int i = 0; i < partition.size(); i++)
+                allReplicas.merge(partition.get(i), 1, Integer::sum);
+            allLeaders.merge(partition.get(0), 1, Integer::sum);
         }
-        return new TopicLoad(replicas, leaders);
+        return new TopicLoad(allReplicas, allLeaders);
     }
 }

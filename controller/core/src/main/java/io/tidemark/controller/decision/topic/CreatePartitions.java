@@ -9,6 +9,7 @@ import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.Decision;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Refusal;
+import io.tidemark.controller.decision.ReplicaRoom;
 import io.tidemark.controller.decision.placement.TopicLoad;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,6 +37,7 @@ public final class CreatePartitions
     public ControllerResult<CreatePartitionsResponseData> decide(ClusterImage image,
             CreatePartitionsRequestData request, DecisionContext context) {
         BoundedBatch batch = new BoundedBatch();
+        ReplicaRoom room = new ReplicaRoom(image, context);
         CreatePartitionsResponseData response = new CreatePartitionsResponseData();
         Map<String, Integer> times = new HashMap<>();
         for (CreatePartitionsTopic topic : request.topics())
@@ -48,7 +50,7 @@ public final class CreatePartitions
                     ? Optional
                             .of(new Refusal(Errors.INVALID_REQUEST,
                                     "The same topic is in the request more than once."))
-                    : create(image, topic, context, batch);
+                    : create(image, topic, context, batch, room);
             response.results().add(new CreatePartitionsTopicResult()
                     .setName(topic.name())
                     .setErrorCode(refusal.map(Refusal::error).orElse(Errors.NONE).code())
@@ -59,7 +61,7 @@ public final class CreatePartitions
     }
 
     private static Optional<Refusal> create(ClusterImage image, CreatePartitionsTopic request,
-            DecisionContext context, BoundedBatch batch) {
+            DecisionContext context, BoundedBatch batch, ReplicaRoom room) {
         TopicImage topic = image.topics().topic(request.name());
         if (topic == null)
             return refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The topic does not exist.");
@@ -71,28 +73,33 @@ public final class CreatePartitions
         if (request.count() <= size)
             return refused(Errors.INVALID_PARTITIONS, "The topic has " + size
                     + " partitions; the count can only be increased, not set to " + request.count() + ".");
-        return switch (newPartitions(image, request, topic, context, batch)) {
+        return switch (newPartitions(image, request, topic, context, batch, room)) {
             case NewPartitions.Refused(Refusal why) -> Optional.of(why);
-            case NewPartitions.Placed placed -> context.quota().charge(placed.replicas().size())
-                    .or(() -> batch.add(placed.toRecords(image, context, topic.id(), size)) ? Optional.empty()
-                            : Optional.of(BoundedBatch.tooLarge()));
+            case NewPartitions.Placed placed -> context.quota().charge(placed.replicas().size()).or(() -> {
+                if (!batch.add(placed.toRecords(image, context, topic.id(), size)))
+                    return Optional.of(BoundedBatch.tooLarge());
+                room.take(placed.replicas());
+                return Optional.empty();
+            });
         };
     }
 
     private static NewPartitions newPartitions(ClusterImage image, CreatePartitionsTopic request,
-            TopicImage topic, DecisionContext context, BoundedBatch batch) {
+            TopicImage topic, DecisionContext context, BoundedBatch batch, ReplicaRoom room) {
         int more = request.count() - topic.partitions().size();
         int replicationFactor = replicationFactor(image, topic, context);
         List<CreatePartitionsAssignment> assignments = request.assignments();
-        if (assignments == null)
-            return NewPartitions.place(image, context, more, replicationFactor,
-                    TopicLoad.of(topic.partitions()), batch);
+        if (assignments == null) {
+            TopicLoad load = TopicLoad.of(topic.partitions());
+            return NewPartitions.place(image, context, more, replicationFactor, load, batch)
+                    .placedWithin(room, topic.name(), image, context, load);
+        }
         if (assignments.size() != more)
             return new NewPartitions.Refused(ManualAssignment.refusal("The topic would get " + more
                     + " more partitions, but there are assignments of " + assignments.size() + "."));
         if (!batch.hasRoomFor(more, NewPartitions.LEAST_RECORD_BYTES))
             return new NewPartitions.Refused(BoundedBatch.tooLarge());
-        return assigned(image, topic, assignments, replicationFactor, context);
+        return assigned(image, topic, assignments, replicationFactor, context).within(room, topic.name());
     }
 
     private static int replicationFactor(ClusterImage image, TopicImage topic, DecisionContext context) {

@@ -10,6 +10,8 @@ import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.decision.BoundedBatch;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Refusal;
+import io.tidemark.controller.decision.ReplicaRoom;
+import io.tidemark.controller.decision.placement.LimitedPlacement;
 import io.tidemark.controller.decision.placement.Placement;
 import io.tidemark.controller.decision.placement.TopicLoad;
 import io.tidemark.controller.decision.placement.UsableBroker;
@@ -58,6 +60,23 @@ sealed interface NewPartitions {
             case Placement.TooFewBrokers few ->
                 new Refused(new Refusal(Errors.INVALID_REPLICATION_FACTOR, few.why()));
         };
+    }
+
+    /** Returns these partitions if the brokers have room for them, else the refusal. */
+    default NewPartitions within(ReplicaRoom room, String topic) {
+        return this instanceof Placed(List<BrokerIds> replicas)
+                ? room.refuse(topic, replicas).<NewPartitions>map(Refused::new).orElse(this) : this;
+    }
+
+    /** As {@link #within}, for partitions from {@link #place}: they are placed again if other brokers have room. */
+    default NewPartitions placedWithin(ReplicaRoom room, String topic, ClusterImage image,
+            DecisionContext context, TopicLoad load) {
+        NewPartitions checked = within(room, topic);
+        if (checked instanceof Placed || !(this instanceof Placed(List<BrokerIds> replicas)))
+            return checked;
+        return new LimitedPlacement(UsableBroker.of(image, context), replicas.getFirst().size(), room::of)
+                .place(replicas.size(), load, context.randomness()).<NewPartitions>map(Placed::new)
+                .orElse(checked);
     }
 
     private static MetadataRecord created(ClusterImage image, DecisionContext context, UuidValue topicId,

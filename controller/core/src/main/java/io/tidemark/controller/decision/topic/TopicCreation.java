@@ -15,6 +15,7 @@ import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.decision.BoundedBatch;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Refusal;
+import io.tidemark.controller.decision.ReplicaRoom;
 import io.tidemark.controller.decision.config.TopicConfigs;
 import io.tidemark.controller.decision.placement.TopicLoad;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ final class TopicCreation {
     private final DecisionContext context;
     private final TopicConfigs configs;
     private final TopicIds ids;
+    private final ReplicaRoom room;
     private final BoundedBatch batch = new BoundedBatch();
     private final TreeSet<String> created = new TreeSet<>();
 
@@ -47,6 +49,7 @@ final class TopicCreation {
         this.context = context;
         configs = new TopicConfigs(image, context);
         ids = new TopicIds(image.topics(), context.randomness());
+        room = new ReplicaRoom(image, context);
     }
 
     /** The result of creating a topic. */
@@ -77,7 +80,8 @@ final class TopicCreation {
                 .or(() -> refuseRestore(topic));
         if (refusal.isPresent())
             return new Outcome.Refused(refusal.get());
-        return switch (topic.assignments().isEmpty() ? placed(topic) : assigned(topic)) {
+        return switch (topic.assignments().isEmpty() ? placed(topic)
+                : assigned(topic).within(room, topic.name())) {
             case NewPartitions.Refused(Refusal why) -> new Outcome.Refused(why);
             case NewPartitions.Placed placed -> commit(topic, placed);
         };
@@ -105,6 +109,7 @@ final class TopicCreation {
         if (!batch.add(records))
             return new Outcome.Refused(BoundedBatch.tooLarge());
         created.add(topic.name());
+        room.take(partitions.replicas());
         return new Outcome.Created(id, partitions.replicas().size(), partitions.replicas().getFirst().size(),
                 own);
     }
@@ -202,7 +207,8 @@ final class TopicCreation {
         if (partitions < 1)
             return notPlaced(Errors.INVALID_PARTITIONS,
                     "The number of partitions must be at least 1, or -1 for the default.");
-        return NewPartitions.place(image, context, partitions, replicationFactor, TopicLoad.NONE, batch);
+        return NewPartitions.place(image, context, partitions, replicationFactor, TopicLoad.NONE, batch)
+                .placedWithin(room, topic.name(), image, context, TopicLoad.NONE);
     }
 
     private NewPartitions assigned(CreatableTopic topic) {

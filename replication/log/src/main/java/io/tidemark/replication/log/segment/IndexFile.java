@@ -237,6 +237,12 @@ public final class IndexFile {
             file.release();
     }
 
+    /** The size in bytes of the buffer for entries that are not written yet. */
+    int bufferBytes() {
+        ByteBuffer buffer = pending;
+        return buffer == null ? 0 : buffer.capacity();
+    }
+
     private int pendingCount() {
         ByteBuffer buffer = pending;
         return buffer == null ? 0 : buffer.position() / width;

@@ -342,6 +342,12 @@ public final class Segment {
         return timeIndex;
     }
 
+    /** The heap in bytes that the indexes use for entries that are not written yet. */
+    public int indexBufferBytes() {
+        return (offsetIndex == null ? 0 : offsetIndex.file().bufferBytes())
+                + (timeIndex == null ? 0 : timeIndex.file().bufferBytes());
+    }
+
     /** Syncs the offset index and the time index to disk. */
     public void forceIndexes() throws IOException {
         offsetIndex().file().force();

@@ -85,7 +85,7 @@ public final class ReplicaHost {
 
     private final Dependencies dependencies;
     private final int brokerId;
-    private final LogOpeningQueue openings;
+    private final LogQueues queues;
     private final BackgroundCopyThrottle moves;
     private final @Nullable CleanerConfig cleanings;
     private final BackgroundCopyThrottle scrubs;
@@ -101,7 +101,7 @@ public final class ReplicaHost {
     public ReplicaHost(Dependencies dependencies) {
         this.dependencies = dependencies;
         brokerId = dependencies.node().nodeId();
-        openings = new LogOpeningQueue(dependencies.store());
+        queues = new LogQueues(dependencies.store());
         moves = new BackgroundCopyThrottle(
                 dependencies.node().get(ReplicationKeys.NUM_REPLICA_ALTER_LOG_DIRS_THREADS)
                         .orElse(dependencies.node().logDirs().size()),
@@ -153,7 +153,7 @@ public final class ReplicaHost {
                         dependencies.cache(), dependencies.fetches().apply(index), limits(), throttles)
                         .with(dependencies.repairs().apply(index), dependencies.damages()),
                 index);
-        return new ShardReplicas(dependencies.store(), openings, context,
+        return new ShardReplicas(dependencies.store(), queues, context,
                 new ShardPartitions(context, dependencies.node().get(LogKeys.LOG_RETENTION_CHECK_INTERVAL_MS),
                         cleanings, scrubs),
                 moves);

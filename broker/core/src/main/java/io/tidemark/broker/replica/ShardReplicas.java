@@ -79,7 +79,7 @@ public final class ShardReplicas {
 
     private final Shard shard;
     private final LogStore store;
-    private final LogOpeningQueue openings;
+    private final LogQueues queues;
     private final ReplicaContext context;
     private final Map<TopicPartition, Slot> slots = new HashMap<>();
     private final ShardPartitions periodic;
@@ -96,13 +96,13 @@ public final class ShardReplicas {
      * @param periodic runs the periodic tasks of the open partitions
      * @param moves limits the moves between log directories
      */
-    ShardReplicas(LogStore store, LogOpeningQueue openings, ReplicaContext context, ShardPartitions periodic,
+    ShardReplicas(LogStore store, LogQueues queues, ReplicaContext context, ShardPartitions periodic,
             BackgroundCopyThrottle moves) {
         this.periodic = periodic;
         this.moves = moves;
         this.shard = context.shard();
         this.store = store;
-        this.openings = openings;
+        this.queues = queues;
         this.context = context;
     }
 
@@ -264,7 +264,7 @@ public final class ShardReplicas {
         slots.put(partition.topicPartition(), new Slot.Opening(assignedPartition, Set.of()));
         LogDirectory preferredDirectory = preferred.take(partition.topicPartition());
         var wanted = new LogStore.NewLog(partition.topicPartition(), partition.topicId(), preferredDirectory);
-        context.onIo(openings.add(wanted, () -> {
+        context.onIo(queues.openings().add(wanted, () -> {
             try {
                 PartitionLog log = store.create(partition.topicPartition(), partition.topicId(),
                         preferredDirectory);
@@ -357,7 +357,8 @@ public final class ShardReplicas {
 
     private void delete(Partition partition) {
         periodic.remove(partition.id());
-        partition.remove(() -> context.onIo(() -> deleteLog(partition.id().topicPartition())));
+        TopicPartition key = partition.id().topicPartition();
+        partition.remove(() -> context.onIo(queues.deletions().add(key, () -> deleteLog(key))));
     }
 
     /**

@@ -68,7 +68,7 @@ class ShardReplicasTest {
         ReplicaContext context = new ReplicaContext(SELF, shard, scheduler.clock(),
                 process.pool("io", 1, 10, IO_MS), faults, (_, _) -> {}, new OnlyBroker(), _ -> {},
                 ReplicationLimits.DEFAULT, new ReplicationThrottles(scheduler.clock(), 1, 1));
-        return new ShardReplicas(store, new LogOpeningQueue(store), context,
+        return new ShardReplicas(store, new LogQueues(store), context,
                 UnscrubbedPartitions.of(context, 300_000, null),
                 new BackgroundCopyThrottle(1, () -> Long.MAX_VALUE, 0));
     }
@@ -168,6 +168,23 @@ class ShardReplicasTest {
         assertThat(partitions).allMatch(each -> find(each) instanceof Hosted);
         assertThat(store.directories()).extracting(LogDirectory::logCount).containsExactly(0,
                 partitions.size());
+    }
+
+    @Test
+    void manyDeletionsShareOneWriteOfTheCheckpointsAndLeaveNoLoss() throws IOException {
+        List<TopicIdPartition> partitions = IntStream.range(0, store.minBulkSize())
+                .mapToObj(number -> new TopicIdPartition(EARLIER.topicId(), number, "t")).toList();
+        partitions.forEach(this::assign);
+        passMs(10_000);
+        store.checkpoint();
+        long before = disk.operationCount();
+        shard.run(() -> partitions.forEach(replicas::unassign));
+        passMs(100_000);
+        assertThat((disk.operationCount() - before) / partitions.size())
+                .as("a rename, a sync and four deletions").isEqualTo(6);
+        assertThat(disk.names(A)).noneMatch(name -> name.startsWith("t-"));
+        store.close();
+        assertThat(openLogs().lostLogs()).isEmpty();
     }
 
     @Test

@@ -205,9 +205,16 @@ public final class LogDirectory implements AutoCloseable {
      * Removes a log that is being deleted, and its checkpointed offsets: a later log of the same partition is another.
      */
     void removeLog(TopicPartition partition) throws IOException {
-        logs.remove(partition);
-        previousRun.remove(partition);
-        lost.remove(partition);
+        removeLogs(List.of(partition));
+    }
+
+    /** As {@link #removeLog}, with one write of the checkpoints. */
+    void removeLogs(List<TopicPartition> partitions) throws IOException {
+        for (TopicPartition each : partitions) {
+            logs.remove(each);
+            previousRun.remove(each);
+            lost.remove(each);
+        }
         checkpoint();
     }
 

@@ -71,6 +71,7 @@ public final class LogStore implements AutoCloseable {
     private final LogDirectories directories;
     private final Map<TopicPartition, PartitionLog> logs = new ConcurrentHashMap<>();
     private final Map<TopicPartition, LogDirectory> directoryOf = new ConcurrentHashMap<>();
+    private final Set<TopicPartition> preparedDeletions = ConcurrentHashMap.newKeySet();
     private final LogMoves moves;
     private final LongAdder moveCount = new LongAdder();
 
@@ -337,8 +338,26 @@ public final class LogStore implements AutoCloseable {
         LogDirectory directory = directoryOf.remove(partition);
         if (log == null || directory == null)
             return null;
-        directory.removeLog(partition);
+        if (!preparedDeletions.remove(partition))
+            directory.removeLog(partition);
         return directory.beginRemoval(partition, log, setup.randomness());
+    }
+
+    /**
+     * Removes the checkpointed offsets of many retired logs at once; the caller then passes each to {@link #delete}.
+     * Otherwise each deletion writes the checkpoints of all logs. A directory that fails goes offline.
+     */
+    public void prepareDeletions(List<TopicPartition> partitions) {
+        for (LogDirectory directory : directories.all()) {
+            List<TopicPartition> share = partitions.stream()
+                    .filter(each -> directory.equals(directoryOf.get(each))).toList();
+            try {
+                directory.removeLogs(share);
+                preparedDeletions.addAll(share);
+            } catch (IOException e) {
+                directory.fail(e);
+            }
+        }
     }
 
     /** Whether {@link #checkpoint} has nothing to write. Does not block. */

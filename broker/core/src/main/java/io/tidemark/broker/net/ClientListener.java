@@ -214,6 +214,10 @@ public final class ClientListener implements AutoCloseable {
     @Override
     public void close() {
         stopAccepting();
+        closeConnections();
+    }
+
+    void closeConnections() {
         connections.forEach(Channel::close);
     }
 }

@@ -3,6 +3,7 @@ package io.tidemark.broker.net;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.common.wire.DecodedRequest;
+import io.tidemark.common.wire.OutgoingFrame;
 import io.tidemark.common.wire.RecordsRegion;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -93,13 +94,13 @@ final class ResponseOrder {
     }
 
     private void complete(PendingRequest completed, @Nullable ApiMessage response) {
+        if (completed.isComplete)
+            throw new IllegalStateException("answered twice: " + completed.request);
+        completed.isComplete = true;
         if (isEnded) {
             discard(completed.request, response);
             return;
         }
-        if (completed.isComplete)
-            throw new IllegalStateException("answered twice: " + completed.request);
-        completed.isComplete = true;
         completed.response = response;
         while (!pending.isEmpty() && pending.getFirst().isComplete) {
             PendingRequest first = pending.removeFirst();
@@ -113,16 +114,25 @@ final class ResponseOrder {
         request.addTo(context.counters().requestsOf(connection.shard()), nowNanos, response);
         try {
             if (response != null)
-                unsent.add(request.encode(response, context.encoder()));
+                unsent.add(encode(request, response));
         } catch (IOException e) {
             LOG.error("Failed to read the records for {}", connection.socketAddress(), e);
             connection.close(CloseReason.NO_ANSWER, request.toString());
         } catch (RuntimeException e) {
-            releaseRegions(response);
-            LOG.error("Failed to encode the response to {} of {}", request, connection.socketAddress(), e);
+            LOG.error("Failed to write the response to {} of {}", request, connection.socketAddress(), e);
             connection.close(CloseReason.NO_ANSWER, request.toString());
         } finally {
             memory.release(request.frame());
+        }
+    }
+
+    /** Returns a frame that owns the response's file regions; releases them if it fails. */
+    private OutgoingFrame encode(UnansweredRequest request, ApiMessage response) {
+        try {
+            return request.encode(response, context.encoder());
+        } catch (RuntimeException e) {
+            releaseRegions(response);
+            throw e;
         }
     }
 

@@ -50,6 +50,11 @@ final class UnsentResponses {
      * @throws IOException if its records cannot be read; the response is released
      */
     void add(OutgoingFrame frame) throws IOException {
+        // The connection learns of a closed channel only in a later task.
+        if (!channel.isOpen()) {
+            frame.release();
+            return;
+        }
         flushSoon();
         if (GatheredResponse.shouldCopy(frame) && isRead()) {
             ByteBuf all = GatheredResponse.copy(frame, channel.alloc());

@@ -105,7 +105,8 @@ public final class TestBroker implements AutoCloseable {
 
     /** Whether clients have ClusterAction, as far as quotas are concerned. */
     public volatile boolean areClientsBrokers = true;
-    private final ShardGroup shards = ShardGroup.start(1, new FailingFaultHandler());
+    private final FailingFaultHandler faults = new FailingFaultHandler();
+    private final ShardGroup shards = ShardGroup.start(1, faults);
     private final BoundedPool io = new BoundedPool("io", 2, 1_000, new FailingFaultHandler());
     private final MemoryBudgets budgets;
     private final ClientNetwork network;
@@ -335,5 +336,6 @@ public final class TestBroker implements AutoCloseable {
             throw new AssertionError(e);
         }
         store.close();
+        faults.assertNothingBroken();
     }
 }

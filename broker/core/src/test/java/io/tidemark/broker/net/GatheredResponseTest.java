@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
@@ -149,6 +150,27 @@ class GatheredResponseTest {
                                     whole.endOffset())));
             assertThat(client.isClosed()).isTrue();
             assertThat(network.counters.count(CloseReason.NO_ANSWER)).isEqualTo(1);
+        }
+        assertThat(openFiles()).isEmpty();
+    }
+
+    /** Netty tells of a closed channel in a later task, so a response may come in between. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100})
+    void aResponseToAChannelThatHasJustClosedIsDropped(int batches) throws Exception {
+        try (StandaloneLog log = written(batches);
+                TestNetwork network = network();
+                RawClient client = network.client()) {
+            client.send(fetch(0));
+            TestNetwork.ReceivedRequest request = network.request(0);
+            FetchResponseData response = response(region(log), region(log));
+            CompletableFuture.runAsync(() -> {
+                network.closeConnections();
+                request.responder().respond(response);
+            }, request.connection().shard()).get();
+
+            assertThat(client.isClosed()).isTrue();
+            assertThat(network.counters.count(CloseReason.NO_ANSWER)).isZero();
         }
         assertThat(openFiles()).isEmpty();
     }

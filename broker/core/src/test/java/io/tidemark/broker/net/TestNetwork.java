@@ -148,6 +148,11 @@ final class TestNetwork implements AutoCloseable {
         return requests.get(index);
     }
 
+    /** Closes the channels, of which their handlers learn later. */
+    void closeConnections() {
+        clientListener.closeConnections();
+    }
+
     @Override
     public void close() {
         clientListener.close();

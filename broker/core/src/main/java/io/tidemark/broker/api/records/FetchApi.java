@@ -126,6 +126,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
         private final ConsumerLocation location;
         private @Nullable FetchSession session;
         private boolean isSessionless;
+        private boolean isAnswered;
         private Shard.@Nullable Timer poll;
 
         FetchTask(ConnectionFetches fetches, ApiRequest<FetchRequestData> request,
@@ -227,6 +228,8 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
         }
 
         private void complete(FetchResponseData response) {
+            // A response that cannot be written closes the connection, which abandons this task.
+            isAnswered = true;
             responder.respond(response);
             fetches.done();
         }
@@ -304,7 +307,8 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
                 poll.cancel();
             if (session != null)
                 session.close();
-            responder.respondNothing();
+            if (!isAnswered)
+                responder.respondNothing();
         }
     }
 }

@@ -13,9 +13,13 @@ import io.tidemark.broker.net.Waits;
 import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.StateKind;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -245,6 +249,26 @@ class FetchApiTest {
         MemoryBudget budget = broker.budget(StateKind.SESSIONS);
         budget.add(budget.limitBytes());
         return budget.limitBytes();
+    }
+
+    @Test
+    void unreadableRecordsCloseOnlyTheirConnection() throws Exception {
+        writeTo(0);
+        send(LATEST, request(0, SINGLE, at(0, 0), at(1, 0)).setMinBytes(1_000).setMaxWaitMs(NO_TIMEOUT_MS));
+        Waits.until("the fetch waits", () -> broker.budget(StateKind.SESSIONS).usedBytes() > 0);
+        try (Stream<Path> files = Files.walk(root);
+                FileChannel segment = FileChannel.open(
+                        files.filter(each -> each.endsWith("t-0/00000000000000000000.log")).findAny()
+                                .orElseThrow(),
+                        StandardOpenOption.WRITE)) {
+            segment.truncate(segment.size() - 1);
+        }
+        // Ends the wait in a task of the shard, where an exception halts a node.
+        for (int i = 0; i < 20; i++)
+            writeTo(1);
+
+        assertThat(client.isClosed()).isTrue();
+        writeTo(1);
     }
 
     @Test

@@ -45,6 +45,7 @@ import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.producer.ProducerBudget;
 import io.tidemark.replication.repair.DamageListener;
 import io.tidemark.replication.repair.RepairSource;
 import io.tidemark.sim.FailingFaultHandler;
@@ -132,7 +133,8 @@ public final class TestBroker implements AutoCloseable {
         budgets = config.newMemoryBudgets(Runtime.getRuntime().maxMemory());
         SeededRandomness random = new SeededRandomness(1);
         LogEnvironment environment = new LogEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE, random,
-                new FailingFaultHandler(), LogEnvironment.DEFAULT_MAX_OPEN_SEGMENTS);
+                new FailingFaultHandler(), LogEnvironment.DEFAULT_MAX_OPEN_SEGMENTS,
+                new ProducerBudget(budgets.of(StateKind.PRODUCERS)));
         store = LogStore.open(new LogStore.Setup(OsDisk.INSTANCE, SystemClock.INSTANCE, random,
                 new FailingFaultHandler(), _ -> environment, _ -> LogConfig.DEFAULT, 1), config.logDirs(),
                 SELF,

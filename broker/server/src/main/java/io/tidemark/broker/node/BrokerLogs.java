@@ -13,6 +13,7 @@ import io.tidemark.replication.directory.MetaProperties;
 import io.tidemark.replication.inspect.IoReason;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.segment.LogEnvironment;
+import io.tidemark.replication.producer.ProducerBudget;
 import io.tidemark.replication.shard.SegmentMemory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,12 +57,16 @@ final class BrokerLogs {
             throws NodeStartException {
         int maxOpen = maxOpenSegments(ProcessFiles.maxOpenFiles(),
                 budgets.of(StateKind.PARTITIONS).limitBytes(), shards);
-        List<LogEnvironment> owners = Stream.generate(() -> ofShard(environment, maxOpen)).limit(shards)
+        ProducerBudget producers = new ProducerBudget(budgets.of(StateKind.PRODUCERS));
+        LogConfig untilAssigned = LogConfig.DEFAULT
+                .withProducerIdExpirationMs(StoredProducerExpiration.readMs(config, environment.disk()));
+        List<LogEnvironment> owners = Stream.generate(() -> ofShard(environment, maxOpen, producers))
+                .limit(shards)
                 .toList();
         LogStore.Setup setup = new LogStore.Setup(environment.disk(), environment.clock(),
                 environment.randomness(), environment.faults(),
                 partition -> owners.get(ReplicaHost.shardOf(partition, owners.size())),
-                _ -> LogConfig.DEFAULT, config.get(LogKeys.NUM_RECOVERY_THREADS_PER_DATA_DIR),
+                _ -> untilAssigned, config.get(LogKeys.NUM_RECOVERY_THREADS_PER_DATA_DIR),
                 environment.stop());
         try {
             return LogStore.open(setup, config.logDirs(), config.nodeId(), clusterId);
@@ -82,8 +87,9 @@ final class BrokerLogs {
                 MIN_OPEN_SEGMENTS_PER_SHARD, Integer.MAX_VALUE);
     }
 
-    private static LogEnvironment ofShard(NodeEnvironment environment, int maxOpenSegments) {
+    private static LogEnvironment ofShard(NodeEnvironment environment, int maxOpenSegments,
+            ProducerBudget producers) {
         return new LogEnvironment(environment.disk(), environment.clock(), environment.randomness(),
-                environment.faults(), maxOpenSegments);
+                environment.faults(), maxOpenSegments, producers);
     }
 }

@@ -67,8 +67,15 @@ final class BrokerServices {
                 new ClusterService(context.config(), context.images(), context.forwarding(), broker.topics(),
                         context.environment().logLevels()),
                 new TlsService(context), new TelemetryService(broker, context.environment().faults()),
+                producerExpiration(),
                 new DynamicConfigPublisher(context.firstShard(), context.io(),
                         () -> context.images().settings().broker(), this::apply, network));
+    }
+
+    private BrokerService producerExpiration() {
+        return new StoredProducerExpiration(context.config(), context.environment().disk(),
+                context.firstShard(),
+                context.io(), () -> context.images().settings().broker());
     }
 
     private BrokerContext brokerContext() {

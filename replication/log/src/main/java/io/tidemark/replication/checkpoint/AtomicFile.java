@@ -24,6 +24,9 @@ public record AtomicFile(Disk disk, Path path) {
     /** The suffix of a file while it is written, as in Kafka. */
     public static final String TEMPORARY_SUFFIX = ".tmp";
 
+    /** The most bytes in one call: the JDK copies them through a direct buffer, which each thread keeps. */
+    private static final int CHUNK_BYTES = 1 << 20;
+
     public AtomicFile {
         if (path.getParent() == null)
             throw new IllegalArgumentException(path + " names no directory");
@@ -62,6 +65,10 @@ public record AtomicFile(Disk disk, Path path) {
     private void write(ByteBuffer content, boolean isForced) throws IOException {
         try (DiskFile file = disk.open(temporary(), Disk.Mode.APPEND)) {
             file.truncate(0);
+            while (content.remaining() > CHUNK_BYTES) {
+                file.append(content.slice(content.position(), CHUNK_BYTES));
+                content.position(content.position() + CHUNK_BYTES);
+            }
             file.append(content);
             if (isForced)
                 file.force();
@@ -99,7 +106,11 @@ public record AtomicFile(Disk disk, Path path) {
             if (size > maxBytes)
                 throw new CorruptStateFileException(path, size + " bytes, more than " + maxBytes);
             ByteBuffer content = ByteBuffer.allocate((int) size);
-            file.read(content, 0);
+            int read;
+            do {
+                content.limit((int) Math.min(size, (long) content.position() + CHUNK_BYTES));
+                read = file.read(content, content.position());
+            } while (read == CHUNK_BYTES && content.position() < size);
             return content.flip();
         } catch (NoSuchFileException missing) {
             return null;

@@ -1,9 +1,9 @@
 package io.tidemark.replication.compaction;
 
-import io.netty.util.collection.LongObjectHashMap;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.producer.ProducerState;
+import io.tidemark.replication.producer.ProducerTable;
 import io.tidemark.replication.record.RecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords.RecordFilter;
 import org.apache.kafka.common.record.internal.Record;
@@ -17,9 +17,7 @@ import org.apache.kafka.common.record.internal.Record;
 final class CompactionRecordFilter extends RecordFilter {
     /** The last batch of each producer; created on the log's thread. */
     static final class LastProducerBatches {
-        private record Stop(short epoch, long lastOffset) {}
-
-        private final LongObjectHashMap<Stop> stops = new LongObjectHashMap<>();
+        private final ProducerTable producers;
         private final long lastOffset;
 
         /**
@@ -30,17 +28,16 @@ final class CompactionRecordFilter extends RecordFilter {
          */
         LastProducerBatches(PartitionLog log, long lastOffset) {
             this.lastOffset = lastOffset;
-            log.forEachProducer(each -> stops.put(each.producerId(),
-                    new Stop(each.producerEpoch(), each.lastOffset())));
+            this.producers = log.copyOfProducers();
         }
 
         /** Whether a producer's state could not be restored without the batch. */
         boolean isAt(RecordBatch batch) {
-            Stop stop = batch.hasProducerId() ? stops.get(batch.producerId()) : null;
-            if (stop == null || stop.epoch != batch.producerEpoch())
+            ProducerState state = batch.hasProducerId() ? producers.seek(batch.producerId()) : null;
+            if (state == null || state.producerEpoch() != batch.producerEpoch())
                 return false;
-            return stop.lastOffset == ProducerState.NO_OFFSET ? batch.isControl()
-                    : stop.lastOffset == batch.lastOffset();
+            return state.lastOffset() == ProducerState.NO_OFFSET ? batch.isControl()
+                    : state.lastOffset() == batch.lastOffset();
         }
     }
 

@@ -9,6 +9,7 @@ import io.tidemark.replication.log.LogClosing;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.LogRecovery;
+import io.tidemark.replication.log.LogRelocation;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.log.segment.SegmentFiles;
@@ -251,9 +252,10 @@ final class LogDirectoryLoader {
         if (metadata != null)
             metadata.write(setup.disk(), path);
         SegmentFiles files = new SegmentFiles(path, newEnvironment(), directory.failureListener());
-        return new LogRecovery(files, config.with(LogConfig.Flushing.NEVER),
-                LogRecovery.CheckpointedOffsets.NOTHING)
-                .open();
+        PartitionLog copy = new LogRecovery(files, config.with(LogConfig.Flushing.NEVER),
+                LogRecovery.CheckpointedOffsets.NOTHING).open();
+        new LogRelocation(copy).countProducers(setup.owners().apply(partition));
+        return copy;
     }
 
     /**

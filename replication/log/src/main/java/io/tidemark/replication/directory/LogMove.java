@@ -6,6 +6,7 @@ import io.tidemark.replication.log.LogTruncation;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.SegmentDeletion;
 import io.tidemark.replication.producer.ProducerSnapshot;
+import io.tidemark.replication.producer.ProducerTable;
 import io.tidemark.replication.record.AppendOutcome.Refused;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
@@ -120,8 +121,11 @@ public final class LogMove {
      */
     public Runnable restart(PartitionLog log) {
         long offset = log.logStartOffset();
-        ByteBuffer producers = LogRelocation.producersBefore(log, offset);
-        return () -> restartAt(offset, ProducerSnapshot.isEmpty(producers) ? null : producers);
+        ProducerTable states = log.copyOfProducers();
+        return () -> {
+            ByteBuffer producers = ProducerSnapshot.encodeBefore(states, offset);
+            restartAt(offset, ProducerSnapshot.isEmpty(producers) ? null : producers);
+        };
     }
 
     private void restartAt(long offset, @Nullable ByteBuffer producers) {

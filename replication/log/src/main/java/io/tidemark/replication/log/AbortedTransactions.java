@@ -213,7 +213,10 @@ final class AbortedTransactions {
         ProducerReplay.restore(files, segments, producers, segment.baseOffset());
         List<CompletedTransaction> completed = new ArrayList<>();
         boolean isIntact = ProducerReplay.replay(segment, producers, segment.baseOffset(), Long.MAX_VALUE,
-                completed::add);
+                transaction -> {
+                    if (transaction.isAborted())
+                        completed.add(transaction);
+                });
         for (CompletedTransaction transaction : completed) append(index, transaction);
         if (isIntact && !hasStagedBatches(segment))
             counts().set(segment.baseOffset(), index.entryCount());
@@ -221,8 +224,6 @@ final class AbortedTransactions {
     }
 
     private static void append(TransactionIndex index, CompletedTransaction completed) throws IOException {
-        if (!completed.isAborted())
-            return;
         try {
             index.append(aborted(completed));
         } catch (CorruptStateFileException e) {

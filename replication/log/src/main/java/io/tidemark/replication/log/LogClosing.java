@@ -94,7 +94,7 @@ public final class LogClosing {
         ProducerSnapshots snapshots = files.producerSnapshots();
         // Retention relies on the snapshots at the beginning of segments.
         for (UnsyncedChanges.PendingSnapshot each : unsynced.snapshots())
-            snapshots.file(each.offset()).writeUnsynced(each.content().duplicate());
+            snapshots.file(each.offset()).writeUnsynced(each.encode());
         String abortedCounts = aborted.unwrittenCounts();
         if (abortedCounts != null)
             TransactionIndexCounts.file(files.environment().disk(), files.directory())

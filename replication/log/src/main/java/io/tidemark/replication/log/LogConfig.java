@@ -57,6 +57,11 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
                 fileDeleteDelayMs);
     }
 
+    public LogConfig withProducerIdExpirationMs(int ms) {
+        return new LogConfig(rolling, retention, tiering, compaction, flushing, acceptance, ms,
+                fileDeleteDelayMs);
+    }
+
     /**
      * When the active segment is rolled.
      *

@@ -74,6 +74,7 @@ public final class LogFlush {
     public void run() throws IOException {
         try {
             for (Path file : closedFiles) forceIfThere(file);
+            writeSnapshots();
             for (var each : replacements().entrySet()) each.getKey().write(each.getValue());
             active.file().force();
             if (changes.hasDirectoryChanged())
@@ -87,12 +88,17 @@ public final class LogFlush {
         active.release();
     }
 
-    /** The small files to replace, once each: a log may be rolled and closed at the same offset. */
+    /** Encodes one snapshot at a time, and one for each offset: a log may be rolled and closed at the same one. */
+    private void writeSnapshots() throws IOException {
+        Map<Long, PendingSnapshot> byOffset = new LinkedHashMap<>();
+        changes.snapshots().forEach(snapshot -> byOffset.put(snapshot.offset(), snapshot));
+        for (PendingSnapshot snapshot : byOffset.values())
+            new ProducerSnapshots(disk, directory).write(snapshot.offset(), snapshot.encode());
+    }
+
+    /** The small files to replace. */
     private Map<AtomicFile, ByteBuffer> replacements() {
         Map<AtomicFile, ByteBuffer> contents = new LinkedHashMap<>();
-        for (PendingSnapshot snapshot : changes.snapshots())
-            contents.put(new ProducerSnapshots(disk, directory).file(snapshot.offset()),
-                    snapshot.content().duplicate());
         String epochs = changes.epochs();
         if (epochs != null)
             contents.put(LeaderEpochs.file(disk, directory), StandardCharsets.UTF_8.encode(epochs));

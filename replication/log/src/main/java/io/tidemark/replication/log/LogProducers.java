@@ -1,10 +1,12 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.common.port.MemoryAccount;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.producer.CompletedTransaction;
+import io.tidemark.replication.producer.ProducerBudget;
 import io.tidemark.replication.producer.ProducerSnapshot;
 import io.tidemark.replication.producer.ProducerSnapshots;
 import io.tidemark.replication.producer.ProducerStates;
@@ -20,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the producer states of a log in step with its batches, through appends, truncations and repairs, and takes the
- * snapshots from which they are restored. Owned by the log's thread; restoring blocks.
+ * snapshots from which they are restored. Reports their size to the node's {@link ProducerBudget}. Owned by the log's thread; restoring blocks.
  */
 final class LogProducers {
     private static final Logger LOG = LoggerFactory.getLogger(LogProducers.class);
@@ -31,6 +33,10 @@ final class LogProducers {
     private final OffsetBounds offsets;
     private final AbortedTransactions aborted;
     private final UnsyncedChanges unsynced;
+
+    /** Both are null until the log belongs to an owner with a budget. */
+    private @Nullable ProducerBudget budget;
+    private @Nullable MemoryAccount memory;
 
     LogProducers(SegmentFiles files, SegmentList segments, OffsetBounds offsets, AbortedTransactions aborted,
             UnsyncedChanges unsynced) {
@@ -63,8 +69,14 @@ final class LogProducers {
 
     /** Applies a batch that was staged in the active segment. */
     void appended(RecordBatch batch, long nowMs) throws IOException {
+        if (!batch.hasProducerId())
+            return;
+        int before = states.producerIdCount();
         apply(batch, segments.active());
         states.updateLastUsed(batch, nowMs);
+        if (budget != null && states.producerIdCount() != before)
+            budget.onAdded(batch.producerId());
+        reportSize();
     }
 
     /** Applies the next batch of the log, and indexes the transaction that it aborts. */
@@ -91,12 +103,50 @@ final class LogProducers {
 
     /** Removes the producers that have written nothing for a time; returns their number. */
     int expire(int afterMs) {
-        return states.expire(files.environment().clock().agreedMs(), afterMs);
+        int expired = states.expire(files.environment().clock().agreedMs(), afterMs);
+        reportSize();
+        return expired;
     }
 
-    /** Encodes a snapshot, which the next flush will write. */
+    /** Takes a snapshot, which the next flush will encode and write. */
     void takeSnapshot(long offset) {
-        unsynced.addSnapshot(offset, ProducerSnapshot.encode(states));
+        unsynced.addSnapshot(offset, states.copy());
+    }
+
+    // ---- memory
+
+    /**
+     * Counts the states in a budget from now on, unless they are counted already.
+     *
+     * <p>A recovery restores all producers of the segments that it reads, also those that had expired. They normally
+     * stay until the next check, but may be more than the heap can hold for all logs.
+     */
+    void countIn(@Nullable ProducerBudget nodeBudget, int expirationMs) {
+        if (budget != null || nodeBudget == null)
+            return;
+        budget = nodeBudget;
+        memory = nodeBudget.newAccount();
+        nodeBudget.onAdded(states.highestProducerId());
+        reportSize();
+        if (nodeBudget.isFarExceeded())
+            expire(expirationMs);
+    }
+
+    /** Returns whether a client's producer has a state here, or may get one. */
+    boolean hasRoomFor(long producerId) {
+        return budget == null || states.contains(producerId) || budget.admits(producerId);
+    }
+
+    /** Touches the node's counter only if the size has changed. */
+    private void reportSize() {
+        if (memory != null)
+            memory.set(states.sizeInBytes());
+    }
+
+    /** Returns the memory to the budget, when the log is dropped. */
+    void release() {
+        if (memory != null)
+            memory.close();
     }
 
     // ---- restoring
@@ -104,6 +154,7 @@ final class LogProducers {
     /** Restores the states before the offset {@code end} from the snapshots and the batches. */
     void restore(long end) throws IOException {
         ProducerReplay.restore(files, segments, states, end);
+        reportSize();
     }
 
     /**
@@ -154,7 +205,7 @@ final class LogProducers {
         files.producerSnapshots().deleteAbove(end);
         for (UnsyncedChanges.PendingSnapshot pending : unsynced.snapshots()) {
             if (pending.offset() <= end)
-                files.producerSnapshots().write(pending.offset(), pending.content().duplicate());
+                files.producerSnapshots().write(pending.offset(), pending.encode());
         }
         unsynced.dropSnapshots();
     }
@@ -164,6 +215,7 @@ final class LogProducers {
         unsynced.dropSnapshots();
         files.producerSnapshots().deleteAll();
         states.reset();
+        reportSize();
     }
 
     /**
@@ -180,6 +232,7 @@ final class LogProducers {
         }
         states.endTransactionsBelow(offset);
         states.onHighWatermark(offset);
+        reportSize();
         snapshots.write(offset, ProducerSnapshot.encode(states));
     }
 }

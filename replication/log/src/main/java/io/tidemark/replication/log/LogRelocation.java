@@ -1,7 +1,6 @@
 package io.tidemark.replication.log;
 
-import io.tidemark.replication.producer.ProducerSnapshot;
-import java.nio.ByteBuffer;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import java.nio.file.Path;
 
 /**
@@ -15,9 +14,9 @@ public final class LogRelocation {
         this.copy = copy;
     }
 
-    /** Returns a snapshot of the producers of a log that have no batch from {@code offset} on. On its thread. */
-    public static ByteBuffer producersBefore(PartitionLog log, long offset) {
-        return ProducerSnapshot.encodeBefore(log.parts().producers().states(), offset);
+    /** Counts the copy's producer states in the budget of the log's owner, also before it replaces the log. */
+    public void countProducers(LogEnvironment owner) {
+        copy.parts().producers().countIn(owner.producerBudget(), copy.config().producerIdExpirationMs());
     }
 
     /** Copies the leader epochs of a log, since an epoch may have no records. On its thread. */

@@ -9,6 +9,7 @@ import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.producer.ProducerState;
+import io.tidemark.replication.producer.ProducerTable;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.LogRead;
@@ -130,7 +131,7 @@ public final class PartitionLog {
 
     /** Whether the log has the state of a producer, and so checks its next sequence number. */
     public boolean hasProducer(long producerId) {
-        return parts.producers().states().state(producerId) != null;
+        return parts.producers().states().contains(producerId);
     }
 
     /** Whether a client's batch is in the log already, and is sent again since its producer got no response. */
@@ -140,8 +141,22 @@ public final class PartitionLog {
 
     /** Whether a producer has an open transaction in this partition, in this epoch. */
     public boolean isInTransaction(long producerId, short epoch) {
-        ProducerState known = parts.producers().states().state(producerId);
-        return known != null && known.producerEpoch() == epoch && known.hasOpenTransaction();
+        return parts.producers().states().isInTransaction(producerId, epoch);
+    }
+
+    /** Whether the log has the state of a producer, or the node's budget admits it. */
+    public boolean hasRoomForProducer(long producerId) {
+        return parts.producers().hasRoomFor(producerId);
+    }
+
+    /** The number of producers with a state; only an estimate while the log is lent to another thread. */
+    public int producerCount() {
+        return parts.producers().states().producerIdCount();
+    }
+
+    /** Returns the states of all producers as they are now, for another thread. */
+    public ProducerTable copyOfProducers() {
+        return parts.producers().states().copy();
     }
 
     /** Passes the states of all producers to {@code sink}, in the order of their ids. */
@@ -413,6 +428,7 @@ public final class PartitionLog {
     public void retire() {
         parts.retention().retire();
         availability.retire();
+        parts.producers().release();
         for (int i = 0; i < parts.segments().count(); i++) parts.segments().get(i).release();
     }
 
@@ -420,9 +436,10 @@ public final class PartitionLog {
         return parts.files().environment();
     }
 
-    /** Closes the log's files and transfers it to another owner. */
+    /** Closes the log's files and transfers it to another owner. The first one with a budget counts its producers. */
     public void transferTo(LogEnvironment owner) {
         closeFiles();
         parts.files().transferTo(owner);
+        parts.producers().countIn(owner.producerBudget(), config.producerIdExpirationMs());
     }
 }

@@ -2,6 +2,8 @@ package io.tidemark.replication.log;
 
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.log.segment.SegmentFiles;
+import io.tidemark.replication.producer.ProducerSnapshot;
+import io.tidemark.replication.producer.ProducerTable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -18,9 +20,14 @@ final class UnsyncedChanges {
      * A producer snapshot that will be written with the next flush.
      *
      * @param offset the offset after the last record that it covers
-     * @param content the content of its file
+     * @param states a copy of the states at that offset
      */
-    record PendingSnapshot(long offset, ByteBuffer content) {}
+    record PendingSnapshot(long offset, ProducerTable states) {
+        /** Encodes the content of its file. */
+        ByteBuffer encode() {
+            return ProducerSnapshot.encode(states);
+        }
+    }
 
     /**
      * The changes that one flush covers.
@@ -84,8 +91,8 @@ final class UnsyncedChanges {
 
     // ---- producer snapshots and leader epochs
 
-    void addSnapshot(long offset, ByteBuffer content) {
-        snapshots.add(new PendingSnapshot(offset, content));
+    void addSnapshot(long offset, ProducerTable states) {
+        snapshots.add(new PendingSnapshot(offset, states));
     }
 
     boolean hasSnapshots() {

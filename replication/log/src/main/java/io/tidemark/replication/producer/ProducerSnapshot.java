@@ -4,9 +4,6 @@ import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -43,26 +40,24 @@ public final class ProducerSnapshot {
 
     /** Encodes {@code states}. Runs on the thread that owns them; the result may be used on any. */
     public static ByteBuffer encode(ProducerStates states) {
-        return encode(states, _ -> true);
+        return encode(states.copy());
     }
 
     /**
      * Encodes the producers that have no batch from an offset on, as a snapshot at that offset: the batches from there on
      * tell the states of the others.
      */
-    public static ByteBuffer encodeBefore(ProducerStates states, long offset) {
-        return encode(states,
-                state -> state.lastOffset() < offset && state.transactionFirstOffset() < offset);
+    public static ByteBuffer encodeBefore(ProducerTable states, long offset) {
+        return encode(states
+                .without(state -> state.lastOffset() >= offset || state.transactionFirstOffset() >= offset));
     }
 
-    private static ByteBuffer encode(ProducerStates states, Predicate<ProducerState> which) {
-        List<ProducerState> chosen = new ArrayList<>(states.producerIdCount());
-        states.forEach(chosen::add);
-        chosen.removeIf(which.negate());
-        int count = chosen.stream().mapToInt(ProducerSnapshot::entryCount).sum();
+    /** Encodes a {@linkplain ProducerStates#copy copy} of the states, on any thread. */
+    public static ByteBuffer encode(ProducerTable states) {
+        int count = states.sum(ProducerSnapshot::entryCount);
         ByteBuffer bytes = ByteBuffer.allocate(ENTRIES_AT + Math.multiplyExact(count, ENTRY_BYTES));
         bytes.putShort(VERSION).putInt(0).putInt(count);
-        chosen.forEach(state -> putEntries(bytes, state));
+        states.scanById(state -> putEntries(bytes, state));
         return bytes.putInt(CRC_AT, crcOf(bytes.flip()));
     }
 
@@ -93,17 +88,20 @@ public final class ProducerSnapshot {
         for (int at = ENTRIES_AT; at < bytes.limit(); at += ENTRY_BYTES) {
             long producerId = bytes.getLong(at);
             if (state == null || state.producerId() != producerId) {
-                load(file, state, into);
-                state = new ProducerState(producerId);
+                loadTransaction(file, state, into);
+                state = into.load(producerId);
+                if (state == null)
+                    throw new CorruptStateFileException(file,
+                            "two entries contradict each other: producer " + producerId);
             }
             getEntry(file, offset, bytes.position(at), state);
         }
-        load(file, state, into);
+        loadTransaction(file, state, into);
     }
 
-    private static void load(Path file, @Nullable ProducerState state, ProducerStates into)
+    private static void loadTransaction(Path file, @Nullable ProducerState state, ProducerStates into)
             throws CorruptStateFileException {
-        if (state != null && !into.load(state))
+        if (state != null && !into.loadTransaction(state))
             throw new CorruptStateFileException(file, "two entries contradict each other: " + state);
     }
 

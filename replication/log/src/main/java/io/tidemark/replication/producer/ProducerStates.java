@@ -1,11 +1,12 @@
 package io.tidemark.replication.producer;
 
-import io.netty.util.collection.LongObjectHashMap;
+import com.carrotsearch.hppc.LongArrayList;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.AppendOutcome.Refused;
 import io.tidemark.replication.record.RecordBatch;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * bytes while there is no producer.
  */
 public final class ProducerStates {
-    /** The default for the maximal number of producer ids of a partition; they take about 16 MiB. */
-    static final int DEFAULT_MAX_PRODUCER_IDS = 1 << 16;
+    /** The default for the maximal number of producer ids of a partition; with one batch each they take 7 MiB. */
+    static final int DEFAULT_MAX_PRODUCER_IDS = 1 << 17;
 
     /** The greatest value for this limit: what a snapshot file has room for. */
     public static final int LARGEST_MAX_PRODUCER_IDS = 200_000;
@@ -37,7 +38,7 @@ public final class ProducerStates {
     private static final int BUMPING_TRANSACTION_VERSION = 2;
 
     private final int maxProducerIds;
-    private @Nullable LongObjectHashMap<ProducerState> states;
+    private @Nullable ProducerTable states;
     private @Nullable UnstableTransactions transactions;
 
     public ProducerStates() {
@@ -69,7 +70,7 @@ public final class ProducerStates {
         if (batch.baseSequence() < 0)
             return ProducerChecks.refused(Errors.INVALID_RECORD, batch,
                     "sent sequence number " + batch.baseSequence());
-        ProducerState state = state(batch.producerId());
+        ProducerState state = seek(batch.producerId());
         if (state == null)
             return checkNew(batch);
         if (batch.producerEpoch() == state.producerEpoch()) {
@@ -97,7 +98,7 @@ public final class ProducerStates {
     public @Nullable AppendOutcome checkFromCoordinator(RecordBatch batch) {
         if (!batch.hasProducerId())
             return null;
-        ProducerState state = state(batch.producerId());
+        ProducerState state = seek(batch.producerId());
         if (state == null)
             return checkNew(batch);
         Refused refused = ProducerChecks.fenced(batch, state);
@@ -121,7 +122,7 @@ public final class ProducerStates {
             return ProducerChecks.refused(Errors.INVALID_RECORD, batch,
                     "received an invalid marker: " + e.getMessage());
         }
-        ProducerState state = state(batch.producerId());
+        ProducerState state = seek(batch.producerId());
         if (marker == null || state == null)
             return null;
         boolean mustBeLater = transactionVersion >= BUMPING_TRANSACTION_VERSION && state.hasOpenTransaction()
@@ -153,7 +154,7 @@ public final class ProducerStates {
      * there, since the batch's timestamps may be much older.
      */
     public void updateLastUsed(RecordBatch batch, long nowMs) {
-        ProducerState state = batch.hasProducerId() ? state(batch.producerId()) : null;
+        ProducerState state = batch.hasProducerId() ? seek(batch.producerId()) : null;
         if (state != null)
             state.setLastUsedMs(nowMs);
     }
@@ -231,13 +232,13 @@ public final class ProducerStates {
     public void endTransactionsBelow(long offset) {
         if (states == null || openTransactionCount() == 0)
             return;
-        for (ProducerState state : states.values()) {
+        states.scan(state -> {
             long firstOffset = state.transactionFirstOffset();
             if (firstOffset == ProducerState.NO_OFFSET || firstOffset >= offset)
-                continue;
+                return;
             transactions().complete(state.producerId(), firstOffset, offset - 1, false);
             state.set(state.coordinatorEpoch(), state.lastTimestampMs(), ProducerState.NO_OFFSET);
-        }
+        });
     }
 
     /**
@@ -249,12 +250,11 @@ public final class ProducerStates {
     public int expire(long nowMs, long expirationMs) {
         if (states == null)
             return 0;
-        int before = states.size();
-        states.values().removeIf(
-                state -> !state.hasOpenTransaction() && isUnused(state, nowMs, expirationMs));
-        int expired = before - states.size();
-        if (expired > states.size())
-            states = smaller(states);
+        Predicate<ProducerState> isExpired = state -> !state.hasOpenTransaction()
+                && isUnused(state, nowMs, expirationMs);
+        int expired = states.sum(state -> isExpired.test(state) ? 1 : 0);
+        if (expired > 0)
+            states = expired == states.size() ? null : states.without(isExpired);
         return expired;
     }
 
@@ -265,16 +265,6 @@ public final class ProducerStates {
         return nowMs - state.lastUsedMs() >= expirationMs;
     }
 
-    /** Copies a map, since maps do not shrink. */
-    private static @Nullable LongObjectHashMap<ProducerState> smaller(
-            LongObjectHashMap<ProducerState> states) {
-        if (states.isEmpty())
-            return null;
-        LongObjectHashMap<ProducerState> smaller = new LongObjectHashMap<>(2 * states.size());
-        smaller.putAll(states);
-        return smaller;
-    }
-
     /** Removes all states. */
     public void reset() {
         states = null;
@@ -282,66 +272,91 @@ public final class ProducerStates {
     }
 
     public int producerIdCount() {
-        return states == null ? 0 : states.size();
+        ProducerTable table = states;
+        return table == null ? 0 : table.size();
     }
 
     int openTransactionCount() {
         return transactions == null ? 0 : transactions.openCount();
     }
 
+    /** The heap that the states use. It changes in steps, and not with each batch or transaction. */
+    public long sizeInBytes() {
+        return (states == null ? 0 : states.sizeInBytes())
+                + (transactions == null ? 0 : transactions.sizeInBytes());
+    }
+
+    /** Returns the highest producer id; -1 if there is none. Reads all states. */
+    public long highestProducerId() {
+        return states == null ? RecordBatch.NO_PRODUCER_ID : states.highestProducerId();
+    }
+
+    public boolean contains(long producerId) {
+        return seek(producerId) != null;
+    }
+
+    /** Whether a producer has an open transaction in this epoch. */
+    public boolean isInTransaction(long producerId, short epoch) {
+        ProducerState state = seek(producerId);
+        return state != null && state.producerEpoch() == epoch && state.hasOpenTransaction();
+    }
+
+    /** Returns a producer's state, which is valid until the states change; null if there is none. */
     public @Nullable ProducerState state(long producerId) {
-        return states == null ? null : states.get(producerId);
+        ProducerState state = seek(producerId);
+        return state == null ? null : state.newView();
     }
 
-    /** Passes all states to {@code sink}, in ascending order of their producer ids. */
+    /** Passes all states to {@code sink}, in ascending order of their producer ids; see {@link #state}. */
     public void forEach(Consumer<ProducerState> sink) {
-        if (states == null)
-            return;
-        ProducerState[] all = states.values().toArray(ProducerState[]::new);
-        Arrays.sort(all, (a, b) -> Long.compare(a.producerId(), b.producerId()));
-        for (ProducerState state : all)
-            sink.accept(state);
+        if (states != null)
+            states.scanById(state -> sink.accept(state.newView()));
     }
 
-    /**
-     * Adds a state from a snapshot.
-     *
-     * @return false, without any change, if there is a state with the same producer id, or another transaction that
-     *     begins at the same offset
-     */
-    boolean load(ProducerState state) {
-        if (state(state.producerId()) != null)
-            return false;
-        if (state.hasOpenTransaction() && !transactions().begin(state.transactionFirstOffset()))
-            return false;
-        put(state);
-        return true;
+    private @Nullable ProducerState seek(long producerId) {
+        return states == null ? null : states.seek(producerId);
+    }
+
+    /** Returns the states as they are now, for another thread. Copies a reference for every 128 producers. */
+    public ProducerTable copy() {
+        return states == null ? new ProducerTable() : states.copy();
+    }
+
+    /** Adds an empty state that a snapshot fills; returns null if the producer has one. */
+    @Nullable
+    ProducerState load(long producerId) {
+        return seek(producerId) == null ? add(producerId) : null;
+    }
+
+    /** Adds the open transaction of a loaded state; returns false if another one begins at the same offset. */
+    boolean loadTransaction(ProducerState state) {
+        return !state.hasOpenTransaction() || transactions().begin(state.transactionFirstOffset());
     }
 
     private ProducerState stateOrNew(long producerId) {
-        ProducerState known = state(producerId);
-        if (known != null)
-            return known;
-        ProducerState state = new ProducerState(producerId);
-        put(state);
-        return state;
+        ProducerState known = seek(producerId);
+        return known == null ? add(producerId) : known;
     }
 
-    private void put(ProducerState state) {
+    private ProducerState add(long producerId) {
         if (states == null)
-            states = new LongObjectHashMap<>(2);
+            states = new ProducerTable();
         else if (states.size() >= maxProducerIds)
-            removeOldest(states);
-        states.put(state.producerId(), state);
+            states = withoutOldest(states);
+        return states.add(producerId);
     }
 
-    private void removeOldest(LongObjectHashMap<ProducerState> states) {
-        long[] lastOffsets = states.values().stream().filter(state -> !state.hasOpenTransaction())
-                .mapToLong(ProducerState::lastOffset).sorted().toArray();
-        if (lastOffsets.length == 0)
-            return;
-        long last = lastOffsets[Math.min(maxProducerIds / 8, lastOffsets.length - 1)];
-        states.values().removeIf(state -> !state.hasOpenTransaction() && state.lastOffset() <= last);
+    private ProducerTable withoutOldest(ProducerTable all) {
+        LongArrayList lastOffsets = new LongArrayList(all.size());
+        all.scan(state -> {
+            if (!state.hasOpenTransaction())
+                lastOffsets.add(state.lastOffset());
+        });
+        if (lastOffsets.isEmpty())
+            return all;
+        Arrays.sort(lastOffsets.buffer, 0, lastOffsets.size());
+        long last = lastOffsets.get(Math.min(maxProducerIds / 8, lastOffsets.size() - 1));
+        return all.without(state -> !state.hasOpenTransaction() && state.lastOffset() <= last);
     }
 
     private UnstableTransactions transactions() {

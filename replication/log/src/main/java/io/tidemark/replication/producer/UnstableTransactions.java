@@ -18,6 +18,15 @@ final class UnstableTransactions {
      */
     static final int MAX_UNREPLICATED = 1024;
 
+    /** An entry of the tree, with its boxed offset. */
+    private static final int OPEN_BYTES = 64;
+
+    /** The empty collections. */
+    private static final int OVERHEAD_BYTES = 136;
+
+    /** Open transactions are counted in whole groups of this many, so that few change {@link #sizeInBytes}. */
+    private static final int COUNTED_TOGETHER = 16;
+
     private final TreeSet<Long> openFirstOffsets = new TreeSet<>();
 
     /**
@@ -67,6 +76,10 @@ final class UnstableTransactions {
 
     int openCount() {
         return openFirstOffsets.size();
+    }
+
+    long sizeInBytes() {
+        return OVERHEAD_BYTES + (long) (openCount() - openCount() % COUNTED_TOGETHER) * OPEN_BYTES;
     }
 
     int unreplicatedCount() {

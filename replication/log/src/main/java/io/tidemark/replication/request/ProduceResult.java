@@ -35,6 +35,16 @@ public record ProduceResult(Errors error, @Nullable String message, long baseOff
                 + ". Records are accepted again when they are uploaded.");
     }
 
+    /**
+     * The result of a producer's first batch in a partition, if the leader has no memory for its state. Clients fail the
+     * batch with this message, and the producer stays usable.
+     */
+    public static ProduceResult producerBudgetFull(int brokerId) {
+        return failed(Errors.POLICY_VIOLATION, "Broker " + brokerId + " has no memory for another producer:"
+                + " memory.budget.producers.bytes is used up. Reuse producers instead of creating new ones, lower"
+                + " producer.id.expiration.ms, or raise the budget.");
+    }
+
     public static ProduceResult failed(Errors error) {
         return failed(error, null);
     }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.port.OsDisk;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +21,17 @@ class AtomicFileTest {
         file.write("a long first content");
         file.write("second");
         assertThat(file.readText(100)).isEqualTo("second");
+    }
+
+    @Test
+    void aFileOfSeveralChunksIsWrittenAndReadWhole() throws Exception {
+        AtomicFile file = new AtomicFile(OsDisk.INSTANCE, directory.resolve("state"));
+        for (int size : new int[] {1 << 20, 2 << 20, (2 << 20) + 1}) {
+            byte[] content = new byte[size];
+            new Random(size).nextBytes(content);
+            file.write(ByteBuffer.wrap(content));
+            assertThat(file.read(size)).isEqualTo(ByteBuffer.wrap(content));
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.tidemark.replication.throttle.ReplicaThrottle;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A replica that leads in one leader epoch. {@link LeaderAppends} takes its batches, and {@link IsrTracker} follows
@@ -147,6 +148,12 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             appends.append(request);
         else
             appends.refuse(request, error);
+    }
+
+    /** As {@link LeaderAppends#checkMemory}. */
+    @Nullable
+    ProduceResult checkMemory(ByteBuffer records) {
+        return appends.checkMemory(records);
     }
 
     /** Records a client's batch that another component has refused, and that will be retried. */

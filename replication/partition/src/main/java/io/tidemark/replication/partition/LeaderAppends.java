@@ -5,6 +5,7 @@ import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome.Appended;
 import io.tidemark.replication.record.AppendOutcome.Duplicate;
 import io.tidemark.replication.record.AppendOutcome.Refused;
+import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
@@ -13,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The batches that a leader receives, from their admission to the end of the turn. Then they are written together, and
@@ -44,6 +46,12 @@ final class LeaderAppends {
 
     /** Stages a batch whose leader epoch has been checked, or refuses it. */
     void append(ProduceRequest request) {
+        ProduceResult noMemory = request.origin() == AppendOrigin.CLIENT ? checkMemory(request.records())
+                : null;
+        if (noMemory != null) {
+            request.refuse(noMemory);
+            return;
+        }
         Errors error = admit(request);
         if (error != Errors.NONE) {
             refuse(request, error);
@@ -61,6 +69,17 @@ final class LeaderAppends {
                 request.refuse(
                         new ProduceResult(refusal, sentence, -1, -1, -1, local.log().logStartOffset()));
         }
+    }
+
+    /**
+     * Returns the refusal of a client's batch whose producer needs a state that the budget does not admit, or null. Such
+     * a batch is not {@linkplain #recordRefused recorded}, which would take memory too: its client does not retry it.
+     */
+    @Nullable
+    ProduceResult checkMemory(ByteBuffer records) {
+        long producerId = RecordBatch.producerId(records);
+        return producerId <= RecordBatch.NO_PRODUCER_ID || local.log().hasRoomForProducer(producerId) ? null
+                : ProduceResult.producerBudgetFull(context.brokerId());
     }
 
     /** Checks before the append: a refused batch is not in the log, so its producer can safely retry it. */

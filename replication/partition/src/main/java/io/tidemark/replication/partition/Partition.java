@@ -22,6 +22,7 @@ import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.PendingFetch;
 import io.tidemark.replication.request.ProduceRequest;
+import io.tidemark.replication.request.ProduceResult;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import io.tidemark.replication.throttle.ReplicaThrottle;
 import io.tidemark.replication.throttle.Throttled;
@@ -217,6 +218,11 @@ public final class Partition {
             jobs.park(request);
         else
             role.append(request);
+    }
+
+    /** Returns the refusal of a client's batch if this leader has no memory for its producer, otherwise null. */
+    public @Nullable ProduceResult checkMemory(ByteBuffer records) {
+        return role.get() instanceof Leader leader ? leader.checkMemory(records) : null;
     }
 
     /** Records a client's batch that was refused before it reached the partition and that will be retried. */

@@ -3,6 +3,7 @@ package io.tidemark.replication.shard;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaContext;
+import io.tidemark.replication.producer.ProducerBudget;
 import io.tidemark.replication.repair.ScrubRun;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import io.tidemark.replication.throttle.CleanerConfig;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,12 @@ import org.jspecify.annotations.Nullable;
 public final class ShardPartitions {
     /** How many partitions are visited in one task. */
     static final int SLICE = 100;
+
+    /** A task of the check of retention also ends after the partitions with this many producer states. */
+    static final int SLICE_PRODUCERS = 200_000;
+
+    /** How often retention is checked at least while new producers are refused, so that expired ones make room. */
+    static final long FULL_BUDGET_CHECK_MS = 30_000;
 
     /** A check of retention closes the files of segments that were not used for this many milliseconds. */
     static final long IDLE_SEGMENT_MS = 300_000;
@@ -42,6 +50,7 @@ public final class ShardPartitions {
     private final Map<TopicIdPartition, Partition> partitions = new HashMap<>();
     private final SegmentMemory segmentMemory = new SegmentMemory();
     private long nextLagSweepMs;
+    private long lastRetentionSweepMs;
 
     /** What the logs of the shard share; null until it has one. */
     private @Nullable LogEnvironment logs;
@@ -87,6 +96,7 @@ public final class ShardPartitions {
 
     /** Starts the periodic sweeps. */
     public void begin() {
+        lastRetentionSweepMs = context.nowMs();
         scheduleLagSweep(lagCheckMs());
         context.shard().schedule(retentionCheckMs, this::sweepRetention);
         if (cleaner != null)
@@ -142,6 +152,13 @@ public final class ShardPartitions {
             segmentMemory.endSweep(logs == null ? 0 : logs.openSegments());
             scheduleLagSweep(isAnyBehind ? lagCheckMs() : IDLE_PERIODS * lagCheckMs());
         });
+        if (context.nowMs() - lastRetentionSweepMs >= FULL_BUDGET_CHECK_MS && isProducerBudgetFull())
+            applyRetention();
+    }
+
+    private boolean isProducerBudgetFull() {
+        ProducerBudget budget = logs == null ? null : logs.producerBudget();
+        return budget != null && budget.isFull();
     }
 
     /** Returns the heap of the logs' segments, which each check for lagging followers updates. */
@@ -164,19 +181,32 @@ public final class ShardPartitions {
 
     /** Removes expired segments and producers of all partitions. */
     public void applyRetention() {
-        sweep(Partition::applyRetention, () -> {});
+        lastRetentionSweepMs = context.nowMs();
+        sweep(new ArrayList<>(partitions.values()), 0, each -> {
+            int producers = each.log().producerCount();
+            each.applyRetention();
+            return producers;
+        }, () -> {});
     }
 
     /** Visits all partitions, and then runs {@code then}. */
     void sweep(Consumer<Partition> visitor, Runnable then) {
-        sweep(new ArrayList<>(partitions.values()), 0, visitor, then);
+        sweep(new ArrayList<>(partitions.values()), 0, each -> {
+            visitor.accept(each);
+            return 0;
+        }, then);
     }
 
-    private void sweep(List<Partition> all, int from, Consumer<Partition> visitor, Runnable then) {
-        int to = Math.min(all.size(), from + SLICE);
-        for (Partition each : all.subList(from, to))
+    /** @param visitor returns how many producer states it has read */
+    private void sweep(List<Partition> all, int from, ToIntFunction<Partition> visitor, Runnable then) {
+        int end = Math.min(all.size(), from + SLICE);
+        int next = from;
+        for (int producers = 0; next < end && producers < SLICE_PRODUCERS; next++) {
+            Partition each = all.get(next);
             if (partitions.get(each.id()) == each)
-            visitor.accept(each);
+                producers += visitor.applyAsInt(each);
+        }
+        int to = next;
         if (to < all.size())
             context.shard().execute(() -> sweep(all, to, visitor, then));
         else

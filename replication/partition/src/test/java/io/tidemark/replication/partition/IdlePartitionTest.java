@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -163,10 +164,27 @@ class IdlePartitionTest {
         assertThat(producers()).isEmpty();
     }
 
+    @Test
+    void producersThatDoNotFitIntoTheResponseAreNotDescribed() {
+        open(LogConfig.DEFAULT);
+        it.lead(1, 1, 2, 3);
+        for (int id = 0; id < 2; id++)
+            it.produce(1, Batches.idempotent(id, (short) 0, 0, it.scheduler.clock().wallMs(), new byte[1]));
+        AtomicInteger room = new AtomicInteger(3);
+        List<Long> found = new ArrayList<>();
+        for (Errors expected : List.of(Errors.NONE, Errors.POLICY_VIOLATION))
+            assertThat(it.call(
+                    () -> ProducerQueries.describe(it.partition, room, each -> found.add(each.producerId()))))
+                    .isEqualTo(expected);
+        assertThat(found).containsExactly(0L, 1L);
+        assertThat(room).hasValue(1);
+    }
+
     private List<Long> producers() {
         List<Long> found = new ArrayList<>();
         it.run(() -> assertThat(
-                ProducerQueries.describe(it.partition, each -> found.add(each.producerId())))
+                ProducerQueries.describe(it.partition, new AtomicInteger(10),
+                        each -> found.add(each.producerId())))
                 .isEqualTo(Errors.NONE));
         return found;
     }

@@ -2,8 +2,12 @@ package io.tidemark.replication.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.replication.log.Batches;
+import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.partition.OneReplica;
 import io.tidemark.replication.partition.UnscrubbedPartitions;
+import io.tidemark.replication.producer.ProducerBudget;
 import org.junit.jupiter.api.Test;
 
 class ShardPartitionsTest {
@@ -66,6 +70,24 @@ class ShardPartitionsTest {
         assertThat(it.log.owner().openSegments()).isZero();
         it.produce(1);
         assertThat(it.log.logEndOffset()).isEqualTo(3);
+    }
+
+    @Test
+    void expiredProducersMakeRoomSoonWhileTheirBudgetIsFull() {
+        MemoryBudget memory = new MemoryBudget(1_000);
+        LogEnvironment owner = it.log.owner();
+        it.log.transferTo(
+                new LogEnvironment(owner.disk(), owner.clock(), owner.randomness(), owner.faultHandler(),
+                        10, new ProducerBudget(memory)));
+        it.log.reconfigure(it.log.config().withProducerIdExpirationMs(1));
+        begin();
+        it.produce(1, Batches.idempotent(7, (short) 0, 0, owner.clock().wallMs(), new byte[1]));
+        it.passMs(2 * ShardPartitions.FULL_BUDGET_CHECK_MS);
+        assertThat(it.log.hasProducer(7)).isTrue();
+
+        memory.add(memory.limitBytes());
+        it.passMs(ShardPartitions.FULL_BUDGET_CHECK_MS);
+        assertThat(it.log.hasProducer(7)).isFalse();
     }
 
     private void begin() {

@@ -13,6 +13,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ProducerQueries;
 import io.tidemark.replication.producer.ProducerState;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.acl.AclOperation;
@@ -28,11 +29,15 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * DescribeProducers (key 61), version 0: the active producers of a partition (KIP-664), from the producer state of
- * this broker's replica. Followers respond too, since an operator may query any broker.
+ * this broker's replica. Followers respond too, since an operator may query any broker. The partitions that do not
+ * fit into a response get POLICY_VIOLATION.
  */
 public final class DescribeProducersApi
         implements
             ApiHandler<DescribeProducersRequestData, DescribeProducersResponseData> {
+    /** The most producers in one response, which has about 18 MB then. */
+    private static final int MAX_PRODUCERS = 500_000;
+
     private final Supplier<ClusterImage> images;
     private final ReplicaHost replicas;
 
@@ -74,8 +79,10 @@ public final class DescribeProducersApi
                     queries.add(target, partitionResponse, partitionResponse);
             }
         }
+        AtomicInteger room = new AtomicInteger(MAX_PRODUCERS);
         queries.<Errors>run(replicas,
-                (partition, result, callback) -> callback.accept(describe(partition, result)), error -> error,
+                (partition, result, callback) -> callback.accept(describe(partition, result, room)),
+                error -> error,
                 (result, error) -> result.setErrorCode(error.code()), () -> responder.respond(response));
     }
 
@@ -96,8 +103,13 @@ public final class DescribeProducersApi
     }
 
     /** Called on the partition's shard. Its result is read after all partitions have completed. */
-    private static Errors describe(Partition partition, PartitionResponse result) {
-        return ProducerQueries.describe(partition, each -> result.activeProducers().add(toResponse(each)));
+    private static Errors describe(Partition partition, PartitionResponse result, AtomicInteger room) {
+        Errors error = ProducerQueries.describe(partition, room,
+                each -> result.activeProducers().add(toResponse(each)));
+        if (error == Errors.POLICY_VIOLATION)
+            result.setErrorMessage(
+                    "One request may describe " + MAX_PRODUCERS + " producers. Ask for fewer partitions.");
+        return error;
     }
 
     private static DescribeProducersResponseData.ProducerState toResponse(ProducerState state) {

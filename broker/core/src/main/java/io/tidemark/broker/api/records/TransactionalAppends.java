@@ -3,8 +3,10 @@ package io.tidemark.broker.api.records;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.produce.BatchFrame;
 import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.transactional.TransactionVerification;
 import io.tidemark.broker.transactional.TransactionalProducer;
+import io.tidemark.replication.request.ProduceResult;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.Errors;
@@ -39,6 +41,14 @@ final class TransactionalAppends {
     void appendVerified(ShardReplicas on, PartitionAppend append, ApiRequest<ProduceRequestData> request,
             Runnable whenVerified) {
         ByteBuffer batch = append.openBatch();
+        // Once the partition is part of the transaction it gets a marker, and with that a state of the producer.
+        ProduceResult noMemory = on.find(append.openTarget()) instanceof PartitionLookup.Hosted(var partition)
+                ? partition.checkMemory(batch)
+                : null;
+        if (noMemory != null) {
+            append.refuse(noMemory.error(), noMemory.message());
+            return;
+        }
         TransactionalProducer producer = new TransactionalProducer(request.body().transactionalId(),
                 BatchFrame.producerId(batch), BatchFrame.producerEpoch(batch));
         verification.addOrVerify(append.openTarget().topicPartition(), producer,
@@ -71,7 +81,7 @@ final class TransactionalAppends {
     private static void refuseRetriably(ShardReplicas on, PartitionAppend append) {
         if (on.shard().inShard()
                 && on.find(append
-                        .openTarget()) instanceof ShardReplicas.PartitionLookup.Hosted(var partition))
+                        .openTarget()) instanceof PartitionLookup.Hosted(var partition))
             partition.recordRefused(append.openBatch());
         append.refuse(Errors.NOT_ENOUGH_REPLICAS, null);
     }

@@ -32,6 +32,10 @@ public final class TestTransactionCoordinator implements Peers {
         partitions.add(new TopicPartition(topic, partition));
     }
 
+    public boolean hasPartitions() {
+        return !partitions.isEmpty();
+    }
+
     @Override
     public void send(int brokerId, short version, ApiMessage request, int timeoutMs,
             Consumer<@Nullable ApiMessage> callback) {

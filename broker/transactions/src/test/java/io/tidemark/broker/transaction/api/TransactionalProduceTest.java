@@ -13,6 +13,7 @@ import static io.tidemark.broker.api.TestRequests.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ProduceResponseData;
@@ -59,6 +60,22 @@ class TransactionalProduceTest {
         return only(broker.sendAndReceive(ApiKeys.PRODUCE, version,
                 produce(-1, to("t", id, part(0, records)))
                         .setTransactionalId(TestTransactionCoordinator.ID)));
+    }
+
+    @Test
+    void aPartitionWithoutMemoryForTheProducerIsNotAddedToItsTransaction() throws Exception {
+        broker.close();
+        broker = new TestBroker(Files.createDirectory(root.resolve("full")), transactions,
+                "memory.budget.producers.bytes=1");
+        id = broker.topic("t", 1);
+        broker.topic("__transaction_state", 1);
+
+        PartitionProduceResponse refused = sendInTransaction(12, TestTransactionCoordinator.PRODUCER, 0, 0);
+        assertThat(error(refused)).isEqualTo(Errors.POLICY_VIOLATION);
+        assertThat(refused.errorMessage()).contains("memory.budget.producers.bytes");
+        assertThat(transactions.coordinator.hasPartitions()).isFalse();
+        assertThat(error(send(idempotent(7, 0, 0)))).isEqualTo(Errors.POLICY_VIOLATION);
+        assertThat(error(send(records(T0)))).isEqualTo(Errors.NONE);
     }
 
     @Test

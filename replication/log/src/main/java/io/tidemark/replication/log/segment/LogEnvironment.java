@@ -4,14 +4,15 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.replication.producer.ProducerBudget;
 import io.tidemark.replication.record.BatchScanner;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all logs of one owner (a shard, or a thread that opens logs) share: the ports, the limit on open files, and
- * scratch memory. Owned by one thread, like the logs.
+ * What all logs of one owner (a shard, or a thread that opens logs) share: the ports, the limit on open files,
+ * scratch memory, and for a shard the node's budget of producer states. Owned by one thread, like the logs.
  */
 public final class LogEnvironment {
     /** The default for the maximal number of segments of one owner with open files. */
@@ -28,11 +29,19 @@ public final class LogEnvironment {
     private final Randomness randomness;
     private final FaultHandler faultHandler;
     private final OpenFiles openFiles;
+    private final @Nullable ProducerBudget producerBudget;
     private final ByteBuffer scratch = ByteBuffer.allocateDirect(SCRATCH_BYTES);
     private @Nullable ByteBuffer window;
 
+    /** Creates the environment of an owner without a budget. */
     public LogEnvironment(Disk disk, Clock clock, Randomness randomness, FaultHandler faultHandler,
             int maxOpenSegments) {
+        this(disk, clock, randomness, faultHandler, maxOpenSegments, null);
+    }
+
+    public LogEnvironment(Disk disk, Clock clock, Randomness randomness, FaultHandler faultHandler,
+            int maxOpenSegments, @Nullable ProducerBudget producerBudget) {
+        this.producerBudget = producerBudget;
         this.disk = disk;
         this.clock = clock;
         this.randomness = randomness;
@@ -54,6 +63,10 @@ public final class LogEnvironment {
 
     public FaultHandler faultHandler() {
         return faultHandler;
+    }
+
+    public @Nullable ProducerBudget producerBudget() {
+        return producerBudget;
     }
 
     OpenFiles openFiles() {

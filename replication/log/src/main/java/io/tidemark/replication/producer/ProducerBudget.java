@@ -1,0 +1,57 @@
+package io.tidemark.replication.producer;
+
+import io.tidemark.common.port.MemoryAccount;
+import io.tidemark.common.port.MemoryBudget;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Decides whether a leader may add a producer to a partition, by the memory of all producer states of its node.
+ *
+ * <p>A full budget stops new producers, but not those that are running and reach a further partition: these have a
+ * reserve above it. Producer ids are assigned in ascending order, so a producer counts as running if a log of this node
+ * has seen its id or a higher one. Where that is wrong, as for the rest of a broker's block of ids, a new producer uses
+ * the reserve too.
+ *
+ * <p>Thread-safe. All shards share it, so logs call it only for a producer that they do not have.
+ */
+public final class ProducerBudget {
+    /** The reserve is the budget divided by this. */
+    private static final int RESERVE_DIVISOR = 4;
+
+    /** The size of a producer with one batch, with its part of the index. */
+    private static final int NEW_PRODUCER_BYTES = 64;
+
+    private final MemoryBudget budget;
+    private final AtomicLong highestProducerId = new AtomicLong(-1);
+
+    public ProducerBudget(MemoryBudget budget) {
+        this.budget = budget;
+    }
+
+    /** Returns an account for the states of one log. */
+    public MemoryAccount newAccount() {
+        return new MemoryAccount(budget);
+    }
+
+    /** Returns whether a producer may be added to a partition, and counts a refusal if not. */
+    public boolean admits(long producerId) {
+        long reserve = producerId <= highestProducerId.get() ? budget.limitBytes() / RESERVE_DIVISOR : 0;
+        return budget.admits(NEW_PRODUCER_BYTES - reserve);
+    }
+
+    /** Called when a log has added a producer. */
+    public void onAdded(long producerId) {
+        if (producerId > highestProducerId.get())
+            highestProducerId.accumulateAndGet(producerId, Math::max);
+    }
+
+    /** Returns whether new producers are refused. */
+    public boolean isFull() {
+        return budget.limitBytes() - budget.usedBytes() < NEW_PRODUCER_BYTES;
+    }
+
+    /** Returns whether the states take more than twice the budget, which puts the heap at risk. */
+    public boolean isFarExceeded() {
+        return budget.usedBytes() / 2 > budget.limitBytes();
+    }
+}

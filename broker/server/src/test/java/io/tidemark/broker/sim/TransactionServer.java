@@ -26,6 +26,7 @@ import io.tidemark.broker.transaction.partition.TransactionVerifier;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.sim.SeededRandomness;
 import java.util.Comparator;
@@ -81,7 +82,8 @@ final class TransactionServer {
                 groups::endTransaction, clock);
         TransactionCoordinators transactions = new TransactionCoordinators(config, incarnation.replicas,
                 images, clock, io, withLateDuplicates(new MarkerSender(images, peers())),
-                callback -> incarnation.first().schedule(1, () -> callback.accept(producerIds.getAsLong())));
+                callback -> incarnation.first().schedule(1, () -> callback.accept(producerIds.getAsLong())),
+                MemoryBudgets.unlimited());
         requests.add(new ProduceApi(images, incarnation.replicas, clock, verifier));
         requests.add(new InitProducerIdApi(
                 new ProducerIdBlocks(incarnation.first(), incarnation.broker().id, incarnation::epoch,

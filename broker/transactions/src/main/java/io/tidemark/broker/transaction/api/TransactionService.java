@@ -43,7 +43,7 @@ public final class TransactionService implements BrokerService {
         markers = new MarkerAppends(images, context.replicas(), verifier, offsets, context.clock());
         transactions = new TransactionCoordinators(config, context.replicas(), images, context.clock(),
                 context.io(),
-                new MarkerSender(images, context.peers().get()), producerIds::next);
+                new MarkerSender(images, context.peers().get()), producerIds::next, context.budgets());
     }
 
     /** Returns the verifier of transactional batches. */

@@ -17,15 +17,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles InitProducerId requests with a transactional id. One producer has the id at a time: each gets a higher epoch,
- * which fences its predecessor, and an open transaction of the predecessor is aborted first.
+ * which fences its predecessor, and an open transaction of the predecessor is aborted first. A new id that does not
+ * fit into the budget gets POLICY_VIOLATION, which fails the producer's initialization.
  */
 final class InitProducerIdRequests {
     private final int maxTimeoutMs;
     private final TransactionCompletion completion;
+    private final TransactionalIdBudget budget;
 
-    InitProducerIdRequests(int maxTimeoutMs, TransactionCompletion completion) {
+    InitProducerIdRequests(int maxTimeoutMs, TransactionCompletion completion, TransactionalIdBudget budget) {
         this.maxTimeoutMs = maxTimeoutMs;
         this.completion = completion;
+        this.budget = budget;
     }
 
     /**
@@ -43,7 +46,9 @@ final class InitProducerIdRequests {
             return;
         }
         StoredTransaction known = step.newest().of(request.transactionalId());
-        if (known == null)
+        if (known == null && !budget.admits(request.transactionalId()))
+            refuse(Errors.POLICY_VIOLATION, callback);
+        else if (known == null)
             assignNewId(request, null, freshId, step, callback);
         else if (known.state().isPrepared())
             // The producer retries, and is checked once the transaction has ended.

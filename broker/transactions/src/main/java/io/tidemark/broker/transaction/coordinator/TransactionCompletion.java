@@ -1,6 +1,7 @@
 package io.tidemark.broker.transaction.coordinator;
 
 import io.tidemark.broker.coordinator.CoordinatorStep;
+import io.tidemark.broker.coordinator.RecordExpiry;
 import io.tidemark.broker.transaction.state.StoredProducer;
 import io.tidemark.broker.transaction.state.StoredTransaction;
 import io.tidemark.broker.transaction.state.TransactionRecord;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
@@ -28,6 +30,10 @@ final class TransactionCompletion {
 
     /** The time without a response after which markers are sent again. */
     static final int RESPONSE_TIMEOUT_MS = 15_000;
+
+    /** The most open transactions that one step checks for their timeout, and the most that it aborts. */
+    static final int CHECKED_PER_STEP = 2_000;
+    static final int ABORTED_PER_STEP = 100;
 
     /** A transaction that has been ending for this long is logged. */
     private static final int SLOW_MS = 30_000;
@@ -61,6 +67,9 @@ final class TransactionCompletion {
     private final TransactionPartitions transactionPartitions;
     private final Map<String, PendingMarkers> pending = new HashMap<>();
 
+    /** The id with which the search for timed-out transactions continues; empty before the first one. */
+    private String nextToCheck = "";
+
     /**
      * Creates it without any transaction.
      *
@@ -88,10 +97,29 @@ final class TransactionCompletion {
         }
         if (name != Check.TIMEOUTS)
             return false;
-        step.newest().open().keySet()
-                .forEach(id -> abortIfTimedOut(id, StoredProducer.NO_ID, step));
-        step.setTimer(Check.TIMEOUTS, timeoutCheckMs);
+        nextToCheck = checkTimeouts(step);
+        step.setTimer(Check.TIMEOUTS, nextToCheck.isEmpty() ? timeoutCheckMs : RecordExpiry.PAUSE_MS);
         return true;
+    }
+
+    /** Checks the next open transactions; returns the id to continue with, or an empty one after the last. */
+    private String checkTimeouts(CoordinatorStep<TransactionsState, TransactionRecord> step) {
+        NavigableMap<String, StoredTransaction> open = step.newest().open();
+        int aborted = 0;
+        Map.Entry<String, StoredTransaction> next = open.ceilingEntry(nextToCheck);
+        for (int checked = 0; next != null && checked < CHECKED_PER_STEP
+                && aborted < ABORTED_PER_STEP; checked++) {
+            if (isTimedOut(next.getValue(), step.wallMs())) {
+                abortIfTimedOut(next.getKey(), StoredProducer.NO_ID, step);
+                aborted++;
+            }
+            next = open.higherEntry(next.getKey());
+        }
+        return next == null ? "" : next.getKey();
+    }
+
+    private static boolean isTimedOut(StoredTransaction open, long wallMs) {
+        return open.state() == TransactionState.ONGOING && wallMs - open.startMs() > open.timeoutMs();
     }
 
     /**
@@ -102,17 +130,14 @@ final class TransactionCompletion {
     void abortIfTimedOut(String id, long freshId,
             CoordinatorStep<TransactionsState, TransactionRecord> step) {
         StoredTransaction open = step.newest().of(id);
-        if (open == null || open.state() != TransactionState.ONGOING)
-            return;
-        long ageMs = step.wallMs() - open.startMs();
-        if (ageMs <= open.timeoutMs())
+        if (open == null || !isTimedOut(open, step.wallMs()))
             return;
         if (open.producer().isEpochExhausted() && freshId == StoredProducer.NO_ID) {
             producerIds.request(id);
             return;
         }
         LOG.info("Aborting the transaction of {}: it has been open for {} ms, and its timeout is {} ms", id,
-                ageMs,
+                step.wallMs() - open.startMs(),
                 open.timeoutMs());
         fence(id, open, freshId, step, _ -> {});
     }

@@ -15,11 +15,14 @@ import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.broker.transactional.TransactionalProducer;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.MemoryBudgets;
+import io.tidemark.common.port.StateKind;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -47,7 +50,10 @@ public final class TransactionCoordinators {
     /** From this version of EndTxn on, the end of a transaction gives the producer its next epoch. */
     private static final short FIRST_WITH_EPOCH_BUMP = 5;
 
+    private record StateAt(TransactionsState state, long wallMs) {}
+
     private final CoordinatorRuntime<TransactionStateMachine, TransactionsState, TransactionRecord> runtime;
+    private final Executor io;
     private final MarkerWriter markerWriter;
     private final Consumer<LongConsumer> producerIds;
 
@@ -60,16 +66,19 @@ public final class TransactionCoordinators {
      * @param producerIds supplies an unused producer id, or -1 when there is none in time
      */
     public TransactionCoordinators(NodeConfig config, ReplicaHost replicas, MetadataCache images, Clock clock,
-            Executor io, MarkerWriter markerWriter, Consumer<LongConsumer> producerIds) {
+            Executor io, MarkerWriter markerWriter, Consumer<LongConsumer> producerIds,
+            MemoryBudgets budgets) {
+        this.io = io;
         this.markerWriter = markerWriter;
         this.producerIds = producerIds;
         TransactionSettings settings = TransactionSettings.of(config);
         runtime = new CoordinatorRuntime<>(
                 new CoordinatorKind<>(Topic.TRANSACTION_STATE_TOPIC_NAME, new TransactionLogFormat(),
                         leaderEpoch -> new TransactionStateMachine(settings, leaderEpoch, this::sendMarkers,
-                                this::requestProducerId),
+                                this::requestProducerId, new TransactionalIdBudget(budgets)),
                         Compression.NONE, APPEND_TIMEOUT_MS,
-                        config.get(TransactionKeys.TRANSACTION_STATE_LOG_LOAD_BUFFER_SIZE)),
+                        config.get(TransactionKeys.TRANSACTION_STATE_LOG_LOAD_BUFFER_SIZE))
+                        .charging(budgets.of(StateKind.TRANSACTIONS), TransactionsState::sizeInBytes),
                 replicas, images, clock, io);
     }
 
@@ -156,11 +165,17 @@ public final class TransactionCoordinators {
                 error -> TransactionViews.refusal(transactionalId, error), callback);
     }
 
-    /** Lists the transactions that this broker coordinates. */
+    /** Lists the transactions that this broker coordinates. There may be millions, so an I/O thread reads them. */
     public void list(TransactionViews.Filter filter,
             CoordinatorRuntime.QueryCallback<List<ListTransactionsResponseData.TransactionState>> callback) {
-        runtime.queryAll(
-                (_, step) -> TransactionViews.list(filter, step.committed(), step.wallMs()),
-                callback);
+        runtime.queryAll((_, step) -> new StateAt(step.committed(), step.wallMs()), (states, error) -> {
+            try {
+                io.execute(() -> callback.accept(states.stream()
+                        .map(each -> TransactionViews.list(filter, each.state(), each.wallMs())).toList(),
+                        error));
+            } catch (RejectedExecutionException busy) {
+                callback.accept(List.of(), Errors.COORDINATOR_LOAD_IN_PROGRESS);
+            }
+        });
     }
 }

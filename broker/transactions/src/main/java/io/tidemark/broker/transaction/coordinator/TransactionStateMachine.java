@@ -16,11 +16,11 @@ final class TransactionStateMachine implements StateMachine<TransactionsState, T
     private final RecordExpiry<TransactionsState, TransactionRecord> expiry;
 
     TransactionStateMachine(TransactionSettings settings, int leaderEpoch, MarkerDispatcher dispatcher,
-            ProducerIdRequests producerIds) {
+            ProducerIdRequests producerIds, TransactionalIdBudget budget) {
         completion = new TransactionCompletion(leaderEpoch, settings.timeoutCheckMs(), dispatcher,
                 producerIds, partitions);
         endTxnRequests = new EndTxnRequests(completion);
-        initProducerIdRequests = new InitProducerIdRequests(settings.maxTimeoutMs(), completion);
+        initProducerIdRequests = new InitProducerIdRequests(settings.maxTimeoutMs(), completion, budget);
         expiry = new RecordExpiry<>(settings.idExpirationCheckMs(),
                 new TransactionalIdRetention(settings.idExpirationMs()));
     }

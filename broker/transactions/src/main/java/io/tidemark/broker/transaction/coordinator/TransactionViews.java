@@ -34,7 +34,7 @@ public final class TransactionViews {
     static List<ListTransactionsResponseData.TransactionState> list(Filter filter, TransactionsState state,
             long nowMs) {
         List<ListTransactionsResponseData.TransactionState> found = new ArrayList<>();
-        state.all().forEach((id, each) -> {
+        state.forEach((id, each) -> {
             if (filter.takes(each, nowMs))
                 found.add(new ListTransactionsResponseData.TransactionState().setTransactionalId(id)
                         .setProducerId(each.producer().id()).setTransactionState(each.state().text()));

@@ -3,7 +3,6 @@ package io.tidemark.broker.transaction.coordinator;
 import io.tidemark.broker.coordinator.RecordExpiry;
 import io.tidemark.broker.transaction.state.StoredTransaction;
 import io.tidemark.broker.transaction.state.TransactionRecord;
-import io.tidemark.broker.transaction.state.TransactionState;
 import io.tidemark.broker.transaction.state.TransactionsState;
 import java.util.List;
 import java.util.NavigableSet;
@@ -18,7 +17,7 @@ record TransactionalIdRetention(int expirationMs)
             RecordExpiry.Selection<TransactionsState, TransactionRecord> {
     @Override
     public NavigableSet<String> keys(TransactionsState state) {
-        return state.all().navigableKeySet();
+        return state.ids();
     }
 
     @Override
@@ -34,7 +33,6 @@ record TransactionalIdRetention(int expirationMs)
     }
 
     private boolean isExpired(StoredTransaction stored, long nowMs) {
-        boolean isIdle = stored.state() == TransactionState.EMPTY || stored.state().isComplete();
-        return isIdle && nowMs - stored.updatedMs() >= expirationMs;
+        return !stored.state().isOpen() && nowMs - stored.updatedMs() >= expirationMs;
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.transaction.state;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,8 @@ public enum TransactionState {
     COMPLETE_COMMIT(4, "CompleteCommit"),
     COMPLETE_ABORT(5, "CompleteAbort");
 
+    private static final List<TransactionState> ALL = List.of(values());
+
     private final byte number;
     private final String text;
 
@@ -40,9 +43,10 @@ public enum TransactionState {
     }
 
     static TransactionState of(byte number) {
-        for (TransactionState each : values())
+        for (TransactionState each : ALL) {
             if (each.number == number)
-            return each;
+                return each;
+        }
         throw new IllegalArgumentException("Unknown transaction state " + number + ".");
     }
 
@@ -57,6 +61,11 @@ public enum TransactionState {
     /** Whether the decision is final, and some partitions may not have the marker yet. */
     public boolean isPrepared() {
         return this == PREPARE_COMMIT || this == PREPARE_ABORT;
+    }
+
+    /** Whether the transaction is ongoing, or its markers may not be in all partitions. */
+    public boolean isOpen() {
+        return this == ONGOING || isPrepared();
     }
 
     /** Whether all partitions have the marker. */

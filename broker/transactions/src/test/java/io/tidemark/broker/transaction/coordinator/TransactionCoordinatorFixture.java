@@ -8,6 +8,7 @@ import io.tidemark.broker.transaction.state.TransactionState;
 import io.tidemark.broker.transaction.state.TransactionsState;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.broker.transactional.TransactionalProducer;
+import io.tidemark.common.port.MemoryBudgets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ final class TransactionCoordinatorFixture {
     static final String ID = "transfers";
     static final int TIMEOUT_MS = 60_000;
     static final int EXPIRATION_MS = 600_000;
+    static final int BUDGET_BYTES = 1 << 20;
 
     private static final TransactionSettings SETTINGS = new TransactionSettings(900_000, 10_000,
             EXPIRATION_MS,
@@ -38,6 +40,7 @@ final class TransactionCoordinatorFixture {
 
     final List<SentMarkers> sentMarkers = new ArrayList<>();
     final SteppedMachine<TransactionsState, TransactionRecord> log;
+    final MemoryBudgets budgets = new MemoryBudgets(_ -> BUDGET_BYTES);
     private final TransactionStateMachine machine;
     private long producerIds = 1_000;
 
@@ -52,7 +55,7 @@ final class TransactionCoordinatorFixture {
     TransactionCoordinatorFixture(TransactionsState loaded, int leaderEpoch, long nowMs) {
         machine = new TransactionStateMachine(SETTINGS, leaderEpoch,
                 (id, end, partitions) -> sentMarkers.add(new SentMarkers(id, end, partitions)),
-                this::giveProducerId);
+                this::giveProducerId, new TransactionalIdBudget(budgets));
         log = new SteppedMachine<>(new TransactionLogFormat(), machine, loaded, nowMs);
     }
 

@@ -254,9 +254,10 @@ class TransactionStateMachineTest {
     void unusedTransactionalIdsExpire() {
         fixture.init();
         fixture.log.passMs(TransactionCoordinatorFixture.EXPIRATION_MS - 1);
-        assertThat(fixture.log.committed().all()).hasSize(1);
+        assertThat(fixture.log.committed().ids()).hasSize(1);
         fixture.log.passMs(60_000);
-        assertThat(fixture.log.committed().all()).isEmpty();
+        assertThat(fixture.log.committed().ids()).isEmpty();
+        assertThat(fixture.log.committed().sizeInBytes()).isZero();
         assertThat(fixture.log.committed().open()).isEmpty();
     }
 }

@@ -1,0 +1,123 @@
+package io.tidemark.testing.bench.producers;
+
+import io.tidemark.testing.bench.Clusters;
+import io.tidemark.testing.bench.Figures;
+import io.tidemark.testing.bench.ProcessCost;
+import io.tidemark.testing.bench.Stopwatch;
+import io.tidemark.testing.cluster.NodeHosts;
+import io.tidemark.testing.cluster.RawKafkaClient;
+import io.tidemark.testing.cluster.TidemarkCluster;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Runs a load on a new node with default settings, kills the node, and verifies its state after the restart.
+ *
+ * @param name the prefix of the figures
+ */
+record LoadRun(String name, TidemarkCluster cluster, Figures figures) {
+    private static final int NODE = 1;
+    private static final int TIMEOUT_MS = 120_000;
+    private static final double MIB = 1 << 20;
+    private static final Pattern HISTOGRAM_TOTAL = Pattern.compile("^Total +\\d+ +(\\d+)", Pattern.MULTILINE);
+
+    /** @param heap a size for {@code -Xmx}; empty for the node's own choice */
+    static void measure(String name, StateLoad load, String heap, Path directory, Figures figures)
+            throws Exception {
+        Path home = directory.resolve(name);
+        try (TidemarkCluster cluster = TidemarkCluster.create(home, _ -> home.resolve("data"),
+                Clusters.launcher(), 1, _ -> "", heap.isEmpty() ? NodeHosts.LOOPBACK : withHeap(heap))) {
+            cluster.startAll();
+            LoadRun run = new LoadRun(name, cluster, figures);
+            run.fill(load);
+            run.restart(load);
+        }
+    }
+
+    private static NodeHosts withHeap(String heap) {
+        return new NodeHosts() {
+            @Override
+            public String address(int node) {
+                return LOOPBACK.address(node);
+            }
+
+            @Override
+            public List<String> inside(int node, List<String> command) {
+                return Stream.concat(Stream.of("env", "TIDEMARK_OPTS=-Xmx" + heap), command.stream())
+                        .toList();
+            }
+        };
+    }
+
+    private void fill(StateLoad load) throws Exception {
+        load.prepare(cluster.bootstrapServers());
+        Bystander bystander = new Bystander(cluster.bootstrapServers());
+        long emptyBytes = liveHeapBytes();
+        StateLoad.Added added;
+        try (bystander; RawKafkaClient node = connect()) {
+            double cpuBeforeS = cost().cpuS();
+            Stopwatch watch = new Stopwatch();
+            added = load.add(node);
+            put("load_s", watch.stop().wallS());
+            put("load_cpu_s", cost().cpuS() - cpuBeforeS);
+            Stopwatch listing = new Stopwatch();
+            put("listed", load.list(node));
+            put("list_s", listing.stop().wallS());
+        }
+        put("accepted", added.accepted());
+        put("refused", added.refused());
+        put("rss_mb", cost().rssMb());
+        put("bystander_max_ms", bystander.longestRoundMs());
+        put("bystander_errors", bystander.errors());
+        put("fencings", cluster.process(NODE).output().lines().filter(line -> line.contains("Fencing broker"))
+                .count());
+        long stateBytes = liveHeapBytes() - emptyBytes;
+        put("heap_mb", stateBytes / MIB);
+        put("bytes_per_entry", (double) stateBytes / added.accepted());
+    }
+
+    private void restart(StateLoad load) throws Exception {
+        cluster.process(NODE).kill();
+        Stopwatch watch = new Stopwatch();
+        cluster.start(NODE);
+        try (RawKafkaClient node = connect()) {
+            load.verify(node);
+        }
+        put("restart_s", watch.stop().wallS());
+        put("restart_cpu_s", cost().cpuS());
+        put("restart_heap_mb", liveHeapBytes() / MIB);
+    }
+
+    private RawKafkaClient connect() throws IOException {
+        return new RawKafkaClient(cluster.clientAddress(NODE), TIMEOUT_MS);
+    }
+
+    private ProcessCost cost() throws IOException {
+        return ProcessCost.of(cluster.process(NODE).pid());
+    }
+
+    /** Returns the size of the node's objects after a full collection. */
+    private long liveHeapBytes() throws IOException {
+        Process jcmd = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                Long.toString(cluster.process(NODE).pid()), "GC.class_histogram").redirectErrorStream(true)
+                .start();
+        String output = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        Matcher total = HISTOGRAM_TOTAL.matcher(output);
+        if (!total.find())
+            throw new IOException("Failed to read the node's heap: " + output);
+        return Long.parseLong(total.group(1));
+    }
+
+    private void put(String figure, long count) {
+        put(figure, (double) count);
+    }
+
+    private void put(String figure, double value) {
+        figures.put(name + "_" + figure, value);
+    }
+}

@@ -1,0 +1,25 @@
+package io.tidemark.testing.bench.producers;
+
+import io.tidemark.testing.cluster.RawKafkaClient;
+
+/** Makes a node keep many entries of one kind of state. Used once, by one thread. */
+public interface StateLoad {
+    /**
+     * The result of a load.
+     *
+     * @param refused the entries that the node had no memory for
+     */
+    record Added(long accepted, long refused) {}
+
+    /** Creates what the load needs before it is measured. */
+    default void prepare(String bootstrapServers) throws Exception {}
+
+    /** Adds the entries; fails at any error but that of a full budget. */
+    Added add(RawKafkaClient node) throws Exception;
+
+    /** Asks for all entries in one request, as an operator's tool does; returns how many the response has. */
+    long list(RawKafkaClient node) throws Exception;
+
+    /** Waits until a restarted node serves a sample of the accepted entries, and fails if it has forgotten one. */
+    void verify(RawKafkaClient node) throws Exception;
+}

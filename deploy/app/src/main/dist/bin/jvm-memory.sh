@@ -14,8 +14,8 @@ USUAL_DIRECT=256
 MAX_DIRECT=4096
 # A pause copies what survives of the young generation: all of it while a node loads state. G1 predicts from the past, so
 # only a limit keeps the first such pause short.
-YOUNG_PER_CORE=32
-MIN_YOUNG=64
+YOUNG_PER_CORE=16
+MIN_YOUNG=32
 MAX_YOUNG=512
 
 # find_cgroups ROOT CONTROLLER: sets cgroups to the directories that may limit this process: those of its cgroup and of
@@ -165,7 +165,7 @@ tune_g1() {
   add_defaults -XX:MaxGCPauseMillis=50 -XX:G1MixedGCCountTarget=64 -XX:+ExplicitGCInvokesConcurrent
   # After five minutes without a collection, one in the background returns unused heap to the system.
   add_defaults -XX:G1PeriodicGCInterval=300000
-  # More threads than the largest young generation needs would only wait for each other. The JVM has 16 for 21 cores.
+  # In so small a young generation, more threads would only wait for each other. The JVM has 16 for 21 cores.
   ((cores <= 21)) || add_defaults -XX:ParallelGCThreads=16
   # Larger regions would leave the young generation only a few.
   ((heap <= 8192)) || add_defaults -XX:G1HeapRegionSize=4m

@@ -46,7 +46,7 @@ class JvmMemoryTest {
         write("sys/fs/cgroup/system.slice/tidemark.service/cpu.max", "350000 100000");
         write("sys/fs/cgroup/system.slice/memory.max", 8L << 30);
         write("sys/fs/cgroup/system.slice/cpu.max", "max 100000");
-        assertThat(flags(NODE, Map.of())).contains("-Xmx2048m", "-XX:MaxNewSize=128m");
+        assertThat(flags(NODE, Map.of())).contains("-Xmx2048m", "-XX:MaxNewSize=64m");
 
         write("sys/fs/cgroup/system.slice/tidemark.service/memory.max", 4L << 30);
         assertThat(flags(NODE, Map.of())).contains("-Xmx1024m");
@@ -70,7 +70,7 @@ class JvmMemoryTest {
 
         write("sys/fs/cgroup/memory/memory.limit_in_bytes", 4L << 30);
         write("sys/fs/cgroup/cpu/cpu.cfs_quota_us", 50_000);
-        assertThat(flags(NODE, Map.of())).contains("-Xmx1024m", "-XX:+UseG1GC", "-XX:MaxNewSize=64m");
+        assertThat(flags(NODE, Map.of())).contains("-Xmx1024m", "-XX:+UseG1GC", "-XX:MaxNewSize=32m");
     }
 
     @ParameterizedTest

@@ -58,6 +58,7 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
     private final Clock clock;
     private final Executor io;
     private final CoordinatorMemory<S>.Account memory;
+    private final SlicePacer pacer;
     private final Map<Object, Shard.Timer> timers = new HashMap<>();
     private State state = new State.Refusing(Errors.COORDINATOR_LOAD_IN_PROGRESS);
     private boolean isEnded;
@@ -66,7 +67,7 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
     private boolean isStepping;
 
     Coordinator(CoordinatorKind<M, S, R> kind, Partition partition, int leaderEpoch, Shard shard, Clock clock,
-            Executor io, CoordinatorMemory<S>.Account memory) {
+            Executor io, CoordinatorMemory<S>.Account memory, SlicePacer pacer) {
         this.kind = kind;
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
@@ -74,6 +75,7 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
         this.clock = clock;
         this.io = io;
         this.memory = memory;
+        this.pacer = pacer;
     }
 
     /** Adds its partition and leader epoch to its state. */
@@ -312,6 +314,11 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
         }
 
         @Override
+        public void setSliceTimer(Object name, long delayMs) {
+            defer(() -> Coordinator.this.setSliceTimer(serving, name, delayMs));
+        }
+
+        @Override
         public void cancelTimer(Object name) {
             defer(() -> Coordinator.this.cancelTimer(name));
         }
@@ -322,10 +329,28 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
     }
 
     private void setTimer(State.Serving<M, S, R> serving, Object name, long delayMs) {
+        schedule(name, delayMs, () -> onTimer(serving, name));
+    }
+
+    private void setSliceTimer(State.Serving<M, S, R> serving, Object name, long delayMs) {
+        schedule(name, delayMs, () -> {
+            long pauseMs = pacer.remainingPauseMs();
+            if (pauseMs > 0)
+                setSliceTimer(serving, name, pauseMs);
+            else
+                pacer.run(() -> onTimer(serving, name));
+        });
+    }
+
+    private void onTimer(State.Serving<M, S, R> serving, Object name) {
+        step(serving, step -> serving.machine().onTimer(name, step));
+    }
+
+    private void schedule(Object name, long delayMs, Runnable task) {
         cancelTimer(name);
         timers.put(name, shard.schedule(delayMs, () -> {
             timers.remove(name);
-            step(serving, step -> serving.machine().onTimer(name, step));
+            task.run();
         }));
     }
 

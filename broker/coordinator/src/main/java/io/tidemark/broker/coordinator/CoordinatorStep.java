@@ -62,6 +62,14 @@ public interface CoordinatorStep<S, R> {
      */
     void setTimer(Object name, long delayMs);
 
+    /**
+     * As {@link #setTimer}, for the next slice of a long job. It is delayed further while the shard has just run a slice
+     * of another coordinator.
+     */
+    default void setSliceTimer(Object name, long delayMs) {
+        setTimer(name, delayMs);
+    }
+
     /** Cancels a timer; no effect if there is none. */
     void cancelTimer(Object name);
 }

@@ -58,7 +58,7 @@ public final class RecordExpiry<S, R> {
     }
 
     public void begin(CoordinatorStep<S, R> step) {
-        step.setTimer(ExpiryTimer.NEXT_BATCH, checkIntervalMs);
+        step.setSliceTimer(ExpiryTimer.NEXT_BATCH, checkIntervalMs);
     }
 
     /** Handles the timer of this class; returns false for any other timer. */
@@ -95,6 +95,6 @@ public final class RecordExpiry<S, R> {
     }
 
     private void scheduleNext(CoordinatorStep<S, R> step) {
-        step.setTimer(ExpiryTimer.NEXT_BATCH, next == null ? checkIntervalMs : PAUSE_MS);
+        step.setSliceTimer(ExpiryTimer.NEXT_BATCH, next == null ? checkIntervalMs : PAUSE_MS);
     }
 }

@@ -27,6 +27,7 @@ final class ShardCoordinators<M extends StateMachine<S, R>, S, R> implements Lea
     private final Clock clock;
     private final Executor io;
     private final CoordinatorMemory<S> memory;
+    private final SlicePacer pacer;
     private final Map<Integer, Coordinator<M, S, R>> byPartition = new HashMap<>();
 
     ShardCoordinators(CoordinatorKind<M, S, R> kind, Shard shard, Clock clock, Executor io,
@@ -36,6 +37,7 @@ final class ShardCoordinators<M extends StateMachine<S, R>, S, R> implements Lea
         this.clock = clock;
         this.io = io;
         this.memory = memory;
+        pacer = new SlicePacer(clock);
     }
 
     Shard shard() {
@@ -65,7 +67,7 @@ final class ShardCoordinators<M extends StateMachine<S, R>, S, R> implements Lea
         }
         if (leads && registration != null) {
             Coordinator<M, S, R> next = new Coordinator<>(kind, partition, epoch, shard, clock, io,
-                    memory.open(registration.leader(), registration.replicas().size()));
+                    memory.open(registration.leader(), registration.replicas().size()), pacer);
             byPartition.put(number, next);
             next.load();
         }

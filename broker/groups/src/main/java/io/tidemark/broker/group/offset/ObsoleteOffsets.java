@@ -20,11 +20,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Deletes the offsets of deleted topics, so that a new topic with the same name starts without any. A pass over the
  * groups runs in slices; topics that are deleted meanwhile share the next pass. After an error the offsets of a slice
- * stay until they expire.
+ * stay until they expire, and so does the rest of a pass if the coordinator moves.
  */
 final class ObsoleteOffsets {
     /** A slice ends after the group with which it has passed this many offsets and groups. */
     static final int PER_SLICE = 2_000;
+
+    /** The size of the first slice, which all coordinators of a shard run in one task. */
+    private static final int FIRST_SLICE = 20;
 
     private enum SliceTimer { NEXT_SLICE }
 
@@ -39,23 +42,23 @@ final class ObsoleteOffsets {
         boolean isIdle = next == null && waiting.isEmpty();
         waiting.computeIfAbsent(topic, _ -> new HashSet<>()).add(topicId);
         if (isIdle)
-            runSlice(step);
+            runSlice(FIRST_SLICE, step);
     }
 
     /** Handles the timer of this class; returns false for any other timer. */
     boolean onTimer(Object name, CoordinatorStep<GroupsState, GroupRecord> step) {
         if (name != SliceTimer.NEXT_SLICE)
             return false;
-        runSlice(step);
+        runSlice(PER_SLICE, step);
         return true;
     }
 
-    private void runSlice(CoordinatorStep<GroupsState, GroupRecord> step) {
+    private void runSlice(int size, CoordinatorStep<GroupsState, GroupRecord> step) {
         if (next == null) {
             deleting = waiting;
             waiting = new HashMap<>();
         }
-        List<GroupRecord> tombstones = nextSlice(step.newest());
+        List<GroupRecord> tombstones = nextSlice(size, step.newest());
         boolean hasMore = next != null || !waiting.isEmpty();
         if (!tombstones.isEmpty())
             step.appendInParts(tombstones, (_, later) -> continueIf(hasMore, later));
@@ -65,14 +68,14 @@ final class ObsoleteOffsets {
 
     private static void continueIf(boolean hasMore, CoordinatorStep<GroupsState, GroupRecord> step) {
         if (hasMore)
-            step.setTimer(SliceTimer.NEXT_SLICE, RecordExpiry.PAUSE_MS);
+            step.setSliceTimer(SliceTimer.NEXT_SLICE, RecordExpiry.PAUSE_MS);
     }
 
-    private List<GroupRecord> nextSlice(GroupsState state) {
+    private List<GroupRecord> nextSlice(int size, GroupsState state) {
         List<GroupRecord> tombstones = new ArrayList<>();
         NavigableSet<String> groupIds = state.groupIds();
         String groupId = groupIds.ceiling(next == null ? "" : next);
-        for (int passed = 0; groupId != null && passed < PER_SLICE; groupId = groupIds.higher(groupId)) {
+        for (int passed = 0; groupId != null && passed < size; groupId = groupIds.higher(groupId)) {
             for (TopicPartition partition : obsolete(groupId, state))
                 tombstones.add(new GroupRecord.OffsetDeleted(groupId, partition));
             passed += 1 + state.offsets(groupId).size();

@@ -104,7 +104,9 @@ public final class ClientNetwork implements AutoCloseable {
             Supplier<ApiVersionsResponseData> unserved) throws IOException {
         NetLimits limits = NetLimits.of(config);
         RequestDecoder decoder = new RequestDecoder(
-                WireLimits.REQUESTS.withMaxFrameBytes(limits.maxFrameBytes()), served);
+                WireLimits.REQUESTS.withMaxFrameBytes(limits.maxFrameBytes())
+                        .withinHeap(Runtime.getRuntime().maxMemory()),
+                served);
         ResponseEncoder encoder = new ResponseEncoder(PooledByteBufAllocator.DEFAULT);
         for (ClientListener clientListener : ports)
             clientListener.accept(context(clientListener, limits, decoder, encoder, requests, unserved));

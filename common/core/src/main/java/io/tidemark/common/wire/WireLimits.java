@@ -32,6 +32,8 @@ public record WireLimits(int maxFrameBytes, int maxArrayElements, int maxStringB
     /** The largest heap use per byte of a frame, in bytes: fixed fields, and a string's chars of two bytes. */
     public static final int HEAP_BYTES_PER_BYTE = 8;
 
+    private static final int HEAP_DIVISOR = 8;
+
     /** Requests of an authenticated client, or of any client where no authentication is required. */
     public static final WireLimits REQUESTS = new WireLimits(100 << 20, 1_000_000, Short.MAX_VALUE, 10_000,
             1_000_000, 20_000_000L);
@@ -56,6 +58,12 @@ public record WireLimits(int maxFrameBytes, int maxArrayElements, int maxStringB
     /** These limits with another frame size, from 1 byte. */
     public WireLimits withMaxFrameBytes(int bytes) {
         return new WireLimits(bytes, maxArrayElements, maxStringBytes, maxTaggedFields, maxValues, maxProbes);
+    }
+
+    /** These limits with so few values that those of one frame take at most an eighth of a heap. */
+    public WireLimits withinHeap(long heapBytes) {
+        return new WireLimits(maxFrameBytes, maxArrayElements, maxStringBytes, maxTaggedFields,
+                Math.clamp(heapBytes / HEAP_DIVISOR / HEAP_BYTES_PER_VALUE, 1, maxValues), maxProbes);
     }
 
     private static void requirePositive(String name, long value) {

@@ -8,11 +8,13 @@ import io.tidemark.testing.cluster.AotCache;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.FreePorts;
+import io.tidemark.testing.cluster.RawKafkaClient;
 import io.tidemark.testing.cluster.ServerProcess;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +29,9 @@ import org.apache.kafka.clients.admin.AlterConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +46,7 @@ class NodeMemoryIT {
     private static final int METADATA_CHARS = 30_000;
     private static final int MAX_GROUPS = 1_000;
     private static final int COMMIT_TIMEOUT_MS = 3_000;
+    private static final int RESPONSE_TIMEOUT_MS = 60_000;
 
     @TempDir
     Path directory;
@@ -101,6 +107,23 @@ class NodeMemoryIT {
             }
             CreatedTopics.createUnreplicated(address(), TOPIC);
             assertThat(node.output()).contains("no room for a frame of 94371844 bytes in 48 MiB");
+        }
+    }
+
+    @Test
+    void aRequestWithMoreValuesThanTheHeapHoldsEndsOnlyItsConnection() throws Exception {
+        MetadataRequestData request = new MetadataRequestData().setAllowAutoTopicCreation(false)
+                .setTopics(IntStream.range(0, 450_000)
+                        .mapToObj(each -> new MetadataRequestTopic().setName("t" + each)).toList());
+        try (ServerProcess node = start(AotCache.environment(LAUNCHER, "-Xmx64m"))) {
+            awaitServing(node);
+            try (RawKafkaClient client = new RawKafkaClient(
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.getFirst()),
+                    RESPONSE_TIMEOUT_MS)) {
+                assertThatIOException().isThrownBy(() -> client.call(ApiKeys.METADATA, (short) 12, request));
+            }
+            assertThat(node.output()).doesNotContain("OutOfMemoryError");
+            CreatedTopics.createUnreplicated(address(), TOPIC);
         }
     }
 

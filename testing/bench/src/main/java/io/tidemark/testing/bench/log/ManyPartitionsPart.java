@@ -5,7 +5,7 @@ import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.testing.bench.ChildJvm;
 import io.tidemark.testing.bench.Figures;
 import io.tidemark.testing.bench.Part;
-import io.tidemark.testing.bench.SystemSync;
+import io.tidemark.testing.bench.host.SystemSync;
 import java.io.IOException;
 import java.nio.file.Path;
 

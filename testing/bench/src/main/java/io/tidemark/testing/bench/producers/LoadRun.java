@@ -30,8 +30,10 @@ record LoadRun(String name, TidemarkCluster cluster, Figures figures) {
     static void measure(String name, StateLoad load, String heap, Path directory, Figures figures)
             throws Exception {
         Path home = directory.resolve(name);
+        String settings = load.settings();
         try (TidemarkCluster cluster = TidemarkCluster.create(home, _ -> home.resolve("data"),
-                Clusters.launcher(), 1, _ -> "", heap.isEmpty() ? NodeHosts.LOOPBACK : withHeap(heap))) {
+                Clusters.launcher(), 1, _ -> settings,
+                heap.isEmpty() ? NodeHosts.LOOPBACK : withHeap(heap))) {
             cluster.startAll();
             LoadRun run = new LoadRun(name, cluster, figures);
             run.fill(load);
@@ -68,14 +70,13 @@ record LoadRun(String name, TidemarkCluster cluster, Figures figures) {
             Stopwatch listing = new Stopwatch();
             put("listed", load.list(node));
             put("list_s", listing.stop().wallS());
+            run(load.operationsWhenFull());
         }
         put("accepted", added.accepted());
         put("refused", added.refused());
         put("rss_mb", cost().rssMb());
         put("bystander_max_ms", bystander.longestRoundMs());
         put("bystander_errors", bystander.errors());
-        put("fencings", cluster.process(NODE).output().lines().filter(line -> line.contains("Fencing broker"))
-                .count());
         long stateBytes = liveHeapBytes() - emptyBytes;
         put("heap_mb", stateBytes / MIB);
         put("bytes_per_entry", (double) stateBytes / added.accepted());
@@ -91,6 +92,21 @@ record LoadRun(String name, TidemarkCluster cluster, Figures figures) {
         put("restart_s", watch.stop().wallS());
         put("restart_cpu_s", cost().cpuS());
         put("restart_heap_mb", liveHeapBytes() / MIB);
+        try (RawKafkaClient node = connect()) {
+            run(load.operationsAfterRestart(node));
+        }
+        put("fencings", cluster.process(NODE).output().lines()
+                .filter(line -> line.contains("The broker was fenced")).count());
+    }
+
+    private void run(List<StateLoad.Operation> operations) throws Exception {
+        for (StateLoad.Operation each : operations) {
+            double cpuBeforeS = cost().cpuS();
+            Stopwatch watch = new Stopwatch();
+            each.action().run();
+            put(each.name() + "_s", watch.stop().wallS());
+            put(each.name() + "_cpu_s", cost().cpuS() - cpuBeforeS);
+        }
     }
 
     private RawKafkaClient connect() throws IOException {

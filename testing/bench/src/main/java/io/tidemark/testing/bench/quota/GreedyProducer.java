@@ -1,6 +1,6 @@
 package io.tidemark.testing.bench.quota;
 
-import io.tidemark.testing.bench.LowestPriority;
+import io.tidemark.testing.bench.host.LowestPriority;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;

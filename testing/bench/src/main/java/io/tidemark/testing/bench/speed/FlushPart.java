@@ -3,7 +3,7 @@ package io.tidemark.testing.bench.speed;
 import io.tidemark.testing.bench.ClusterComparison;
 import io.tidemark.testing.bench.Figures;
 import io.tidemark.testing.bench.Part;
-import io.tidemark.testing.bench.SystemSync;
+import io.tidemark.testing.bench.host.SystemSync;
 import io.tidemark.testing.bench.load.LoadReport;
 import io.tidemark.testing.bench.load.LoadTopic;
 import io.tidemark.testing.bench.load.ProduceLoad;

@@ -1,6 +1,6 @@
 package io.tidemark.testing.bench.tier;
 
-import io.tidemark.testing.bench.LowestPriority;
+import io.tidemark.testing.bench.host.LowestPriority;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;

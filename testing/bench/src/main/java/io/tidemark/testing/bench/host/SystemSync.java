@@ -1,4 +1,4 @@
-package io.tidemark.testing.bench;
+package io.tidemark.testing.bench.host;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * time. Owned by the thread of the metrics.
  */
 final class CommittedOffsets {
+    /** The most offsets that are read for one page; later groups have none. More would make the whole page time out. */
+    static final int MAX_OFFSETS = 500_000;
+
     /** An offset of a group. */
     record Position(PartitionOffsets partition, long offset) {}
 
@@ -105,10 +108,15 @@ final class CommittedOffsets {
 
     /** Visits the groups, sorted by id for each coordinator. */
     void forEachGroup(Consumer<Group> visitor) {
-        for (GroupsState state : states)
-            for (String groupId : state.groupIds())
-                visitor.accept(
-                        new Group(groupId, state.memberCount(groupId), positions(state.offsets(groupId))));
+        long read = 0;
+        for (GroupsState state : states) {
+            for (String groupId : state.groupIds()) {
+                Map<TopicPartition, CommittedOffset> offsets = read < MAX_OFFSETS ? state.offsets(groupId)
+                        : Map.of();
+                read += offsets.size();
+                visitor.accept(new Group(groupId, state.memberCount(groupId), positions(offsets)));
+            }
+        }
     }
 
     /** Returns the partitions in which groups have committed. */

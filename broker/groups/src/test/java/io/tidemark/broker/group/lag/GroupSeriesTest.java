@@ -13,8 +13,10 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metrics.MetricPage;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -108,6 +110,19 @@ class GroupSeriesTest {
         List<Integer> sizes = new ArrayList<>();
         groups.forEachGroup(each -> sizes.add(each.positions().size()));
         assertThat(sizes).containsExactly(1, 1);
+    }
+
+    @Test
+    void theOffsetsThatAreReadForAPageAreBounded() {
+        GroupsState state = groups(IntStream.range(0, 1_000)
+                .mapToObj(each -> committed("g", "orders", each, 1, ORDERS)).toArray(GroupRecord[]::new));
+        int read = CommittedOffsets.MAX_OFFSETS / 1_000;
+        List<Integer> sizes = new ArrayList<>();
+        new CommittedOffsets(Collections.nCopies(read + 1, state),
+                image(Events.topic(ORDERS, "orders"), Events.created(Events.partition(ORDERS, 0, 1)))
+                        .topics())
+                .forEachGroup(each -> sizes.add(each.positions().size()));
+        assertThat(sizes.subList(read - 1, sizes.size())).containsExactly(1, 0);
     }
 
     @Test

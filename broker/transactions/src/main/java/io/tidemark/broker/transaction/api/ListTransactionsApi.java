@@ -25,11 +25,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * ListTransactions (key 66), versions 0 to 2: the transactions that this broker coordinates. A pattern must match the
- * whole transactional id.
+ * whole transactional id. A request that selects too many gets POLICY_VIOLATION, and needs a filter.
  */
 public final class ListTransactionsApi
         implements
             ApiHandler<ListTransactionsRequestData, ListTransactionsResponseData> {
+    /** The most transactions in a response. A shard encodes it, and must not miss the broker's heartbeats meanwhile. */
+    private static final int MAX_LISTED = 250_000;
+
     private final TransactionCoordinators transactions;
 
     public ListTransactionsApi(TransactionCoordinators transactions) {
@@ -70,7 +73,9 @@ public final class ListTransactionsApi
             byShard.forEach(response.transactionStates()::addAll);
             response.setErrorCode(
                     error == Errors.COORDINATOR_LOAD_IN_PROGRESS ? error.code() : Errors.NONE.code());
-            responder.respond(matching(response, body.transactionalIdPattern()));
+            ListTransactionsResponseData matching = matching(response, body.transactionalIdPattern());
+            responder.respond(matching.transactionStates().size() <= MAX_LISTED ? matching
+                    : new ListTransactionsResponseData().setErrorCode(Errors.POLICY_VIOLATION.code()));
         });
     }
 

@@ -80,6 +80,7 @@ public final class ShardReplicas {
     private final Shard shard;
     private final LogStore store;
     private final LogQueues queues;
+    private final PacedExecutor openedLogs;
     private final ReplicaContext context;
     private final Map<TopicPartition, Slot> slots = new HashMap<>();
     private final ShardPartitions periodic;
@@ -102,6 +103,7 @@ public final class ShardReplicas {
         this.moves = moves;
         this.shard = context.shard();
         this.store = store;
+        this.openedLogs = new PacedExecutor(shard);
         this.queues = queues;
         this.context = context;
     }
@@ -270,7 +272,7 @@ public final class ShardReplicas {
                         preferredDirectory);
                 LogDirectory directory = Objects
                         .requireNonNull(store.directoryOf(partition.topicPartition()));
-                shard.execute(() -> opened(partition, log, directory));
+                openedLogs.execute(() -> opened(partition, log, directory));
             } catch (LogOfflineException e) {
                 shard.execute(() -> notOpened(partition, e));
             }

@@ -64,7 +64,11 @@ class KafkaDefaultsTest {
             "remote.log.backlog.policy", "remote.log.storage.s3.endpoint",
             "remote.log.storage.s3.path.style.access", "remote.log.storage.s3.region",
             "remote.log.storage.url", "replica.imbalance.check.interval.seconds",
-            "replica.rebalance.drained.brokers", "replica.rebalance.max.bytes.per.second", "super.users");
+            "replica.rebalance.drained.brokers", "replica.rebalance.max.bytes.per.second", "super.users",
+            "num.shards", "num.disk.threads", "memory.budget.partitions.bytes",
+            "memory.budget.producers.bytes", "memory.budget.offsets.bytes", "memory.budget.groups.bytes",
+            "memory.budget.transactions.bytes", "memory.budget.shares.bytes", "memory.budget.sessions.bytes",
+            "memory.budget.connections.bytes");
 
     private final NodeConfig defaults = NodeConfigs.of();
     private final Map<String, KafkaKey> ofBrokers = kafkaKeys("broker");

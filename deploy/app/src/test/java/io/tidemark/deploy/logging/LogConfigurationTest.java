@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +34,20 @@ class LogConfigurationTest {
     @TempDir
     private Path directory;
 
-    private final LoggerContext context = new LoggerContext();
+    /** Compresses and deletes files one after the other, as happens with files of the real size. */
+    private final ExecutorService background = Executors.newSingleThreadExecutor();
+
+    private final LoggerContext context = new LoggerContext() {
+        @Override
+        public ExecutorService getExecutorService() {
+            return background;
+        }
+
+        @Override
+        public ExecutorService getAlternateExecutorService() {
+            return background;
+        }
+    };
 
     private Logger logger(String format, String configuration) throws Exception {
         context.setMDCAdapter(new LogbackMDCAdapter());
@@ -48,6 +63,7 @@ class LogConfigurationTest {
     @AfterEach
     void stop() {
         context.stop();
+        background.close();
     }
 
     private List<String> lines() throws IOException {
@@ -98,8 +114,7 @@ class LogConfigurationTest {
         Logger logger = logger("text", small);
         for (int i = 0; i < 5_000; i++) {
             logger.info("Event {} of many", i);
-            if (i % 20 == 0)
-                awaitCompression();
+            background.submit(() -> {}).get();
         }
         context.stop();
         List<Long> sizes = new ArrayList<>();
@@ -109,19 +124,5 @@ class LogConfigurationTest {
         assertThat(sizes).hasSizeGreaterThan(2);
         assertThat(sizes.stream().mapToLong(Long::longValue).sum()).isLessThan(totalBytes + 2 * fileBytes);
         assertThat(lines().getLast()).endsWith("Event 4999 of many");
-    }
-
-    /**
-     * Logback counts a file that waits for its compression at its full size. Files as small as the test's would queue up,
-     * and displace all compressed ones.
-     */
-    private void awaitCompression() throws IOException {
-        while (true) {
-            try (Stream<Path> files = Files.list(directory)) {
-                if (files.filter(file -> !file.toString().endsWith(".gz")).count() <= 1)
-                    return;
-            }
-            Thread.onSpinWait();
-        }
     }
 }

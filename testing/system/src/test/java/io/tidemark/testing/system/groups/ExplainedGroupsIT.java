@@ -90,9 +90,10 @@ class ExplainedGroupsIT {
     @Test
     void aShareConsumerThatKeepsRecordsIsFound() throws Exception {
         InProcessCommand.run(cluster, "topics", "create", "orders", "--partitions", "1");
+        // The finding exists only in the second half of the lock, in which the command has to start.
         InProcessCommand.run(cluster, "configs", "set", "--group", "billing",
                 "share.auto.offset.reset=earliest",
-                "share.record.lock.duration.ms=15000", "errors.deadletterqueue.topic.name=dlq.billing");
+                "share.record.lock.duration.ms=50000", "errors.deadletterqueue.topic.name=dlq.billing");
         run("produce", "orders");
         try (KafkaShareConsumer<String, String> consumer = new KafkaShareConsumer<>(
                 Map.of(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers(),

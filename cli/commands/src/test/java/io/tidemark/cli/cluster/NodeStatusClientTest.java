@@ -15,6 +15,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -97,9 +98,11 @@ class NodeStatusClientTest {
 
     @Test
     void closedPortRefuses() throws Exception {
-        Node node = serve(1, (_, _) -> null);
-        closeServers();
-        assertReason(ask(node, LONG), Reason.REFUSED);
+        // A socket that is bound and does not listen refuses, and keeps the port from other tests.
+        try (Socket bound = new Socket()) {
+            bound.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            assertReason(ask(new Node(1, "127.0.0.1", bound.getLocalPort()), LONG), Reason.REFUSED);
+        }
     }
 
     private static void assertReason(NodeStatusResult result, Reason reason) {

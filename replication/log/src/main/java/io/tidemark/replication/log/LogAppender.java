@@ -99,6 +99,7 @@ final class LogAppender {
         if (mustRoll(nowMs))
             roll();
         take(nowMs);
+        producers.appended(batch, nowMs);
         stage(bytes);
         return new Appended(first, nextOffset - 1, logAppendTime ? nowMs : RecordBatch.NO_TIMESTAMP);
     }
@@ -128,6 +129,7 @@ final class LogAppender {
                 roll();
             }
             take(nowMs);
+            producers.replicated(batch, nowMs, config.get().producerIdExpirationMs());
         }
         stage(bytes.slice(runStart, end - runStart));
         return new Appended(first, nextOffset - 1, RecordBatch.NO_TIMESTAMP);
@@ -138,7 +140,6 @@ final class LogAppender {
         if (active.size() == 0)
             filledSinceMs = nowMs;
         active.stage(batch, config.get().rolling().indexIntervalBytes());
-        producers.appended(batch, nowMs);
         nextOffset = batch.nextOffset();
     }
 

@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
 final class LogProducers {
     private static final Logger LOG = LoggerFactory.getLogger(LogProducers.class);
 
+    /** An expiry reads all states, so a follower's next one waits until they have grown by this part. */
+    private static final int EXPIRY_GROWTH_DIVISOR = 8;
+
     private final ProducerStates states = new ProducerStates();
     private final SegmentFiles files;
     private final SegmentList segments;
@@ -37,6 +40,7 @@ final class LogProducers {
     /** Both are null until the log belongs to an owner with a budget. */
     private @Nullable ProducerBudget budget;
     private @Nullable MemoryAccount memory;
+    private int countAfterExpiry;
 
     LogProducers(SegmentFiles files, SegmentList segments, OffsetBounds offsets, AbortedTransactions aborted,
             UnsyncedChanges unsynced) {
@@ -79,6 +83,23 @@ final class LogProducers {
         reportSize();
     }
 
+    /**
+     * Applies a batch of another replica. A follower that copies an old log would keep each of its producers for another
+     * {@code expirationMs}, and the heap may not hold them all. Far beyond the budget they therefore expire by their
+     * timestamps, as after a recovery.
+     */
+    void replicated(RecordBatch batch, long nowMs, int expirationMs) throws IOException {
+        if (!batch.hasProducerId())
+            return;
+        if (budget == null || !budget.isFarExceeded()) {
+            appended(batch, nowMs);
+            return;
+        }
+        appended(batch, Math.min(nowMs, batch.maxOrBaseTimestamp()));
+        if (states.producerIdCount() - countAfterExpiry > countAfterExpiry / EXPIRY_GROWTH_DIVISOR)
+            expire(expirationMs);
+    }
+
     /** Applies the next batch of the log, and indexes the transaction that it aborts. */
     void apply(RecordBatch batch, Segment segment) throws IOException {
         CompletedTransaction completed;
@@ -104,6 +125,7 @@ final class LogProducers {
     /** Removes the producers that have written nothing for a time; returns their number. */
     int expire(int afterMs) {
         int expired = states.expire(files.environment().clock().agreedMs(), afterMs);
+        countAfterExpiry = states.producerIdCount();
         reportSize();
         return expired;
     }

@@ -9,6 +9,7 @@ import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.producer.ProducerBudget;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome.Appended;
+import io.tidemark.replication.record.AppendOutcome.Duplicate;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
 import io.tidemark.sim.SimulatedDisk;
@@ -129,5 +130,21 @@ class ProducerMemoryTest {
 
         assertThat(open("t-0").producerCount()).isEqualTo(1_000);
         assertThat(memory.usedBytes()).isLessThan(LIMIT_BYTES);
+    }
+
+    @Test
+    void aFollowerThatCopiesAnOldLogKeepsNoExpiredProducersFarBeyondTheBudget() throws IOException {
+        PartitionLog follower = open("t-0");
+        long longAgoMs = clock.wallMs();
+        clock.advanceMs(2L * EXPIRATION_MS);
+        int old = 20_000;
+        for (int id = 0; id < old + 100; id++) {
+            ByteBuffer batch = Batches.idempotent(id, (short) 0, 0, id < old ? longAgoMs : clock.wallMs(),
+                    new byte[1]);
+            assertThat(follower.appendAsFollower(batch.putLong(0, id))).isInstanceOf(Appended.class);
+            assertThat(memory.usedBytes()).isLessThan(3L * LIMIT_BYTES);
+        }
+        for (int id = old; id < old + 100; id++)
+            assertThat(follower.append(batch(id, 0), 0, AppendOrigin.CLIENT)).isInstanceOf(Duplicate.class);
     }
 }

@@ -4,6 +4,8 @@ import java.util.List;
 
 /** The keys for log compaction. */
 public final class CompactionKeys {
+    private static final long MAX_DEFAULT_KEY_TABLE_BYTES = 128L << 20;
+
     static final KeyTable TABLE = KeyTable.ofNode("Compaction");
 
     public static final ConfigKey<List<String>> LOG_CLEANUP_POLICY = TABLE
@@ -31,7 +33,10 @@ public final class CompactionKeys {
             .atLeast(0).dynamic()
             .served().doc("How long a tombstone is retained, so that slow consumers see it.");
     public static final ConfigKey<Long> LOG_CLEANER_DEDUPE_BUFFER_SIZE = TABLE
-            .bytes("log.cleaner.dedupe.buffer.size", 134_217_728L)
+            .bytes("log.cleaner.dedupe.buffer.size", MAX_DEFAULT_KEY_TABLE_BYTES)
+            .derived("an eighth of the heap, at most 128 MiB",
+                    _ -> Math.min(MAX_DEFAULT_KEY_TABLE_BYTES, Runtime.getRuntime().maxMemory() / 8))
+            .changedFrom("134217728", "The table must fit into a small container.")
             .dynamic().atLeast(1)
             .served().doc("Memory for the table of keys that compaction keeps, over all its threads.");
     public static final ConfigKey<Integer> LOG_CLEANER_IO_BUFFER_SIZE = TABLE

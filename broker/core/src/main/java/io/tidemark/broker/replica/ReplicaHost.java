@@ -304,7 +304,7 @@ public final class ReplicaHost {
             TopicIdPartition gone = id(before, number);
             ShardReplicas on = of(gone.topicPartition());
             if (isOurs(before.partitions().get(number)))
-                on.shard().execute(() -> on.topicDeleted(gone));
+                on.assignments().addRemoval(gone, () -> on.topicDeleted(gone));
         }
         shards.forEach(each -> each.shard().execute(() -> each.traffic().forget(before.id())));
     }
@@ -344,13 +344,12 @@ public final class ReplicaHost {
         AssignedPartition assignedPartition = new AssignedPartition(id(topic, number),
                 PartitionRegistration.of(partition), settings.log(),
                 TopicSettings.minInsyncReplicas(settings.topic(), partition), settings.throttle().of(number));
-        ShardReplicas on = of(assignedPartition.partition().topicPartition());
-        on.shard().execute(() -> on.assign(assignedPartition));
+        of(assignedPartition.partition().topicPartition()).assignments().add(assignedPartition);
     }
 
     private void unassign(TopicIdPartition gone) {
         ShardReplicas on = of(gone.topicPartition());
-        on.shard().execute(() -> on.unassign(gone));
+        on.assignments().addRemoval(gone, () -> on.unassign(gone));
     }
 
     /** Logs a warning for each log that belongs to no partition of this broker. They are not deleted. */

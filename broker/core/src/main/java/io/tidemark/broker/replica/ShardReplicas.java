@@ -81,6 +81,7 @@ public final class ShardReplicas {
     private final LogStore store;
     private final LogQueues queues;
     private final PacedExecutor openedLogs;
+    private final QueuedAssignments assignments;
     private final ReplicaContext context;
     private final Map<TopicPartition, Slot> slots = new HashMap<>();
     private final ShardPartitions periodic;
@@ -104,6 +105,7 @@ public final class ShardReplicas {
         this.shard = context.shard();
         this.store = store;
         this.openedLogs = new PacedExecutor(shard);
+        this.assignments = new QueuedAssignments(shard, this::assign);
         this.queues = queues;
         this.context = context;
     }
@@ -181,6 +183,11 @@ public final class ShardReplicas {
     }
 
     // ---- metadata
+
+    /** Returns the way by which changes of the metadata reach this shard. */
+    QueuedAssignments assignments() {
+        return assignments;
+    }
 
     /** Applies the current metadata of a partition that this broker holds. */
     void assign(AssignedPartition assignedPartition) {

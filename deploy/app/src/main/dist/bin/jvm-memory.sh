@@ -163,6 +163,11 @@ tune_g1() {
   # G1 spreads the old generation's garbage over this many pauses at most, whatever their goal. The JDK calls
   # System.gc() when direct memory is short, which would otherwise stop the node for seconds.
   add_defaults -XX:MaxGCPauseMillis=50 -XX:G1MixedGCCountTarget=64 -XX:+ExplicitGCInvokesConcurrent
+  # What outlives a request is state, which further pauses would only copy again.
+  add_defaults -XX:MaxTenuringThreshold=1
+  # G1 answers frequent pauses by doubling the heap, but only a larger young generation would make them rarer.
+  memory_flags+=(-XX:+UnlockExperimentalVMOptions)
+  add_defaults -XX:G1ExpandByPercentOfAvailable=1
   # After five minutes without a collection, one in the background returns unused heap to the system.
   add_defaults -XX:G1PeriodicGCInterval=300000
   # In so small a young generation, more threads would only wait for each other. The JVM has 16 for 21 cores.

@@ -15,8 +15,6 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 
 /** Creates clusters of combined nodes with default settings, of Tidemark or Apache Kafka. */
 public final class Clusters {
-    private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "."));
-
     private static final int PATIENCE_S = 90;
     private static final int POLL_MS = 5;
 
@@ -24,7 +22,7 @@ public final class Clusters {
 
     /** The launcher of the built distribution. */
     public static Path launcher() {
-        return ROOT.resolve("deploy/target/tidemark/bin/tidemark").toAbsolutePath();
+        return ChosenServers.script("tidemark");
     }
 
     public static TidemarkCluster tidemark(Path directory, int nodes) throws IOException {

@@ -5,6 +5,7 @@ import io.tidemark.testing.bench.Figures;
 import io.tidemark.testing.bench.ProcessCost;
 import io.tidemark.testing.bench.Stopwatch;
 import io.tidemark.testing.cluster.NodeHosts;
+import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.RawKafkaClient;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.io.IOException;
@@ -17,14 +18,25 @@ import java.util.stream.Stream;
 
 /**
  * Runs a load on a new node with default settings, kills the node, and verifies its state after the restart.
- *
- * @param name the prefix of the figures
  */
-record LoadRun(String name, TidemarkCluster cluster, Figures figures) {
+final class LoadRun {
     private static final int NODE = 1;
     private static final int TIMEOUT_MS = 120_000;
+    private static final int AFTER_HISTOGRAM_MS = 2_000;
     private static final double MIB = 1 << 20;
     private static final Pattern HISTOGRAM_TOTAL = Pattern.compile("^Total +\\d+ +(\\d+)", Pattern.MULTILINE);
+
+    private final String name;
+    private final TidemarkCluster cluster;
+    private final Figures figures;
+    private long fencingsByHistogram;
+
+    /** @param name the prefix of the figures */
+    private LoadRun(String name, TidemarkCluster cluster, Figures figures) {
+        this.name = name;
+        this.cluster = cluster;
+        this.figures = figures;
+    }
 
     /** @param heap a size for {@code -Xmx}; empty for the node's own choice */
     static void measure(String name, StateLoad load, String heap, Path directory, Figures figures)
@@ -95,8 +107,13 @@ record LoadRun(String name, TidemarkCluster cluster, Figures figures) {
         try (RawKafkaClient node = connect()) {
             run(load.operationsAfterRestart(node));
         }
-        put("fencings", cluster.process(NODE).output().lines()
-                .filter(line -> line.contains("The broker was fenced")).count());
+        put("fencings", fencings() - fencingsByHistogram);
+        put("fencings_by_histogram", fencingsByHistogram);
+    }
+
+    private long fencings() throws IOException {
+        return cluster.process(NODE).output().lines().filter(line -> line.contains("The broker was fenced"))
+                .count();
     }
 
     private void run(List<StateLoad.Operation> operations) throws Exception {
@@ -117,8 +134,16 @@ record LoadRun(String name, TidemarkCluster cluster, Figures figures) {
         return ProcessCost.of(cluster.process(NODE).pid());
     }
 
-    /** Returns the size of the node's objects after a full collection. */
-    private long liveHeapBytes() throws IOException {
+    /** Returns the size of the node's objects. The histogram stops a large node for long enough to get it fenced. */
+    private long liveHeapBytes() throws IOException, InterruptedException {
+        long before = fencings();
+        long bytes = histogramBytes();
+        Pause.ms(AFTER_HISTOGRAM_MS);
+        fencingsByHistogram += fencings() - before;
+        return bytes;
+    }
+
+    private long histogramBytes() throws IOException {
         Process jcmd = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
                 Long.toString(cluster.process(NODE).pid()), "GC.class_histogram").redirectErrorStream(true)
                 .start();

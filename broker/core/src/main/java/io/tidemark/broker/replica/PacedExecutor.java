@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Runs tasks on a shard in their order, with only a few of them in the shard's queue at a time. Timers and other tasks
- * wait behind all that is in that queue, so thousands at once would delay the broker's heartbeats until it is fenced. The
+ * wait behind all that is in that queue, so thousands at once would delay the requests of clients. The
  * caller bounds the number of tasks. Lock-free, and safe on any thread.
  */
 final class PacedExecutor implements Executor {

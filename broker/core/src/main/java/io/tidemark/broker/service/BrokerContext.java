@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /**
  * What the broker provides to a {@link BrokerService}. Thread-safe.
  *
- * @param firstShard applies the metadata, and owns what belongs to no partition
+ * @param metadataShard applies the metadata, and owns what belongs to no partition
  * @param io threads that may block
  * @param images the newest metadata
  * @param replicas the partitions of this broker
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * @param peers returns new connections to the other brokers, which the node closes when it stops. A connection's
  *     responses arrive in order, so requests that may take long need their own
  */
-public record BrokerContext(NodeConfig config, Clock clock, Randomness randomness, Shard firstShard,
+public record BrokerContext(NodeConfig config, Clock clock, Randomness randomness, Shard metadataShard,
         Executor io,
         MetadataCache images, ReplicaHost replicas, ReplicaReadings readings, Forwarding forwarding,
         TopicCreator topics, Authorization authorization, Supplier<Peers> peers, MemoryBudgets budgets) {}

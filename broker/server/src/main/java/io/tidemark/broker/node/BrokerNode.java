@@ -72,6 +72,7 @@ final class BrokerNode {
     private final NodeEnvironment environment;
     private final MemoryBudgets budgets;
     private final ShardGroup shards;
+    private final ShardGroup metadata;
     private final BoundedPool io;
     private final BoundedPool workers;
     private final BoundedPool handshakes;
@@ -95,6 +96,7 @@ final class BrokerNode {
         this.environment = environment;
         budgets = config.newMemoryBudgets(Runtime.getRuntime().maxMemory());
         shards = ShardGroup.start(config.get(ThreadKeys.NUM_SHARDS), environment.faults());
+        metadata = ShardGroup.start("metadata", 1, environment.faults());
         io = new BoundedPool("io", config.get(ThreadKeys.NUM_DISK_THREADS), MAX_WAITING_IO,
                 environment.faults());
         workers = new BoundedPool("rpc-worker", WORKERS, MAX_WAITING_WORK, environment.faults());
@@ -115,15 +117,18 @@ final class BrokerNode {
         network = new ClientNetwork(config, shards, environment.clock(), security,
                 budgets.of(StateKind.CONNECTIONS));
         networkMetrics = new NetworkMetrics(shards.all(), network, environment.clock());
-        RpcTransport transport = new RpcTransport(shard().eventLoop(), workers, lookups, RpcCallServer.TYPES,
-                tls.controllers(), PeerLogins.of(config), handshake, new RpcCounters(),
-                TlsTransition.of(config));
-        calls = new RpcControllerCalls(shard(), transport, voters, CONNECT_TIMEOUT_MS);
+        calls = new RpcControllerCalls(shard(), transport(), voters, CONNECT_TIMEOUT_MS);
     }
 
-    /** Returns the shard that applies the metadata. */
+    private RpcTransport transport() throws IOException {
+        return new RpcTransport(shard().eventLoop(), workers, lookups, RpcCallServer.TYPES,
+                tls.controllers(), PeerLogins.of(config), handshake, new RpcCounters(),
+                TlsTransition.of(config));
+    }
+
+    /** Returns the shard that applies the metadata. It has no partitions, so their work delays no heartbeat. */
     private EventLoopShard shard() {
-        return shards.shard(0);
+        return metadata.shard(0);
     }
 
     /**
@@ -151,7 +156,7 @@ final class BrokerNode {
         ControllerClient started = client(clusterId, opened);
         client = started;
         BrokerServices created = new BrokerServices(
-                new NodeContext(config, environment, shards, opened, io, lookups, images,
+                new NodeContext(config, environment, shards, shard(), opened, io, lookups, images,
                         new StoreCheck(config.nodeId(), new ForwardingToController(shard(), started),
                                 () -> images.settings().broker(), this::validate, io),
                         tls, security.authentication(), LinkSecurity.of(config.listeners(), security),
@@ -179,6 +184,7 @@ final class BrokerNode {
         created.watch(new LogStoreStatus(logs, reporting.damaged(), reporting.logEnds(), pool));
         created.compare(environment.clock(), environment.clock()::onCompared);
         created.reportCapacity(reporting.memory()::replicaCapacity);
+        created.requireProgress(new StuckShardDetector(shards.all(), environment.clock())::checkProgress);
         created.balance(reporting.loadReporter());
         created.start();
     }
@@ -298,7 +304,7 @@ final class BrokerNode {
         if (running != null)
             running.close();
         shard().execute(calls::close);
-        if (!shards.close(REST_MS))
+        if (!ShardGroup.closeTogether(List.of(metadata, shards), REST_MS))
             LOG.warn("Timed out after {} ms waiting for a shard to drain", REST_MS);
         closeLogs();
         io.close(REST_MS);

@@ -53,7 +53,7 @@ final class BrokerServices {
         TransactionService transactions = new TransactionService(broker, this::endOffsetsTransaction);
         groups = new GroupService(broker, share.states(), transactions.verifier());
         List<BrokerService> features = List.of(new CoordinatorService(broker), share, groups, transactions,
-                new MemoryService(context.budgets(), context.firstShard(), broker.clock()));
+                new MemoryService(context.budgets(), context.metadataShard(), broker.clock()));
         quotas = new QuotaService(context, addresses);
         status = new StatusService(context, replicas, new ThrottleStatus(quotas.requests(), addresses),
                 features, isStopping);
@@ -68,22 +68,22 @@ final class BrokerServices {
                         context.environment().logLevels()),
                 new TlsService(context), new TelemetryService(broker, context.environment().faults()),
                 producerExpiration(),
-                new DynamicConfigPublisher(context.firstShard(), context.io(),
+                new DynamicConfigPublisher(context.metadataShard(), context.io(),
                         () -> context.images().settings().broker(), this::apply, network));
     }
 
     private BrokerService producerExpiration() {
         return new StoredProducerExpiration(context.config(), context.environment().disk(),
-                context.firstShard(),
+                context.metadataShard(),
                 context.io(), () -> context.images().settings().broker());
     }
 
     private BrokerContext brokerContext() {
         return new BrokerContext(context.config(), context.environment().clock(),
-                context.environment().randomness(), context.firstShard(), context.io(), context.images(),
+                context.environment().randomness(), context.metadataShard(), context.io(), context.images(),
                 replicas.host(), replicas.readings(), context.forwarding(),
                 new TopicCreator(authorization.audited(context.forwarding())), authorization,
-                () -> replicas.connect(context.firstShard()), context.budgets());
+                () -> replicas.connect(context.metadataShard()), context.budgets());
     }
 
     /** Groups and transactions need each other, so the one that is created first reaches the other through this. */

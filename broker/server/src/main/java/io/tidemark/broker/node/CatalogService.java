@@ -17,7 +17,7 @@ final class CatalogService implements BrokerService {
         NodeEnvironment environment = context.environment();
         job = remoteStorage.map(storage -> new CatalogJob(
                 new CatalogJob.Ports(new Catalog(storage.store()), storage.writer(),
-                        storage.transfers(context.firstShard()),
+                        storage.transfers(context.metadataShard()),
                         context.images(), groups::committedStates, environment.clock(),
                         Transfers.backoff(environment.randomness())),
                 storage.intervalMs()));

@@ -45,14 +45,14 @@ final class DiskService implements BrokerService {
         pool = new BoundedPool("disk-space", 1, 2, context.environment().faults());
         List<DiskSpace> disks = directories.stream().map(LogDirectory::space).toList();
         disks.forEach(each -> each.reserve(context.config().get(LogKeys.LOG_DIR_RESERVE_BYTES)));
-        watch = new SpaceWatch(disks, context.firstShard(), pool, context.environment().clock(),
+        watch = new SpaceWatch(disks, context.metadataShard(), pool, context.environment().clock(),
                 host::applyRetention);
     }
 
     @Override
     public void begin() {
-        context.firstShard().execute(watch::begin);
-        context.firstShard().schedule(FIRST_BALLAST_MS, this::loadBallast);
+        context.metadataShard().execute(watch::begin);
+        context.metadataShard().schedule(FIRST_BALLAST_MS, this::loadBallast);
     }
 
     private void loadBallast() {
@@ -61,7 +61,7 @@ final class DiskService implements BrokerService {
         } catch (RejectedExecutionException busy) {
             LOG.debug("Failed to check the ballast: {}", busy.getMessage());
         }
-        context.firstShard().schedule(BALLAST_MS, this::loadBallast);
+        context.metadataShard().schedule(BALLAST_MS, this::loadBallast);
     }
 
     private void loadBallast(LogDirectory directory) {

@@ -17,6 +17,8 @@ import java.util.concurrent.Executor;
 /**
  * The parts of a node that its broker's own services are built from; features get a {@link BrokerContext}. Thread-safe.
  *
+ * @param shards own the partitions and the connections of clients
+ * @param metadataShard applies the metadata, and owns what belongs to no partition
  * @param store the open logs
  * @param io threads that may block
  * @param lookups threads that resolve host names
@@ -25,14 +27,10 @@ import java.util.concurrent.Executor;
  * @param authentication of clients
  * @param linkSecurity secures the connections to other brokers
  */
-record NodeContext(NodeConfig config, NodeEnvironment environment, ShardGroup shards, LogStore store,
+record NodeContext(NodeConfig config, NodeEnvironment environment, ShardGroup shards,
+        EventLoopShard metadataShard, LogStore store,
         Executor io, Executor lookups, MetadataCache images, Forwarding forwarding, BrokerTls tls,
         NodeAuthentication authentication, LinkSecurity linkSecurity, MemoryBudgets budgets) {
-
-    /** Returns the shard that applies the metadata, and owns what belongs to no partition. */
-    EventLoopShard firstShard() {
-        return shards.shard(0);
-    }
 
     /**
      * Returns the address of another broker: its listener with the name of this broker's own one between brokers, so

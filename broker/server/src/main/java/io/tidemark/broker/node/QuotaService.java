@@ -21,7 +21,7 @@ final class QuotaService implements BrokerService {
 
     /** @param addresses the quotas on new connections */
     QuotaService(NodeContext context, AddressQuotas addresses) {
-        shard = context.firstShard();
+        shard = context.metadataShard();
         requests = new RequestQuotas(
                 RateWindows.ofSeconds(context.config().get(MetricKeys.QUOTA_WINDOW_NUM),
                         context.config().get(MetricKeys.QUOTA_WINDOW_SIZE_SECONDS)),

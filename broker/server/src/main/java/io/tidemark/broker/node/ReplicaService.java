@@ -91,11 +91,11 @@ final class ReplicaService implements BrokerService {
                 context.store(), context.io(), context.environment().clock(), context.environment().faults(),
                 context.images(), fetchers::get, this::propose, this::copies, damaged, this::extend));
         recheck = new DamageRecheck(context.config().nodeId(), host, damaged);
-        logEnds = new LogEndReporter(context.config().nodeId(), context.firstShard(), host);
+        logEnds = new LogEndReporter(context.config().nodeId(), context.metadataShard(), host);
         memory = new PartitionMemory(context.config(), context.images(), host,
                 context.budgets().of(StateKind.PARTITIONS));
         readings = new ReplicaReadings(host.shards(), context.images());
-        loadReporter = LoadReporter.of(context.firstShard(), context.environment().clock(),
+        loadReporter = LoadReporter.of(context.metadataShard(), context.environment().clock(),
                 context.config().nodeId(), context.images(), host, context.io(), context.store(),
                 context.environment().disk());
     }
@@ -212,7 +212,7 @@ final class ReplicaService implements BrokerService {
     /** Stops the fetchers and all partitions, and waits until their logs can be closed. */
     @Override
     public void close() throws InterruptedException {
-        context.firstShard().execute(loadReporter::close);
+        context.metadataShard().execute(loadReporter::close);
         calls.forEach((each, shard) -> shard.execute(each::close));
         for (int i = 0; i < fetchers.size(); i++)
             context.shards().shard(i).execute(fetchers.get(i)::close);

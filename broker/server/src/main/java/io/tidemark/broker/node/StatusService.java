@@ -46,7 +46,7 @@ final class StatusService implements BrokerService {
         balance = replicas.loadReporter()::status;
         own = new OwnStatus(context.config(), context.images(), context.environment().clock(),
                 context.environment().version(), isStopping);
-        cluster = new ClusterStatus(context.firstShard(), context.images(), replicas.host(),
+        cluster = new ClusterStatus(context.metadataShard(), context.images(), replicas.host(),
                 replicas.leaderContact(),
                 context.environment().clock());
         damaged = replicas.damaged();
@@ -55,7 +55,7 @@ final class StatusService implements BrokerService {
                 replicas.remoteStorage().map(RemoteStorage::health).orElse(null),
                 replicas.remoteStorage().map(RemoteStorage::writer).orElse(null),
                 context.environment().clock());
-        scrubs = new RequestedScrubs(context.firstShard(), context.environment().clock(), replicas.host());
+        scrubs = new RequestedScrubs(context.metadataShard(), context.environment().clock(), replicas.host());
     }
 
     @Override

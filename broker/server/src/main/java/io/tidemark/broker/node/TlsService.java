@@ -34,7 +34,7 @@ final class TlsService implements BrokerService {
         if (!context.tls().isUsed())
             return;
         if (stores == null)
-            stores = StoreExchange.start(context.firstShard(), context.io(), this::newest, this::exchange);
+            stores = StoreExchange.start(context.metadataShard(), context.io(), this::newest, this::exchange);
         DynamicBrokerConfig now = newest();
         if (used != null && now.hasSameValues(used))
             return;

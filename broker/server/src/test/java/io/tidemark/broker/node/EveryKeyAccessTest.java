@@ -84,7 +84,8 @@ class EveryKeyAccessTest {
         MetadataCache images = new MetadataCache(config, null);
         images.set(ClusterImage.EMPTY.replay(Events.topic(TOPIC, "secret")));
         router = new BrokerServices(
-                new NodeContext(config, environment, shards, store, Runnable::run, Runnable::run,
+                new NodeContext(config, environment, shards, shards.shard(0), store, Runnable::run,
+                        Runnable::run,
                         images, (key, _, _, _, _, _) -> {
                             throw new AssertionError(key + " was forwarded");
                         }, BrokerTls.load(config),

@@ -2,7 +2,9 @@ package io.tidemark.common.port;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** A shard that is a Netty event loop, so that a connection and the state that its requests use can share a thread. */
@@ -13,7 +15,11 @@ public final class EventLoopShard implements Shard {
         public void run() {
             try {
                 task.run();
+                shard.completedTasks.setOpaque(shard.completedTasks.getPlain() + 1);
             } catch (Throwable escaped) {
+                // Of shards that stop together, one may have ended already.
+                if (escaped instanceof RejectedExecutionException && shard.eventLoop.isShuttingDown())
+                    return;
                 throw shard.faults.handleFault("A task of " + shard + " threw", escaped);
             }
         }
@@ -29,6 +35,7 @@ public final class EventLoopShard implements Shard {
     private final String name;
     private final EventLoop eventLoop;
     private final FaultHandler faults;
+    private final AtomicLong completedTasks = new AtomicLong();
 
     /**
      * The loop's thread, cached by its first call of {@link #inShard}; a racy read returns it or null. Saves three
@@ -45,6 +52,11 @@ public final class EventLoopShard implements Shard {
     /** The event loop, for registering connections. */
     public EventLoop eventLoop() {
         return eventLoop;
+    }
+
+    /** Returns how many tasks and timers have run. Safe on any thread. */
+    public long completedTasks() {
+        return completedTasks.getOpaque();
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.FastThreadLocalThread;
+import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.RejectedExecutionHandlers;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,6 +117,17 @@ public final class ShardGroup {
      * @return whether all threads ended within {@code timeoutMs}; a thread that hangs is not interrupted
      */
     public boolean close(long timeoutMs) throws InterruptedException {
-        return loops.shutdownGracefully(0, timeoutMs, TimeUnit.MILLISECONDS).await(timeoutMs);
+        return closeTogether(List.of(this), timeoutMs);
+    }
+
+    /** As {@link #close}, for groups whose shards give each other tasks. */
+    public static boolean closeTogether(List<ShardGroup> groups, long timeoutMs) throws InterruptedException {
+        List<Future<?>> ends = new ArrayList<>();
+        for (ShardGroup each : groups)
+            ends.add(each.loops.shutdownGracefully(0, timeoutMs, TimeUnit.MILLISECONDS));
+        boolean haveEnded = true;
+        for (Future<?> each : ends)
+            haveEnded &= each.await(timeoutMs);
+        return haveEnded;
     }
 }

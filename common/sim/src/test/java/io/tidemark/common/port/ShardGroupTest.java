@@ -108,6 +108,22 @@ final class ShardGroupTest {
     }
 
     @Test
+    void aStoppingShardMayAddressOneThatHasEnded() throws Exception {
+        ShardGroup slow = ShardGroup.start(1, faults);
+        ShardGroup quick = ShardGroup.start(1, faults);
+        CountDownLatch letGo = new CountDownLatch(1);
+        slow.shard(0).execute(() -> {
+            awaitUnchecked(letGo);
+            quick.shard(0).execute(() -> {});
+        });
+        assertThat(ShardGroup.closeTogether(List.of(slow, quick), 20)).isFalse();
+        assertThat(quick.close(TIMEOUT_MS)).isTrue();
+        letGo.countDown();
+        assertThat(slow.close(TIMEOUT_MS)).isTrue();
+        assertThat(faults.reported()).isEmpty();
+    }
+
+    @Test
     void closeDoesNotWaitForAHungShard() throws Exception {
         ShardGroup hanging = ShardGroup.start(1, faults);
         CountDownLatch begun = new CountDownLatch(1);

@@ -11,6 +11,7 @@ import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.identity.BootstrapSearch;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
@@ -66,6 +67,16 @@ public final class ControllerClient {
     public void reportCapacity(IntSupplier replicas) {
         shard.requireOwner(this);
         session.reportCapacity(replicas);
+    }
+
+    /**
+     * Sends heartbeats only while the broker makes progress; to be called before {@link #start}.
+     *
+     * @param hasProgressed whether it has since this last returned true
+     */
+    public void requireProgress(BooleanSupplier hasProgressed) {
+        shard.requireOwner(this);
+        session.requireProgress(hasProgressed);
     }
 
     /** Has a clock compared with those of the other nodes; to be called before {@link #start}. */

@@ -24,6 +24,7 @@ import io.tidemark.controller.client.SessionState.WithEpoch;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
@@ -119,6 +120,10 @@ final class ControllerSession {
 
     void reportCapacity(IntSupplier replicas) {
         replicaCapacity = () -> OptionalInt.of(replicas.getAsInt());
+    }
+
+    void requireProgress(BooleanSupplier hasProgressed) {
+        heartbeats.requireProgress(hasProgressed);
     }
 
     /** The cluster id; empty until it is known. */

@@ -8,6 +8,7 @@ import io.tidemark.common.wire.MalformedFrame;
 import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.call.HelloRequest;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -36,6 +37,7 @@ final class HeartbeatPacer {
     private final WatchedCall call;
     private final Backoff backoff;
     private final LongConsumer scheduleNext;
+    private BooleanSupplier hasProgressed = () -> true;
     private long sentNanos;
     private boolean isUrgent;
 
@@ -53,10 +55,19 @@ final class HeartbeatPacer {
         this.scheduleNext = scheduleNext;
     }
 
+    /** Holds back each heartbeat until the broker has made progress since the last one. */
+    void requireProgress(BooleanSupplier check) {
+        hasProgressed = check;
+    }
+
     /** Sends a heartbeat, or the hello that must precede it. Only a response that can be parsed is passed on. */
     void send(Supplier<BrokerHeartbeatRequestData> request, Consumer<BrokerHeartbeatResponseData> callback) {
         if (isLost) {
             sendHello();
+            return;
+        }
+        if (!hasProgressed.getAsBoolean()) {
+            scheduleNext.accept(MIN_GAP_MS);
             return;
         }
         isUrgent = false;

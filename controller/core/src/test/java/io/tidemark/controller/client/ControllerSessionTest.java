@@ -7,6 +7,7 @@ import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.controller.call.VoterAddress;
 import io.tidemark.controller.client.ScriptedLifecycle.ReceivedHeartbeat;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.protocol.Errors;
@@ -66,6 +67,21 @@ class ControllerSessionTest {
         for (int i = 1; i < heartbeats.size(); i++)
             assertThat(heartbeats.get(i).atMs() - heartbeats.get(i - 1).atMs()).isBetween(245L, 260L);
         assertThat(heartbeats.getLast().heartbeat().currentMetadataOffset()).isEqualTo(world.log.endOffset());
+    }
+
+    @Test
+    void heartbeatsWaitForTheBrokersProgress() {
+        AtomicBoolean progresses = new AtomicBoolean(true);
+        world.shard.run(() -> world.client.requireProgress(progresses::get));
+        world.lead(1);
+        world.beginAndRun();
+        world.runForMs(100);
+        progresses.set(false);
+        lifecycle.heartbeats.clear();
+        world.runForMs(2_000);
+        assertThat(lifecycle.heartbeats).isEmpty();
+        progresses.set(true);
+        world.untilHeartbeatAt(1, 2L * HeartbeatPacer.MIN_GAP_MS);
     }
 
     @Test

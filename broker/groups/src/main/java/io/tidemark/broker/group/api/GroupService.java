@@ -49,7 +49,7 @@ public final class GroupService implements BrokerService {
                 context.io(), context.randomness(), shareStates, GroupBudgets.of(context.budgets()));
         leaders = context.peers().get();
         lag = new GroupLag(groups, context.images(), context.replicas(), context.readings(),
-                new RemotePartitions(context.firstShard(), leaders, context.images(), context.clock()),
+                new RemotePartitions(context.metadataShard(), leaders, context.images(), context.clock()),
                 context.clock());
     }
 
@@ -74,7 +74,7 @@ public final class GroupService implements BrokerService {
                 new IfShareGroupsEnabled<>(new ShareGroupHeartbeatApi(groups), images),
                 new IfShareGroupsEnabled<>(new ShareGroupDescribeApi(groups), images),
                 new IfShareGroupsEnabled<>(new DescribeShareGroupOffsetsApi(groups, images, shareStates,
-                        new EndOffsets(context.firstShard(), leaders, images)), images),
+                        new EndOffsets(context.metadataShard(), leaders, images)), images),
                 new IfShareGroupsEnabled<>(new AlterShareGroupOffsetsApi(groups), images),
                 new IfShareGroupsEnabled<>(new DeleteShareGroupOffsetsApi(groups), images));
     }

@@ -20,7 +20,8 @@ final class TestGroups implements TestBroker.Feature {
     @Override
     public List<ApiHandler<?, ?>> join(BrokerContext context) {
         service = new GroupService(context, new MemoryShareStates(),
-                (_, _, _, then) -> context.firstShard().execute(() -> then.accept(verificationResult.get())));
+                (_, _, _, then) -> context.metadataShard()
+                        .execute(() -> then.accept(verificationResult.get())));
         return service.handlers();
     }
 

@@ -49,10 +49,10 @@ public final class ShareService implements BrokerService {
                         .with(TopicConfig.RETENTION_MS_CONFIG, "-1").configs());
         coordinators = new ShareCoordinators(config, context.replicas(), context.images(), context.clock(),
                 context.io(), context.budgets().of(StateKind.SHARES));
-        states = new CoordinatedStateStore(config, context.firstShard(), context.clock(), context.images(),
+        states = new CoordinatedStateStore(config, context.metadataShard(), context.clock(), context.images(),
                 coordinators, context.peers().get(),
                 () -> context.topics().createMissing(Topic.SHARE_GROUP_STATE_TOPIC_NAME, null));
-        deadLetters = new DeadLetterWriter(context.firstShard(), context.images(), context.replicas(),
+        deadLetters = new DeadLetterWriter(context.metadataShard(), context.images(), context.replicas(),
                 context.topics(), context.peers().get(), context.clock(), context.io());
         MemoryBudget ofSessions = context.budgets().of(StateKind.SESSIONS);
         partitions = new SharePartitions(context.replicas(), context.images(), context.clock(),

@@ -36,7 +36,7 @@ public final class TransactionService implements BrokerService {
                         .withMinIsr(InternalTopicKeys.TRANSACTION_STATE_LOG_MIN_ISR)
                         .with(TopicConfig.COMPRESSION_TYPE_CONFIG, "uncompressed")
                         .with(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false").configs());
-        producerIds = new ProducerIdBlocks(context.firstShard(), config.nodeId(), images::ownBrokerEpoch,
+        producerIds = new ProducerIdBlocks(context.metadataShard(), config.nodeId(), images::ownBrokerEpoch,
                 context.forwarding());
         verifier = new TransactionVerifier(config, context.replicas(), images, context.peers().get(),
                 context.clock());

@@ -22,7 +22,8 @@ final class TestTransactions implements TestBroker.Feature {
     public List<ApiHandler<?, ?>> join(BrokerContext context) {
         service = new TransactionService(new BrokerContext(context.config(), context.clock(),
                 context.randomness(),
-                context.firstShard(), context.io(), context.images(), context.replicas(), context.readings(),
+                context.metadataShard(), context.io(), context.images(), context.replicas(),
+                context.readings(),
                 (_, _, _, _, _, done) -> done.accept(new Outcome.Answered<>(allocate())), context.topics(),
                 context.authorization(), () -> coordinator, context.budgets()), coordinator::endOffsets);
         return service.handlers();

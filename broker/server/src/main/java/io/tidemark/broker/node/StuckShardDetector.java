@@ -1,0 +1,84 @@
+package io.tidemark.broker.node;
+
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.EventLoopShard;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells a shard that is stuck from one that is busy. A broker with a stuck shard sends no heartbeats, so that its
+ * partitions get other leaders. A shard with a long queue is left alone: new leaders would only add to its work. Owned by
+ * the shard that applies the metadata.
+ */
+final class StuckShardDetector {
+    /** How long a shard is stuck before a warning says where. */
+    static final long WARN_AFTER_MS = 1_000;
+
+    private static final int MAX_LOGGED_FRAMES = 20;
+    private static final Logger LOG = LoggerFactory.getLogger(StuckShardDetector.class);
+
+    private static final class Watched {
+        private final EventLoopShard shard;
+        private volatile @Nullable Thread thread;
+        private long tasksBeforeProbe = -1;
+
+        Watched(EventLoopShard shard) {
+            this.shard = shard;
+        }
+
+        /** Gives the shard a task, so that it completes one even if it is idle. */
+        void probe() {
+            tasksBeforeProbe = shard.completedTasks();
+            shard.dispatch(() -> thread = Thread.currentThread(), () -> {});
+        }
+
+        boolean isStuck() {
+            return shard.completedTasks() == tasksBeforeProbe;
+        }
+
+        String stackTrace() {
+            Thread running = thread;
+            return running == null ? ""
+                    : Arrays.stream(running.getStackTrace()).limit(MAX_LOGGED_FRAMES)
+                            .map(frame -> "\n\tat " + frame).collect(Collectors.joining());
+        }
+    }
+
+    private final List<Watched> shards;
+    private final Clock clock;
+    private long probedNanos;
+    private boolean hasWarned;
+
+    StuckShardDetector(List<EventLoopShard> shards, Clock clock) {
+        this.shards = shards.stream().map(Watched::new).toList();
+        this.clock = clock;
+    }
+
+    /** Returns whether each shard has completed a task since this method last returned true. */
+    boolean checkProgress() {
+        for (Watched each : shards) {
+            if (each.isStuck()) {
+                warnOnce(each);
+                return false;
+            }
+        }
+        hasWarned = false;
+        probedNanos = clock.monotonicNanos();
+        shards.forEach(Watched::probe);
+        return true;
+    }
+
+    private void warnOnce(Watched stuck) {
+        long stuckMs = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - probedNanos);
+        if (hasWarned || stuckMs < WARN_AFTER_MS)
+            return;
+        hasWarned = true;
+        LOG.warn("{} has been stuck for {} ms; sending no heartbeats until it continues{}", stuck.shard,
+                stuckMs, stuck.stackTrace());
+    }
+}

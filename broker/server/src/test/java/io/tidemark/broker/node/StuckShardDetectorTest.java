@@ -1,0 +1,59 @@
+package io.tidemark.broker.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.common.port.EventLoopShard;
+import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.port.SystemClock;
+import io.tidemark.sim.FailingFaultHandler;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class StuckShardDetectorTest {
+    private static final int TASKS = 3;
+
+    private final ShardGroup shards = ShardGroup.start(2, new FailingFaultHandler());
+    private final StuckShardDetector detector = new StuckShardDetector(shards.all(), SystemClock.INSTANCE);
+    private final Semaphore begun = new Semaphore(0);
+    private final Semaphore mayEnd = new Semaphore(0);
+
+    @AfterEach
+    void close() throws InterruptedException {
+        mayEnd.release(TASKS);
+        assertThat(shards.close(10_000)).isTrue();
+    }
+
+    @Test
+    void idleShardsMakeProgress() {
+        for (int round = 0; round < 3; round++) {
+            assertThat(detector.checkProgress()).isTrue();
+            shards.all().forEach(StuckShardDetectorTest::drain);
+        }
+    }
+
+    @Test
+    void aShardMakesProgressWithEachTaskHoweverLongItsQueue() {
+        for (int task = 0; task < TASKS; task++) {
+            shards.shard(1).execute(() -> {
+                begun.release();
+                mayEnd.acquireUninterruptibly();
+            });
+        }
+        for (int task = 0; task < TASKS; task++) {
+            begun.acquireUninterruptibly();
+            assertThat(detector.checkProgress()).as("a task has ended").isTrue();
+            drain(shards.shard(0));
+            assertThat(detector.checkProgress()).as("the second shard is stuck").isFalse();
+            mayEnd.release();
+        }
+    }
+
+    private static void drain(EventLoopShard shard) {
+        Semaphore done = new Semaphore(0);
+        shard.execute(done::release);
+        done.acquireUninterruptibly();
+    }
+}

@@ -81,7 +81,11 @@ public final class LoadReporter implements BalanceParticipant {
     public static LoadReporter of(Shard shard, Clock clock, int brokerId, MetadataCache images,
             ReplicaHost host, Executor io, LogStore store, Disk disk) {
         return new LoadReporter(shard, clock, brokerId, images, host.balanceThrottle(), io,
-                new ShardDelays(shard, clock, host.shards()),
+                new ShardDelays(shard, clock,
+                        host.shards().stream()
+                                .map(each -> new ShardDelays.Measured(each.shard(),
+                                        () -> each.traffic().isrShrinks()))
+                                .toList()),
                 new ReplicaLoadScan(brokerId, host, store, disk)::read);
     }
 

@@ -1,10 +1,10 @@
 package io.tidemark.broker.balance;
 
-import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,19 +17,43 @@ final class ShardDelays {
     /** The number of measurements that count: those of the last four seconds. */
     private static final int KEPT = 16;
 
+    /**
+     * A shard whose delays are measured.
+     *
+     * @param isrShrinks called on that shard
+     */
+    record Measured(Shard shard, LongSupplier isrShrinks) {}
+
+    /** A task for each shard. */
+    private static final class Measurement {
+        private final long sentNanos;
+        private int unanswered;
+        private long delayNanos;
+
+        Measurement(long sentNanos, int shards) {
+            this.sentNanos = sentNanos;
+            this.unanswered = shards;
+        }
+
+        /** A task that still waits has waited until now. */
+        long slowestNanos(long nowNanos) {
+            return unanswered > 0 ? nowNanos - sentNanos : delayNanos;
+        }
+    }
+
     private final Shard shard;
     private final Clock clock;
-    private final List<ShardReplicas> replicas;
-    private final long[] delays = new long[KEPT];
+    private final List<Measured> measuredShards;
+    private final Measurement[] measurements = new Measurement[KEPT];
     private final long[] isrShrinks;
     private long measured;
     private Shard.@Nullable Timer next;
 
-    ShardDelays(Shard shard, Clock clock, List<ShardReplicas> replicas) {
+    ShardDelays(Shard shard, Clock clock, List<Measured> measuredShards) {
         this.shard = shard;
         this.clock = clock;
-        this.replicas = replicas;
-        isrShrinks = new long[replicas.size()];
+        this.measuredShards = measuredShards;
+        isrShrinks = new long[measuredShards.size()];
     }
 
     /** Starts to measure, unless it does already. */
@@ -47,17 +71,17 @@ final class ShardDelays {
     }
 
     private void measure() {
-        int slot = (int) (measured++ % KEPT);
-        delays[slot] = 0;
-        long sentNanos = clock.monotonicNanos();
-        for (int i = 0; i < replicas.size(); i++) {
+        Measurement measurement = new Measurement(clock.monotonicNanos(), measuredShards.size());
+        measurements[(int) (measured++ % KEPT)] = measurement;
+        for (int i = 0; i < measuredShards.size(); i++) {
             int index = i;
-            ShardReplicas each = replicas.get(i);
+            Measured each = measuredShards.get(i);
             each.shard().execute(() -> {
-                long delayNanos = clock.monotonicNanos() - sentNanos;
-                long shrinks = each.traffic().isrShrinks();
+                long delayNanos = clock.monotonicNanos() - measurement.sentNanos;
+                long shrinks = each.isrShrinks().getAsLong();
                 shard.execute(() -> {
-                    delays[slot] = Math.max(delays[slot], delayNanos);
+                    measurement.unanswered--;
+                    measurement.delayNanos = Math.max(measurement.delayNanos, delayNanos);
                     isrShrinks[index] = shrinks;
                 });
             });
@@ -68,8 +92,9 @@ final class ShardDelays {
     /** Returns the median of the last measurements, each of the slowest shard. */
     long medianNanos() {
         int count = (int) Math.min(measured, KEPT);
-        long[] sorted = Arrays.copyOf(delays, count);
-        Arrays.sort(sorted);
+        long nowNanos = clock.monotonicNanos();
+        long[] sorted = Arrays.stream(measurements, 0, count).mapToLong(each -> each.slowestNanos(nowNanos))
+                .sorted().toArray();
         return count == 0 ? 0 : sorted[count / 2];
     }
 

@@ -206,6 +206,9 @@ size_node() {
     limit_young $((heap / 8))
   fi
   limit_direct_memory
+  # By default C2 copies the whole path of a request into each of its callers, and compiles it again there. With these
+  # limits it needs about half of the time, and the code is as fast.
+  add_defaults -XX:FreqInlineSize=120 -XX:InlineSmallCode=600
   # The C library keeps what the compilers have freed, which is a tenth of an idle node.
   [[ $OSTYPE != linux-gnu* ]] || add_defaults -XX:TrimNativeHeapInterval=60000
   # Without this flag any library could catch the error, and the node would go on with state that is half changed.

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Limits the long jobs of all coordinators on a shard to half of its time. Their timers tend to expire together, and
- * dozens of slices in a row would delay the broker's heartbeats. Owned by the shard.
+ * dozens of slices in a row would delay the requests of clients. Owned by the shard.
  */
 final class SlicePacer {
     private final Clock clock;

@@ -17,6 +17,7 @@ import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.key.ThreadKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.EventLoopShard;
@@ -73,6 +74,7 @@ final class BrokerNode {
     private final MemoryBudgets budgets;
     private final ShardGroup shards;
     private final ShardGroup metadata;
+    private final StuckShardDetector progress;
     private final BoundedPool io;
     private final BoundedPool workers;
     private final BoundedPool handshakes;
@@ -97,6 +99,7 @@ final class BrokerNode {
         budgets = config.newMemoryBudgets(Runtime.getRuntime().maxMemory());
         shards = ShardGroup.start(config.get(ThreadKeys.NUM_SHARDS), environment.faults());
         metadata = ShardGroup.start("metadata", 1, environment.faults());
+        progress = new StuckShardDetector(shards.all(), environment.clock());
         io = new BoundedPool("io", config.get(ThreadKeys.NUM_DISK_THREADS), MAX_WAITING_IO,
                 environment.faults());
         workers = new BoundedPool("rpc-worker", WORKERS, MAX_WAITING_WORK, environment.faults());
@@ -184,7 +187,7 @@ final class BrokerNode {
         created.watch(new LogStoreStatus(logs, reporting.damaged(), reporting.logEnds(), pool));
         created.compare(environment.clock(), environment.clock()::onCompared);
         created.reportCapacity(reporting.memory()::replicaCapacity);
-        created.requireProgress(new StuckShardDetector(shards.all(), environment.clock())::checkProgress);
+        created.requireProgress(progress::checkProgress);
         created.balance(reporting.loadReporter());
         created.start();
     }
@@ -223,8 +226,15 @@ final class BrokerNode {
         if (isStopping && self != null && self.isFenced())
             return;
         Objects.requireNonNull(services).onDelta(delta);
+        if (isUnfenced(delta.before()) && !isUnfenced(delta.after()))
+            progress.requireDrain();
         // Last, since the broker begins to serve once its own image shows it unfenced.
         registration.onImage(self);
+    }
+
+    private boolean isUnfenced(ClusterImage image) {
+        BrokerImage self = image.brokers().broker(config.nodeId());
+        return self != null && !self.isFenced();
     }
 
     /** Returns a future that completes when the broker cannot continue, with a sentence that says why. */
@@ -304,9 +314,12 @@ final class BrokerNode {
         if (running != null)
             running.close();
         shard().execute(calls::close);
-        if (!ShardGroup.closeTogether(List.of(metadata, shards), REST_MS))
-            LOG.warn("Timed out after {} ms waiting for a shard to drain", REST_MS);
-        closeLogs();
+        if (ShardGroup.closeTogether(List.of(metadata, shards), REST_MS))
+            closeLogs();
+        else
+            LOG.warn(
+                    "Timed out after {} ms waiting for a shard to drain; the next start will recover the logs",
+                    REST_MS);
         io.close(REST_MS);
         workers.close(REST_MS);
         handshakes.close(REST_MS);

@@ -5,6 +5,7 @@ import io.tidemark.common.port.EventLoopShard;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,12 +52,24 @@ final class StuckShardDetector {
 
     private final List<Watched> shards;
     private final Clock clock;
+    private final AtomicInteger undrained = new AtomicInteger();
     private long probedNanos;
     private boolean hasWarned;
 
     StuckShardDetector(List<EventLoopShard> shards, Clock clock) {
         this.shards = shards.stream().map(Watched::new).toList();
         this.clock = clock;
+    }
+
+    /**
+     * Counts no progress until the shards have run all tasks that they have now. A broker that was fenced must not be
+     * unfenced before: its shards would act as the leaders and coordinators that they no longer are.
+     */
+    void requireDrain() {
+        for (Watched each : shards) {
+            undrained.incrementAndGet();
+            each.shard.dispatch(undrained::decrementAndGet, undrained::decrementAndGet);
+        }
     }
 
     /** Returns whether each shard has completed a task since this method last returned true. */
@@ -67,6 +80,8 @@ final class StuckShardDetector {
                 return false;
             }
         }
+        if (undrained.get() > 0)
+            return false;
         hasWarned = false;
         probedNanos = clock.monotonicNanos();
         shards.forEach(Watched::probe);

@@ -51,6 +51,25 @@ class StuckShardDetectorTest {
         }
     }
 
+    @Test
+    void afterAFencingOnlyAnEmptiedQueueIsProgress() {
+        for (int task = 0; task < TASKS; task++) {
+            shards.shard(1).execute(() -> {
+                begun.release();
+                mayEnd.acquireUninterruptibly();
+            });
+        }
+        detector.requireDrain();
+        drain(shards.shard(0));
+        for (int task = 0; task < TASKS; task++) {
+            begun.acquireUninterruptibly();
+            assertThat(detector.checkProgress()).isFalse();
+            mayEnd.release();
+        }
+        drain(shards.shard(1));
+        assertThat(detector.checkProgress()).isTrue();
+    }
+
     private static void drain(EventLoopShard shard) {
         Semaphore done = new Semaphore(0);
         shard.execute(done::release);

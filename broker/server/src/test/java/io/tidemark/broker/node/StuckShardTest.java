@@ -53,9 +53,7 @@ class StuckShardTest {
 
     @Test
     void aBrokerIsFencedWhileAnyOfItsShardsIsStuck() throws Exception {
-        Node node = new Node(new ConfigLoader(OsDisk.INSTANCE, root).load(properties()).config(),
-                new NodeEnvironment(OsDisk.INSTANCE, clock, SystemRandomness.INSTANCE, faults, LogLevels.NONE,
-                        "1.0", new StopRequest()));
+        Node node = newNode();
         try {
             node.start();
             awaitReadiness(HttpURLConnection.HTTP_OK);
@@ -68,6 +66,27 @@ class StuckShardTest {
             node.stop();
         }
         assertThat(faults.reported()).isEmpty();
+    }
+
+    @Test
+    void theLogsOfAStuckShardAreNotMarkedAsCleanlyClosed() throws Exception {
+        Node node = newNode();
+        try {
+            node.start();
+            awaitReadiness(HttpURLConnection.HTTP_OK);
+            clock.released = new CompletableFuture<>();
+            awaitReadiness(HttpURLConnection.HTTP_UNAVAILABLE);
+        } finally {
+            node.stop();
+            clock.released.complete(true);
+        }
+        assertThat(root.resolve("data/.kafka_cleanshutdown")).doesNotExist();
+    }
+
+    private Node newNode() throws Exception {
+        return new Node(new ConfigLoader(OsDisk.INSTANCE, root).load(properties()).config(),
+                new NodeEnvironment(OsDisk.INSTANCE, clock, SystemRandomness.INSTANCE, faults, LogLevels.NONE,
+                        "1.0", new StopRequest()));
     }
 
     private Path properties() throws IOException {

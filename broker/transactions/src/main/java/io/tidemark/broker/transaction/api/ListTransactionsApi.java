@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class ListTransactionsApi
         implements
             ApiHandler<ListTransactionsRequestData, ListTransactionsResponseData> {
-    /** The most transactions in a response. A shard encodes it, and must not miss the broker's heartbeats meanwhile. */
+    /** The most transactions in a response. A shard encodes it, and counts as stuck if that takes a second. */
     private static final int MAX_LISTED = 250_000;
 
     private final TransactionCoordinators transactions;

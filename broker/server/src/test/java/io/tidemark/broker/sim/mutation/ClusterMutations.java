@@ -124,7 +124,7 @@ public final class ClusterMutations {
                     ShareStateWriters.Runner.class, 1, SHARE + "store.OrderedWrites",
                     "if (behind == null) {", "if (behind == null || true) {"),
             new Mutation("the records before a snapshot are deleted before it is committed",
-                    ShareStateWriters.Runner.class, 485, SHARE + "state.StateLogPruning",
+                    ShareStateWriters.Runner.class, 158, SHARE + "state.StateLogPruning",
                     "step.deleteRecords(step.committed()", "step.deleteRecords(step.newest()"));
 
     static final List<Mutation> OF_REMOTE_STORAGE = List.of(

@@ -33,10 +33,19 @@ public final class ControllerCallServer implements CallServer {
     public void onCall(CallerConnection connection, Message request, Consumer<Message> reply) {
         switch (request) {
             case HelloRequest hello -> reply.accept(helloResponder.apply(hello));
-            case ForwardRequest forward -> forwards.onForward(connection, forward, reply::accept);
+            case ForwardRequest forward -> onForward(connection, forward, reply);
             case PullRequest pull -> pulls.onPull(connection, pull, reply::accept);
             default -> throw new IllegalArgumentException("no call: " + request.getClass());
         }
+    }
+
+    /** Only a request that a broker forwards for a client has a client id. */
+    private void onForward(CallerConnection connection, ForwardRequest request, Consumer<Message> reply) {
+        if (request.getClientId().isEmpty())
+            forwards.onForward(connection, request, reply::accept);
+        else
+            forwards.onForward(connection, request,
+                    response -> pulls.whenPropagated(() -> reply.accept(response)));
     }
 
     @Override

@@ -60,6 +60,7 @@ public final class MetadataPullService {
     private final CommittedTail tail = new CommittedTail();
     private final SnapshotSessions sessions;
     private final PullProgressTracker tracker;
+    private final PropagationWaits propagation;
     private final ClockOffsets clocks;
     private final LogLimiter<String> refusals;
     private @Nullable BalanceExchange balance;
@@ -79,6 +80,7 @@ public final class MetadataPullService {
         this.whoIsActive = whoIsActive;
         sessions = new SnapshotSessions(clock);
         tracker = new PullProgressTracker(clock);
+        propagation = new PropagationWaits(shard);
         clocks = new ClockOffsets(clock);
         refusals = new LogLimiter<>(clock, REFUSAL_LOG_MS, 1);
     }
@@ -131,11 +133,21 @@ public final class MetadataPullService {
         active = false;
         sessions.endAll();
         tracker.clear();
+        propagation.clear();
         clocks.clear();
         tail.trim(MAX_TAIL_BYTES);
         List<HeldPull> all = new ArrayList<>(held.values());
         held.clear();
         all.forEach(each -> answer(each, notActive()));
+    }
+
+    /** Runs a task once the unfenced brokers have applied all that is committed now, or after a short time. */
+    public void whenPropagated(Runnable done) {
+        shard.requireOwner(this);
+        if (active)
+            propagation.add(image, done);
+        else
+            done.run();
     }
 
     /** The nodes that pull from this one and their progress, ordered by id; empty when this node is not active. */
@@ -209,6 +221,7 @@ public final class MetadataPullService {
                             + " another cluster, or this one has lost metadata").formatted(
                                     request.getNodeId(), request.getEndOffset(), image.endOffset()));
         tracker.onPull(request.getNodeId(), request.getEndOffset(), image.endOffset());
+        propagation.onPull(request.getNodeId(), request.getEndOffset(), image);
         clocks.onPull(request.getNodeId(), request.getWallClockMs());
         if (request.getSnapshotEndOffset() > 0)
             return nextChunk(request);

@@ -14,12 +14,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards requests of Kafka's protocol to the active controller. A request that was certainly not executed, because
  * it was not sent or because the controller said so, is sent again until its timeout. A request that may have been
- * executed is never sent again. Confined to one shard.
+ * executed is never sent again, except for a client's CreateTopics, whose earlier attempts a controller recognizes.
+ * Confined to one shard.
  */
 final class CommandForwarder {
     /** The maximum number of commands without a response. */
@@ -37,8 +39,11 @@ final class CommandForwarder {
     /** The maximum pause after an overloaded controller, in milliseconds. */
     static final int MAX_RETRY_MS = 500;
 
+    /** How often a CreateTopics is sent whose outcome stays unknown. */
+    static final int MAX_ATTEMPTS = 8;
+
     private static final class Command {
-        private final ForwardRequest request;
+        private ForwardRequest request;
         private final int bytes;
         private final long deadlineNanos;
         private final Consumer<Outcome<ByteString>> callback;
@@ -52,10 +57,16 @@ final class CommandForwarder {
             this.deadlineNanos = deadlineNanos;
             this.callback = callback;
         }
+
+        /** Whether an attempt before the current one may have been executed. */
+        boolean isRepeated() {
+            return request.getAttemptsCount() > 1;
+        }
     }
 
     private final Shard shard;
     private final Clock clock;
+    private final Randomness randomness;
     private final ControllerChannel channel;
     private final Backoff backoff;
 
@@ -70,6 +81,7 @@ final class CommandForwarder {
     CommandForwarder(Shard shard, Clock clock, Randomness randomness, ControllerChannel channel) {
         this.shard = shard;
         this.clock = clock;
+        this.randomness = randomness;
         this.channel = channel;
         backoff = new Backoff(randomness, FIRST_RETRY_MS, MAX_RETRY_MS);
         channel.addListener(_ -> onControllerFound());
@@ -90,10 +102,21 @@ final class CommandForwarder {
                     : new Outcome.NotDone<>("too many commands are waiting for the controllers")));
             return;
         }
+        if (isRepeatable(request))
+            addAttempt(command);
         bytes += command.bytes;
         waiting.add(command);
         command.timer = shard.schedule(timeoutMs, () -> onTimeout(command));
         sendWaiting();
+    }
+
+    /** Those who ask a broker to create a topic automatically repeat their own requests. */
+    private static boolean isRepeatable(ForwardRequest request) {
+        return request.getApiKey() == ApiKeys.CREATE_TOPICS.id && request.hasClientId();
+    }
+
+    private void addAttempt(Command command) {
+        command.request = command.request.toBuilder().addAttempts(randomness.nextLong()).build();
     }
 
     /** Stops sending. Commands that are in flight still get their outcomes; queued ones fail. */
@@ -154,6 +177,12 @@ final class CommandForwarder {
             retry(command, notDone.reason());
             return;
         }
+        if (outcome instanceof Outcome.Unknown<Message> unknown && isRepeatable(command.request)
+                && command.request.getAttemptsCount() < MAX_ATTEMPTS) {
+            addAttempt(command);
+            retry(command, unknown.reason());
+            return;
+        }
         if (outcome instanceof Outcome.Answered)
             backoff.reset();
         complete(command, outcome.flatMap(CommandForwarder::body));
@@ -165,7 +194,7 @@ final class CommandForwarder {
                 : new Outcome.Unknown<>("unexpected response type");
     }
 
-    /** Queues a command again that was not executed. The same controller is not retried before a pause. */
+    /** Queues a command again. The same controller is not retried before a pause. */
     private void retry(Command command, String lastError) {
         command.lastError = lastError;
         if (closed || clock.monotonicNanos() >= command.deadlineNanos) {
@@ -189,6 +218,8 @@ final class CommandForwarder {
     private void complete(Command command, Outcome<ByteString> outcome) {
         command.timer.cancel();
         bytes -= command.bytes;
-        command.callback.accept(outcome);
+        command.callback.accept(command.isRepeated() && outcome instanceof Outcome.NotDone<ByteString> last
+                ? new Outcome.Unknown<>(last.reason())
+                : outcome);
     }
 }

@@ -4,6 +4,7 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Randomness;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -17,44 +18,58 @@ import java.util.Set;
  * @param stepSize the size of a sweep's steps
  * @param quota of the client that made the request
  * @param principal that the request is made for, such as User:alice; empty for the cluster itself
+ * @param attempts a random number for each attempt of the request, this one last; empty if it is never repeated
  * @param logEnds for elections among replicas that may all lack records
  * @param capacities limit the replicas that a request may add to each broker
  */
 public record DecisionContext(long nowMs, Randomness randomness, NodeConfig config, Set<Integer> leaving,
-        StepSize stepSize, PartitionQuota quota, String principal, ReportedLogEnds logEnds,
+        StepSize stepSize, PartitionQuota quota, String principal, List<Long> attempts,
+        ReportedLogEnds logEnds,
         ReplicaCapacities capacities) {
     public DecisionContext {
         leaving = Set.copyOf(leaving);
+        attempts = List.copyOf(attempts);
     }
 
     /** Creates a context of the cluster itself, without a quota. */
     public DecisionContext(long nowMs, Randomness randomness, NodeConfig config, Set<Integer> leaving,
             StepSize stepSize) {
-        this(nowMs, randomness, config, leaving, stepSize, PartitionQuota.UNLIMITED, "",
+        this(nowMs, randomness, config, leaving, stepSize, PartitionQuota.UNLIMITED, "", List.of(),
                 ReportedLogEnds.NONE, ReplicaCapacities.NONE);
     }
 
     /** Returns the same context with the quota of a client. */
     public DecisionContext with(PartitionQuota ofClient) {
-        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, ofClient, principal, logEnds,
+        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, ofClient, principal,
+                attempts, logEnds,
                 capacities);
     }
 
     /** Returns the same context for a request of a principal. */
     public DecisionContext forPrincipal(String client) {
-        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, client, logEnds,
+        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, client, attempts,
+                logEnds,
+                capacities);
+    }
+
+    /** Returns the same context for a request that may be repeated. */
+    public DecisionContext withAttempts(List<Long> numbers) {
+        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, numbers,
+                logEnds,
                 capacities);
     }
 
     /** Returns the same context with the reports of brokers. */
     public DecisionContext with(ReportedLogEnds reported) {
-        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, reported,
+        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, attempts,
+                reported,
                 capacities);
     }
 
     /** Returns the same context with the capacities of brokers. */
     public DecisionContext limitedBy(ReplicaCapacities reported) {
-        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, logEnds,
+        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, attempts,
+                logEnds,
                 reported);
     }
 

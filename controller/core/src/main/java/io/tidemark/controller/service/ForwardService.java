@@ -80,7 +80,7 @@ public final class ForwardService {
                 return ControllerResult.withoutRecords(unreadable(complaint(request, e)));
             }
             ControllerResult<ApiMessage> controllerResult = quotas.decide(request, body, decision, image,
-                    around.forPrincipal(request.principal()));
+                    around.forPrincipal(request.principal()).withAttempts(request.attempts()));
             return new ControllerResult<>(controllerResult.records(),
                     answered(request, controllerResult.response()));
         }

@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.tidemark.common.wire.BodyCodec;
 import io.tidemark.common.wire.WireLimits;
 import io.tidemark.controller.call.ForwardRequest;
+import java.util.List;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -20,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param body without a header
  * @param principal that it is made for; empty for the broker itself
  * @param client whose quota it counts towards; null for none
+ * @param attempts as in {@link ForwardRequest}
  */
 record ForwardedRequest(ApiKeys key, short version, ByteString body, String principal,
-        @Nullable ForwardingClient client) {
+        @Nullable ForwardingClient client, List<Long> attempts) {
     private static final BodyCodec CODEC = new BodyCodec(WireLimits.REQUESTS);
 
     /** Whether the API key and version are supported. */
@@ -32,7 +34,8 @@ record ForwardedRequest(ApiKeys key, short version, ByteString body, String prin
 
     static ForwardedRequest of(ForwardRequest request) {
         return new ForwardedRequest(ApiKeys.forId(request.getApiKey()), (short) request.getApiVersion(),
-                request.getBody(), request.getPrincipal(), ForwardingClient.of(request));
+                request.getBody(), request.getPrincipal(), ForwardingClient.of(request),
+                request.getAttemptsList());
     }
 
     /**

@@ -125,6 +125,53 @@ class CommandForwarderTest {
         assertThat(executed).hasSize(1);
     }
 
+    private void createTopicsForAClient(long timeoutMs) {
+        world.shard.run(() -> forwarder.forward(COMMAND.toBuilder().setClientId("app").build(), timeoutMs,
+                outcomes::add));
+    }
+
+    private void loseTheResponseToACreationWithItsController(long timeoutMs) {
+        world.lead(1);
+        world.begin();
+        world.runForMs(50);
+        world.controller(1).forwards = (request, _) -> executed.add(request);
+        createTopicsForAClient(timeoutMs);
+        world.runForMs(20);
+        world.kill(1);
+    }
+
+    @Test
+    void aClientsCreationIsRepeatedWithItsEarlierAttempts() {
+        loseTheResponseToACreationWithItsController(10_000);
+        world.lead(2);
+        world.runForMs(1_000);
+
+        assertThat(outcomes).containsExactly(DONE);
+        assertThat(executed).hasSize(2);
+        assertThat(executed.getLast().getAttemptsList()).hasSize(2).doesNotHaveDuplicates()
+                .startsWith(executed.getFirst().getAttempts(0));
+    }
+
+    @Test
+    void aCreationThatCannotBeRepeatedInTimeStaysUnknown() {
+        loseTheResponseToACreationWithItsController(1_000);
+        world.runForMs(1_000);
+
+        assertThat(outcomes).singleElement().isInstanceOf(Outcome.Unknown.class);
+    }
+
+    @Test
+    void theAttemptsOfACreationAreBounded() {
+        world.lead(1);
+        world.begin();
+        respondWith(CallStatus.OUTCOME_UNKNOWN);
+        createTopicsForAClient(60_000);
+        world.runForMs(10_000);
+
+        assertThat(outcomes).containsExactly(new Outcome.Unknown<>("for a test"));
+        assertThat(executed).hasSize(CommandForwarder.MAX_ATTEMPTS);
+    }
+
     @Test
     void aCommandThatAHungControllerKeepsIsUnknownSoonAfterAnotherIsActive() {
         world.lead(1);

@@ -5,6 +5,7 @@ import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.ConfigChanged;
 import io.tidemark.common.metadata.record.ConfigEntry;
 import io.tidemark.common.metadata.record.ConfigResourceType;
@@ -48,7 +49,7 @@ final class TopicCreation {
         this.image = image;
         this.context = context;
         configs = new TopicConfigs(image, context);
-        ids = new TopicIds(image.topics(), context.randomness());
+        ids = new TopicIds(image.topics(), context.randomness(), context.attempts());
         room = new ReplicaRoom(image, context);
     }
 
@@ -76,6 +77,10 @@ final class TopicCreation {
     }
 
     Outcome create(CreatableTopic topic) {
+        TopicImage existing = image.topics().topic(topic.name());
+        if (existing != null && ids.isOwn(existing))
+            return new Outcome.Created(existing.id(), existing.partitions().size(),
+                    existing.partitions().get(0).replicas().size(), own(topic));
         Optional<Refusal> refusal = refuseName(topic.name()).or(() -> refuseConfigs(topic))
                 .or(() -> refuseRestore(topic));
         if (refusal.isPresent())
@@ -92,7 +97,7 @@ final class TopicCreation {
         if (overQuota.isPresent())
             return new Outcome.Refused(overQuota.get());
         Optional<RestoredTopic> restored = restoreOf(topic).flatMap(RestoredTopic::parse);
-        Uuid id = restored.map(each -> ids.take(each.topicId())).orElseGet(ids::next);
+        Uuid id = restored.map(each -> ids.take(each.topicId())).orElseGet(() -> ids.next(topic.name()));
         Map<String, String> own = own(topic);
         own.replaceAll((name, value) -> DynamicConfigKeys.TOPIC.find(name)
                 .map(key -> DynamicConfigKeys.withoutDuplicates(key, value))

@@ -44,8 +44,13 @@ final class MembersOfAllKinds implements GroupMembers {
     }
 
     @Override
+    public boolean hasMembers(String groupId) {
+        return classic.hasMembers(groupId) || consumers.hasMembers(groupId) || streams.hasMembers(groupId);
+    }
+
+    @Override
     public boolean isInUse(String groupId) {
-        return classic.isInUse(groupId) || consumers.isInUse(groupId) || streams.isInUse(groupId);
+        return classic.isInUse(groupId) || hasMembers(groupId);
     }
 
     @Override

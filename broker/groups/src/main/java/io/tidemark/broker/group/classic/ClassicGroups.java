@@ -77,6 +77,7 @@ public final class ClassicGroups implements GroupMembers {
     // ---- groups that change between the protocols
 
     /** Whether a group has members with this protocol. */
+    @Override
     public boolean hasMembers(String groupId) {
         ClassicGroup group = groups.get(groupId);
         return group != null && !group.members().isEmpty();
@@ -246,8 +247,7 @@ public final class ClassicGroups implements GroupMembers {
 
     @Override
     public boolean isInUse(String groupId) {
-        ClassicGroup group = groups.get(groupId);
-        return (group != null && !group.members().isEmpty()) || pending.areIn(groupId);
+        return hasMembers(groupId) || pending.areIn(groupId);
     }
 
     @Override

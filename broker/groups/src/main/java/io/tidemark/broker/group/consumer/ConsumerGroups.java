@@ -193,7 +193,7 @@ public final class ConsumerGroups implements GroupMembers {
     }
 
     @Override
-    public boolean isInUse(String groupId) {
+    public boolean hasMembers(String groupId) {
         return sessions.group(groupId) != null;
     }
 

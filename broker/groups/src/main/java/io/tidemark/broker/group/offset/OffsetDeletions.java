@@ -61,7 +61,7 @@ public final class OffsetDeletions {
             return Errors.INVALID_GROUP_ID;
         if (state.kind(groupId) == GroupKind.SHARE)
             return Errors.GROUP_ID_NOT_FOUND;
-        if (!members.isInUse(groupId))
+        if (!members.hasMembers(groupId))
             return state.exists(groupId) ? Errors.NONE : Errors.GROUP_ID_NOT_FOUND;
         StoredGroup group = state.group(groupId);
         return group == null || group.protocolType().equals(CONSUMERS) ? Errors.NONE : Errors.NON_EMPTY_GROUP;
@@ -82,7 +82,7 @@ public final class OffsetDeletions {
     }
 
     private boolean isRead(String groupId, String topic) {
-        return members.isInUse(groupId) && members.isSubscribed(groupId, topic);
+        return members.hasMembers(groupId) && members.isSubscribed(groupId, topic);
     }
 
     private OffsetDeleteResponseData response(OffsetDeleteRequestData request) {
@@ -103,7 +103,7 @@ public final class OffsetDeletions {
     public void deleteGroup(String groupId, Consumer<Errors> callback,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         GroupsState state = step.newest();
-        if (members.isInUse(groupId)) {
+        if (members.hasMembers(groupId)) {
             callback.accept(Errors.NON_EMPTY_GROUP);
             return;
         }
@@ -114,7 +114,7 @@ public final class OffsetDeletions {
         }
         step.appendInParts(records, (error, _) -> {
             // A member may have joined meanwhile; then the group exists again.
-            if (error == Errors.NONE && !members.isInUse(groupId))
+            if (error == Errors.NONE && !members.hasMembers(groupId))
                 members.removeGroup(groupId);
             callback.accept(AppendErrors.toClient(error, Errors.UNKNOWN_SERVER_ERROR));
         });

@@ -36,8 +36,12 @@ public interface GroupMembers {
         return Errors.NONE;
     }
 
+    boolean hasMembers(String groupId);
+
     /** Whether the group has members, or assigned member ids that are not used yet. */
-    boolean isInUse(String groupId);
+    default boolean isInUse(String groupId) {
+        return hasMembers(groupId);
+    }
 
     /** Whether a member subscribes to the topic; true also if a subscription is unreadable. */
     boolean isSubscribed(String groupId, String topic);

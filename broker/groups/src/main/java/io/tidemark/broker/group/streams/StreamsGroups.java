@@ -106,7 +106,7 @@ public final class StreamsGroups implements GroupMembers {
     }
 
     @Override
-    public boolean isInUse(String groupId) {
+    public boolean hasMembers(String groupId) {
         return sessions.count(groupId) > 0;
     }
 

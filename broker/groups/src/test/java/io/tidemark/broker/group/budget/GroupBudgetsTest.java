@@ -96,6 +96,25 @@ class GroupBudgetsTest {
         assertThat(budget.usedBytes()).isZero();
     }
 
+    /** A consumer that is closed while it joins leaves such an id behind, and an operator cannot remove it. */
+    @Test
+    void anUnusedMemberIdDoesNotPreventTheDeletionOfAnEmptyGroup() {
+        JoiningMembers members = new JoiningMembers(GroupKind.CLASSIC, budgets, GroupsState.EMPTY);
+        members.join("g", "member");
+        members.settle();
+        members.coordinator.machine().passMs(2 * JoiningMembers.TIMEOUT_MS);
+        List<Errors> errors = new ArrayList<>();
+        members.coordinator.machine().step(step -> members.joinClassic(JoiningMembers.classicJoin("g"),
+                code -> errors.add(Errors.forCode(code)), step));
+
+        members.coordinator.machine()
+                .step(step -> members.coordinator.groups().deleteGroup("g", errors::add, step));
+        members.settle();
+
+        assertThat(errors).containsExactly(Errors.MEMBER_ID_REQUIRED, Errors.NONE);
+        assertThat(members.coordinator.machine().newest().exists("g")).isFalse();
+    }
+
     @Test
     void aKnownMemberIsRefusedOnlyIfItBecomesLarge() {
         budget.add(2 * LIMIT);

@@ -54,7 +54,7 @@ final class FakeMembers implements GroupMembers {
     }
 
     @Override
-    public boolean isInUse(String groupId) {
+    public boolean hasMembers(String groupId) {
         return topics.containsKey(groupId);
     }
 

@@ -47,9 +47,10 @@ class ForwardServiceTest {
 
     private final ControllerFixture fixture = new ControllerFixture();
     private final List<Consumer<Outcome<BrokerHeartbeatResponseData>>> heartbeats = new ArrayList<>();
+    private final List<Long> attempts = new ArrayList<>();
     private final ForwardService service = new ForwardService(fixture.controller, new CommandRegistry()
             .decide(ApiKeys.ALLOCATE_PRODUCER_IDS, AllocateProducerIdsRequestData.class,
-                    ForwardServiceTest::registerOne)
+                    this::registerOne)
             .decide(ApiKeys.CREATE_TOPICS, CreateTopicsRequestData.class, ForwardServiceTest::tooLarge)
             .serve(ApiKeys.BROKER_HEARTBEAT, BrokerHeartbeatRequestData.class,
                     this::heartbeat)
@@ -57,8 +58,9 @@ class ForwardServiceTest {
                     ForwardServiceTest::fieldsOfANewerVersion));
 
     /** An example of a decision: its record registers the broker that sends the request. */
-    private static ControllerResult<AllocateProducerIdsResponseData> registerOne(ClusterImage image,
+    private ControllerResult<AllocateProducerIdsResponseData> registerOne(ClusterImage image,
             AllocateProducerIdsRequestData request, DecisionContext around) {
+        attempts.addAll(around.attempts());
         return new ControllerResult<>(
                 List.of(Events.registered(request.brokerId(), image.brokers().lastEpoch() + 1)),
                 new AllocateProducerIdsResponseData().setProducerIdStart(4711));
@@ -112,6 +114,14 @@ class ForwardServiceTest {
         assertThat(reply.getActiveController().getNodeId()).isEqualTo(ControllerFixture.NODE_ID);
         assertThat(reply.getActiveController().getEpoch()).isEqualTo(1);
         assertThat(fixture.committed().brokers().broker(7)).isNotNull();
+    }
+
+    @Test
+    void aDecisionKnowsTheAttemptsOfItsRequest() {
+        fixture.activate(1);
+        call(allocate(7).toBuilder().addAttempts(11).addAttempts(22).build());
+
+        assertThat(attempts).containsExactly(11L, 22L);
     }
 
     @Test

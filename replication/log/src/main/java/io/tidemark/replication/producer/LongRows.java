@@ -9,6 +9,7 @@ import java.util.Arrays;
 final class LongRows {
     private static final int PAGE_BITS = 7;
     private static final int ROWS_PER_PAGE = 1 << PAGE_BITS;
+    private static final int GROWTH_DIVISOR = 12;
 
     /** The header of a page's array, and its entries in the two tables. */
     private static final int PAGE_OVERHEAD_BYTES = 24;
@@ -34,7 +35,7 @@ final class LongRows {
         return count;
     }
 
-    /** Adds a row of zeros and returns its number. May replace the first page. */
+    /** Adds a row of zeros and returns its number. May replace the last page. */
     int add() {
         if (count == capacity) {
             grow();
@@ -43,19 +44,19 @@ final class LongRows {
         return count++;
     }
 
-    /** The first page begins with one row and doubles, since most partitions have few producers. */
+    /**
+     * Grows the last page, or adds one. The steps are small, since most partitions have few producers, and since all
+     * partitions with the same producers take a step at once.
+     */
     private void grow() {
-        if (capacity > 0 && capacity < ROWS_PER_PAGE) {
-            capacity *= 2;
-            pages[0] = Arrays.copyOf(pages[0], capacity * width);
-            return;
-        }
         int page = capacity >> PAGE_BITS;
+        int rows = capacity & (ROWS_PER_PAGE - 1);
+        int added = Math.clamp(capacity / GROWTH_DIVISOR, 1, ROWS_PER_PAGE - rows);
         if (page == pages.length)
             pages = Arrays.copyOf(pages, Math.max(1, 2 * page));
-        int rows = page == 0 ? 1 : ROWS_PER_PAGE;
-        pages[page] = new long[rows * width];
-        capacity += rows;
+        pages[page] = rows == 0 ? new long[added * width]
+                : Arrays.copyOf(pages[page], (rows + added) * width);
+        capacity += added;
     }
 
     /** Returns the page with a row, for reading. */

@@ -73,6 +73,18 @@ class ProducerMemoryTest {
         assertThat(memory.usedBytes()).isZero();
     }
 
+    /** Partitions with the same producers grow together: a jump would skip the warning, or use up the reserve. */
+    @Test
+    void oneProducerAddsLessThanAQuarter() throws IOException {
+        PartitionLog log = open("t-0");
+        append(log, 0, 1);
+        for (int id = 1; id < 5_000; id++) {
+            long before = memory.usedBytes();
+            append(log, id, 1);
+            assertThat(memory.usedBytes()).as("producer %d", id).isLessThan(before + before / 4);
+        }
+    }
+
     @Test
     void aFollowerCountsItsLeadersProducersBeyondTheBudget() throws IOException {
         PartitionLog log = open("t-0");

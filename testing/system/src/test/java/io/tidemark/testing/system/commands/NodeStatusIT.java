@@ -52,7 +52,7 @@ class NodeStatusIT {
                 NodeStatusResponse well = awaitStatus(client, cluster, NodeStatusResponse::getReady);
                 assertThat(well.getNodeId()).isEqualTo(3);
                 assertThat(well.getTroubledPartitionCount()).isZero();
-                while (health(cluster, "ready") != 0)
+                while (health(address(cluster, 3), "ready") != 0)
                     Pause.ms(POLL_MS);
 
                 cluster.process(1).kill();
@@ -73,9 +73,21 @@ class NodeStatusIT {
                         .anyMatch(TroubledPartition::getLeaderless);
                 assertThat(ask(client, cluster, 1)).isInstanceOfSatisfying(NotAnswered.class,
                         result -> assertThat(result.reason()).isEqualTo(Reason.REFUSED));
-                assertThat(health(cluster, "ready")).isEqualTo(1);
-                assertThat(health(cluster, "live")).isZero();
+                assertThat(health(address(cluster, 3), "ready")).isEqualTo(1);
+                assertThat(health(address(cluster, 3), "live")).isZero();
             }
+        }
+    }
+
+    /** A restart would disconnect the clients that it serves. */
+    @Test
+    void aNodeWithTooManyConnectionsIsLiveAndNotReady() throws Exception {
+        try (TidemarkCluster cluster = TidemarkCluster.create(home, BIN.resolve("tidemark"), 1,
+                "memory.budget.connections.bytes=1\n")) {
+            cluster.startAll();
+
+            assertThat(health(address(cluster, 1), "live")).isZero();
+            assertThat(health(address(cluster, 1), "ready")).isEqualTo(1);
         }
     }
 
@@ -113,10 +125,9 @@ class NodeStatusIT {
         return Objects.requireNonNull(results.get(node));
     }
 
-    /** Runs the health check on node 3, and returns its exit code. */
-    private static int health(TidemarkCluster cluster, String what) throws Exception {
-        Process check = new ProcessBuilder(BIN.resolve("tidemark-health").toString(), what,
-                address(cluster, 3))
+    /** Runs the health check, and returns its exit code. */
+    private static int health(String address, String what) throws Exception {
+        Process check = new ProcessBuilder(BIN.resolve("tidemark-health").toString(), what, address)
                 .inheritIO().start();
         assertThat(check.waitFor(PATIENCE_S, TimeUnit.SECONDS)).isTrue();
         return check.exitValue();

@@ -53,7 +53,8 @@ final class BrokerServices {
         TransactionService transactions = new TransactionService(broker, this::endOffsetsTransaction);
         groups = new GroupService(broker, share.states(), transactions.verifier());
         List<BrokerService> features = List.of(new CoordinatorService(broker), share, groups, transactions,
-                new MemoryService(context.budgets(), context.metadataShard(), broker.clock()));
+                new MemoryService(context.budgets(), Runtime.getRuntime().maxMemory(),
+                        context.metadataShard(), broker.clock()));
         quotas = new QuotaService(context, addresses);
         status = new StatusService(context, replicas, new ThrottleStatus(quotas.requests(), addresses),
                 features, isStopping);

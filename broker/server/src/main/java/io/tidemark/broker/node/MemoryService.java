@@ -34,6 +34,10 @@ final class MemoryService implements BrokerService {
     /** The pause between two warnings about a budget that is nearly used up. */
     private static final long WARNING_MS = 3_600_000;
 
+    /** The part of the heap that all budgets may take together; the collector and requests need the rest. */
+    private static final double MAX_HEAP_SHARE = 0.75;
+
+    private final long heapBytes;
     private final Shard shard;
     private final Clock clock;
     private final List<WatchedBudget> budgets;
@@ -63,7 +67,8 @@ final class MemoryService implements BrokerService {
         }
     }
 
-    MemoryService(MemoryBudgets all, Shard shard, Clock clock) {
+    MemoryService(MemoryBudgets all, long heapBytes, Shard shard, Clock clock) {
+        this.heapBytes = heapBytes;
         this.shard = shard;
         this.clock = clock;
         budgets = Stream.of(StateKind.values()).map(kind -> new WatchedBudget(kind, all.of(kind))).toList();
@@ -73,6 +78,11 @@ final class MemoryService implements BrokerService {
 
     @Override
     public void begin() {
+        double total = budgets.stream().mapToDouble(each -> each.budget.limitBytes()).sum();
+        if (total > MAX_HEAP_SHARE * heapBytes)
+            LOG.warn("The memory budgets add up to {} % of the heap, so the node may run out of memory;"
+                    + " lower the keys memory.budget.* or raise the heap size",
+                    Math.round(100 * total / heapBytes));
         shard.execute(this::check);
     }
 
@@ -92,8 +102,10 @@ final class MemoryService implements BrokerService {
                         watched.kind.description(), describeUse(budget), watched.key());
         } else if (NodeStatusApi.isNearBudget(budget.usedBytes(), budget.limitBytes())
                 && !watched.isRefusing(clock.monotonicNanos()) && warnings.admit(watched.kind).isPresent())
-            LOG.warn("The memory budget of {} is nearly exhausted ({}); raise {} or the heap size",
-                    watched.kind.description(), describeUse(budget), watched.key());
+            LOG.warn("The memory budget of {} is {} ({}); raise {} or the heap size",
+                    watched.kind.description(),
+                    budget.usedBytes() > budget.limitBytes() ? "exceeded" : "nearly exhausted",
+                    describeUse(budget), watched.key());
     }
 
     private static String describeUse(MemoryBudget budget) {

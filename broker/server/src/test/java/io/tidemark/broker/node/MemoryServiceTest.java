@@ -18,7 +18,7 @@ class MemoryServiceTest {
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final MemoryBudgets budgets = new MemoryBudgets(_ -> 1_000);
     private final MemoryBudget offsets = budgets.of(StateKind.OFFSETS);
-    private final MemoryService service = new MemoryService(budgets, scheduler.shard("first"),
+    private final MemoryService service = new MemoryService(budgets, 11_000, scheduler.shard("first"),
             scheduler.clock());
 
     @RegisterExtension
@@ -50,6 +50,22 @@ class MemoryServiceTest {
                         .contains("committed offsets is nearly exhausted (900 of 1,000 bytes"),
                 line -> assertThat(line).contains("Refusing new committed offsets",
                         "memory.budget.offsets.bytes"));
+    }
+
+    @Test
+    void storedStateBeyondTheLimitIsNotCalledNearlyExhausted() {
+        offsets.add(5_000);
+        service.begin();
+        runFor(MemoryService.CHECK_MS);
+
+        assertThat(log.messages()).singleElement().asString().contains("committed offsets is exceeded");
+    }
+
+    @Test
+    void warnsOfBudgetsThatTheHeapCannotHold() {
+        new MemoryService(budgets, 10_000, scheduler.shard("other"), scheduler.clock()).begin();
+
+        assertThat(log.messages()).singleElement().asString().contains("add up to 80 % of the heap");
     }
 
     @Test

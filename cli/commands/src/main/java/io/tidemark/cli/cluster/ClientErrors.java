@@ -5,7 +5,9 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.GroupMaxSizeReachedException;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
+import org.apache.kafka.common.errors.InvalidCommitOffsetSizeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -34,7 +36,7 @@ final class ClientErrors {
         String reason = reason(cause);
         return switch (cause) {
             case TimeoutException _ -> "The cluster at " + servers + " did not answer in time (" + reason
-                    + "); its nodes may be starting, or require security settings from --command-config";
+                    + "); its nodes may be starting, have too many connections, or require security settings from --command-config";
             case AuthenticationException _ ->
                 "The cluster at " + servers + " failed to authenticate the client (" + reason
                         + "); pass the credentials with --command-config FILE";
@@ -43,8 +45,17 @@ final class ClientErrors {
             case GroupIdNotFoundException _ -> reason + "; 'tidemark groups list' lists them";
             case GroupNotEmptyException _ -> hasMembers();
             case UnknownMemberIdException _ -> hasMembers();
-            default -> reason;
+            default -> mayBeFullBudget(cause)
+                    ? reason + "; a broker's memory budget may be full, which 'tidemark cluster status' shows"
+                    : reason;
         };
+    }
+
+    /** The responses with these errors have no message that could name the budget. */
+    private static boolean mayBeFullBudget(@Nullable Throwable failure) {
+        return failure instanceof GroupMaxSizeReachedException
+                || failure instanceof InvalidCommitOffsetSizeException
+                || (failure instanceof KafkaException && mayBeFullBudget(failure.getCause()));
     }
 
     /** Only members may commit the offsets of a group that has any; Kafka reports that others are not members. */

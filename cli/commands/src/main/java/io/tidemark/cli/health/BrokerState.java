@@ -52,7 +52,7 @@ public record BrokerState(int id, BrokerCondition condition, @Nullable Long sinc
             case DOWN -> "Start " + named
                     + " again; the end of the log says why it stopped. The replicas catch up by themselves.";
             case UNREACHABLE -> "Check the network and the firewall from here to " + named
-                    + ", and 'advertised.listeners' there.";
+                    + ", 'advertised.listeners' there, and whether it has too many connections.";
             case UNREGISTERED -> "Start " + named + ", or move the replicas to brokers that exist.";
         };
     }

@@ -25,10 +25,22 @@ final class MemoryFindings {
                 isRefusing ? Severity.DEGRADED : Severity.NOTICE, Subject.broker(broker), null,
                 "The %s on broker %d use %s of their memory budget of %s.".formatted(budget.getDescription(),
                         broker, Wording.bytes(budget.getUsedBytes()), Wording.bytes(budget.getLimitBytes())),
-                isRefusing ? "It refuses new ones; existing ones are served."
+                isRefusing ? "It has refused new ones in the last minute; existing ones are served."
                         : "At the limit it refuses new ones.",
-                "Give the node more memory or raise %s, and restart it; or remove the ones that are not needed."
-                        .formatted(budget.getKey()))
+                "Give the node more memory or raise %s, and restart it; or %s."
+                        .formatted(budget.getKey(), wayToFree(budget.getKey())))
                 .about(List.of(broker)));
+    }
+
+    private static String wayToFree(String key) {
+        return switch (key) {
+            case "memory.budget.producers.bytes" -> "lower producer.id.expiration.ms";
+            case "memory.budget.transactions.bytes" ->
+                "lower transactional.id.expiration.ms and transaction.remove.expired.transaction.cleanup.interval.ms";
+            case "memory.budget.partitions.bytes" -> "delete topics that are not needed";
+            case "memory.budget.sessions.bytes" -> "stop consumers that are not needed";
+            case "memory.budget.connections.bytes" -> "stop clients that are not needed";
+            default -> "delete groups that are not needed";
+        };
     }
 }

@@ -18,7 +18,8 @@ class MemoryFindingsTest {
         assertThat(finding(80, false)).isEmpty();
         HealthFinding finding = finding(81, false).orElseThrow();
         assertThat(finding.severity()).isEqualTo(Severity.NOTICE);
-        assertThat(finding.text()).contains("producer states on broker 2", "memory.budget.producers.bytes");
+        assertThat(finding.text()).contains("producer states on broker 2", "memory.budget.producers.bytes",
+                "producer.id.expiration.ms");
     }
 
     @Test

@@ -1,0 +1,21 @@
+package io.tidemark.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+
+class ClientErrorsTest {
+    private static String message(Errors wrapped) {
+        return String.valueOf(ClientErrors.toCommandException("host:9092",
+                new KafkaException("Failed to close", wrapped.exception())).getMessage());
+    }
+
+    @Test
+    void errorsThatAFullBudgetCausesPointToIt() {
+        assertThat(message(Errors.INVALID_COMMIT_OFFSET_SIZE)).contains("memory budget");
+        assertThat(message(Errors.GROUP_MAX_SIZE_REACHED)).contains("memory budget");
+        assertThat(message(Errors.INVALID_GROUP_ID)).doesNotContain("memory budget");
+    }
+}

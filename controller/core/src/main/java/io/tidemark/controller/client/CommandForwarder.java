@@ -110,7 +110,7 @@ final class CommandForwarder {
         sendWaiting();
     }
 
-    /** Those who ask a broker to create a topic automatically repeat their own requests. */
+    /** A broker that creates a topic for itself sends no client id, and asks again when it needs the topic. */
     private static boolean isRepeatable(ForwardRequest request) {
         return request.getApiKey() == ApiKeys.CREATE_TOPICS.id && request.hasClientId();
     }

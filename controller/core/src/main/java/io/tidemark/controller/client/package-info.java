@@ -17,7 +17,8 @@
  * controller that has just failed are not. A controller of an older epoch than the latest known one is never followed.
  *
  * <p><b>Certainty.</b> A broker acts only on committed metadata, which it gets by pulls. A command that was sent and
- * has no response may have been executed; it is never sent again, and the caller gets an unknown outcome.
+ * has no response may have been executed; it is never sent again, and the caller gets an unknown outcome. Only a
+ * client's CreateTopics is repeated.
  *
  * <p><b>Threads.</b> Everything is confined to one shard of the broker; listeners are called on it. Only the parsing
  * of snapshots runs on a pool, and returns its result as a task. Images and deltas are safe on any thread.

@@ -80,7 +80,7 @@ final class TopicCreation {
         TopicImage existing = image.topics().topic(topic.name());
         if (existing != null && ids.isOwn(existing))
             return new Outcome.Created(existing.id(), existing.partitions().size(),
-                    existing.partitions().get(0).replicas().size(), own(topic));
+                    existing.partitions().get(0).replicas().size(), stored(topic));
         Optional<Refusal> refusal = refuseName(topic.name()).or(() -> refuseConfigs(topic))
                 .or(() -> refuseRestore(topic));
         if (refusal.isPresent())
@@ -98,10 +98,7 @@ final class TopicCreation {
             return new Outcome.Refused(overQuota.get());
         Optional<RestoredTopic> restored = restoreOf(topic).flatMap(RestoredTopic::parse);
         Uuid id = restored.map(each -> ids.take(each.topicId())).orElseGet(() -> ids.next(topic.name()));
-        Map<String, String> own = own(topic);
-        own.replaceAll((name, value) -> DynamicConfigKeys.TOPIC.find(name)
-                .map(key -> DynamicConfigKeys.withoutDuplicates(key, value))
-                .orElse(value));
+        Map<String, String> own = stored(topic);
         List<MetadataRecord> records = new ArrayList<>();
         records.add(MetadataRecord.newBuilder()
                 .setTopicCreated(
@@ -195,6 +192,14 @@ final class TopicCreation {
             if (config.value() != null && !config.name().equals(RestoredTopic.CONFIG))
                 own.put(config.name(), config.value());
         }
+        return own;
+    }
+
+    private static Map<String, String> stored(CreatableTopic topic) {
+        Map<String, String> own = own(topic);
+        own.replaceAll((name, value) -> DynamicConfigKeys.TOPIC.find(name)
+                .map(key -> DynamicConfigKeys.withoutDuplicates(key, value))
+                .orElse(value));
         return own;
     }
 

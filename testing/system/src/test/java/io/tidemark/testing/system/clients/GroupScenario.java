@@ -2,6 +2,7 @@ package io.tidemark.testing.system.clients;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +37,15 @@ final class GroupScenario {
     private final Admin admin;
     private final String servers;
     private final String name;
+    private final boolean revokesDuringPolls;
     private final List<KafkaConsumer<String, String>> members = new ArrayList<>();
 
-    GroupScenario(Admin admin, String servers, String name) throws Exception {
+    /**
+     * @param revokesDuringPolls whether the client's background thread may revoke a partition whose fetch a poll is
+     *     collecting, which fails that poll with any broker (KAFKA-20106, KAFKA-20332)
+     */
+    GroupScenario(Admin admin, String servers, String name, boolean revokesDuringPolls) throws Exception {
+        this.revokesDuringPolls = revokesDuringPolls;
         this.admin = admin;
         this.servers = servers;
         this.name = name;
@@ -195,8 +202,20 @@ final class GroupScenario {
             if (System.nanoTime() - deadlineNs > 0)
                 throw new AssertionError("Timed out waiting for " + what + ": "
                         + members.stream().map(KafkaConsumer::assignment).toList());
-            members.forEach(each -> each.poll(POLL));
+            members.forEach(this::poll);
         } while (!isReached.getAsBoolean());
+    }
+
+    private void poll(KafkaConsumer<String, String> member) {
+        try {
+            member.poll(POLL);
+        } catch (IllegalStateException e) {
+            boolean wasRevoked = String.valueOf(e.getMessage()).startsWith("No current assignment")
+                    && Arrays.stream(e.getStackTrace())
+                            .anyMatch(each -> each.getClassName().endsWith(".FetchCollector"));
+            if (!(revokesDuringPolls && wasRevoked))
+                throw e;
+        }
     }
 
     private static void requireEqual(Object expected, Object actual) {

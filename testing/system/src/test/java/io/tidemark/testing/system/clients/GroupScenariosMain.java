@@ -54,7 +54,7 @@ final class GroupScenariosMain {
         ExecutorService threads = Executors.newCachedThreadPool();
         Map<String, Future<?>> running = new TreeMap<>();
         of(release).forEach((name, steps) -> running.put(name, threads.submit(() -> {
-            steps.run(new GroupScenario(admin, servers, name + "-" + release));
+            steps.run(new GroupScenario(admin, servers, name + "-" + release, !isAtLeast(release, "4.3")));
             return null;
         })));
         int exitCode = 0;

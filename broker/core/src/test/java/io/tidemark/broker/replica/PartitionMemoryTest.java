@@ -20,11 +20,11 @@ import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.repair.DamageListener;
 import io.tidemark.replication.repair.RepairSource;
 import io.tidemark.sim.FailingFaultHandler;
+import io.tidemark.sim.LiveHeap;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedProcess;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,9 +43,6 @@ class PartitionMemoryTest {
 
     /** What a replica has in a running broker only: its lines of the metrics page, and a place in a fetcher. */
     private static final int ABSENT_BYTES = 800;
-
-    /** The serial collector leaves dead objects in place in three of four collections. */
-    private static final int COLLECTIONS = 4;
 
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final SimulatedProcess process = scheduler.process("broker");
@@ -84,14 +81,14 @@ class PartitionMemoryTest {
     void assignedReplicasOpenAboveTheBudgetAndAreCountedCloseToTheirHeap() {
         create(new Uuid(1, 3), "warm-up", 1);
         appendToAll(0);
-        long heap = retainedBytes();
+        long heap = LiveHeap.bytes();
         long counted = budget.usedBytes();
         int replicas = 800;
         create(TOPIC, "orders", replicas);
         appendToAll(0);
         assertThat(store.partitions()).hasSize(1 + replicas);
         assertThat((budget.usedBytes() - counted) / replicas)
-                .isCloseTo((retainedBytes() - heap) / replicas + ABSENT_BYTES, withinPercentage(25));
+                .isCloseTo((LiveHeap.bytes() - heap) / replicas + ABSENT_BYTES, withinPercentage(25));
     }
 
     @Test
@@ -132,14 +129,5 @@ class PartitionMemoryTest {
     private void settle() {
         scheduler.runForMs(10_000, 1_000_000);
         memory.replicaCapacity();
-    }
-
-    private static long retainedBytes() {
-        long least = Long.MAX_VALUE;
-        for (int i = 0; i < COLLECTIONS; i++) {
-            System.gc();
-            least = Math.min(least, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
-        }
-        return least;
     }
 }

@@ -8,15 +8,12 @@ import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupLogFormat;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
-import java.lang.management.ManagementFactory;
+import io.tidemark.sim.LiveHeap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import java.util.regex.Pattern;
-import javax.management.JMException;
-import javax.management.ObjectName;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -30,30 +27,20 @@ class GroupMemoryTest {
     private static final int GROUPS = 1_000;
     private static final int MEMBERS = 3;
     private static final int OFFSETS = 60_000;
-    private static final Pattern HISTOGRAM_ROW = Pattern.compile("\\d+: +\\d+ +(\\d+) +(\\S+)");
 
-    /** Leaves out the fillers, with which a collector covers dead space that it has not compacted. */
-    private static long liveBytes() throws JMException {
-        String histogram = (String) ManagementFactory.getPlatformMBeanServer().invoke(
-                new ObjectName("com.sun.management:type=DiagnosticCommand"), "gcClassHistogram",
-                new Object[] {new String[0]}, new String[] {String[].class.getName()});
-        return HISTOGRAM_ROW.matcher(histogram).results().filter(row -> !row.group(2).contains("Filler"))
-                .mapToLong(row -> Long.parseLong(row.group(1))).sum();
-    }
-
-    private static <T> void assertEstimate(Supplier<T> state, ToLongFunction<T> estimate) throws JMException {
+    private static <T> void assertEstimate(Supplier<T> state, ToLongFunction<T> estimate) {
         List<T> held = new ArrayList<>(List.of(state.get()));
         long estimated = estimate.applyAsLong(held.getFirst());
-        long with = liveBytes();
+        long with = LiveHeap.bytes();
         held.clear();
-        long without = liveBytes();
+        long without = LiveHeap.bytes();
 
         assertThat(estimated).isCloseTo(with - without, withinPercentage(30));
     }
 
     @ParameterizedTest
     @EnumSource(GroupKind.class)
-    void theEstimateOfGroupsIsCloseToTheirHeap(GroupKind kind) throws JMException {
+    void theEstimateOfGroupsIsCloseToTheirHeap(GroupKind kind) {
         assertEstimate(() -> new JoiningMembers(kind, GroupBudgets.unlimited(), groups(kind)),
                 loaded -> loaded.coordinator.machine().newest().groupBytes());
     }
@@ -74,7 +61,7 @@ class GroupMemoryTest {
     @CsvSource({"1, 100, false, false", "1, 1, false, false", "20, 3, false, false", "1, 100, true, false",
         "1, 100, false, true"})
     void theEstimateOfOffsetsIsCloseToTheirHeap(int topics, int partitions, boolean hasMetadata,
-            boolean isPending) throws JMException {
+            boolean isPending) {
         GroupLogFormat format = new GroupLogFormat();
         assertEstimate(() -> {
             GroupsState state = format.empty();

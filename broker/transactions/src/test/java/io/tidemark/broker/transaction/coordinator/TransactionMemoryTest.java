@@ -12,7 +12,7 @@ import io.tidemark.broker.transaction.state.TransactionState;
 import io.tidemark.broker.transaction.state.TransactionsState;
 import io.tidemark.broker.transactional.TransactionalProducer;
 import io.tidemark.common.port.StateKind;
-import java.lang.management.ManagementFactory;
+import io.tidemark.sim.LiveHeap;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.apache.kafka.common.TopicPartition;
@@ -74,9 +74,9 @@ class TransactionMemoryTest {
     }
 
     private static void assertEstimate(IntFunction<StoredTransaction> stored) {
-        long before = liveBytes();
+        long before = LiveHeap.bytes();
         TransactionsState state = withIds(50_000, stored);
-        long retained = liveBytes() - before;
+        long retained = LiveHeap.bytes() - before;
         assertThat(state.sizeInBytes()).isCloseTo(retained, withinPercentage(25));
     }
 
@@ -110,15 +110,5 @@ class TransactionMemoryTest {
                 List.of(new TopicPartition("orders-" + number % 10, 0),
                         new TopicPartition("bills-" + number % 10, 0)),
                 (short) 2, 0);
-    }
-
-    /** The serial collector leaves some garbage in place, except in every fourth full collection. */
-    private static long liveBytes() {
-        long least = Long.MAX_VALUE;
-        for (int i = 0; i < 4; i++) {
-            System.gc();
-            least = Math.min(least, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
-        }
-        return least;
     }
 }

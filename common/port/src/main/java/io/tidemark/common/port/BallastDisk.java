@@ -21,6 +21,8 @@ public final class BallastDisk implements Disk {
     /** A file system with less free space than this is full. */
     private static final long FULL_BYTES = 64 << 10;
 
+    private static final String NO_SPACE = "No space left on device";
+    private static final int MAX_ATTEMPTS = 3;
     private static final int PIECE_BYTES = 1 << 20;
 
     /** An operation that may need space. */
@@ -70,16 +72,21 @@ public final class BallastDisk implements Disk {
         return true;
     }
 
-    /** Runs an operation, and once more if it has failed because a file system is full that has ballast. */
+    /**
+     * Runs an operation, and again if it has failed for lack of space: in that of the ballast, or in space that a
+     * deletion has freed since. Then the file system no longer looks full, and only the message tells the cause.
+     */
     private <T extends @Nullable Object> T complete(Operation<T> operation) throws IOException {
-        int before = releases;
-        try {
-            return operation.run();
-        } catch (IOException e) {
-            release();
-            if (releases == before)
-                throw e;
-            return operation.run();
+        for (int attempt = 1;; attempt++) {
+            int before = releases;
+            try {
+                return operation.run();
+            } catch (IOException e) {
+                release();
+                boolean lackedSpace = releases != before || String.valueOf(e.getMessage()).contains(NO_SPACE);
+                if (!lackedSpace || attempt == MAX_ATTEMPTS)
+                    throw e;
+            }
         }
     }
 

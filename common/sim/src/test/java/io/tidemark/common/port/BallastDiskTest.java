@@ -7,6 +7,7 @@ import io.tidemark.common.port.Disk.Mode;
 import io.tidemark.sim.DiskOperation;
 import io.tidemark.sim.SimulatedDisk;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,6 +74,23 @@ class BallastDiskTest {
             file.append(ByteBuffer.allocate(10));
         }
         assertThat(below.size(FILE)).isEqualTo(10);
+    }
+
+    /** Another thread deletes segments between the failed write and the look at the free space. */
+    @Test
+    void aWriteIsCompletedInSpaceThatBecameFreeAfterItFailed() throws IOException {
+        BallastDisk racing = new BallastDisk((Disk) Proxy.newProxyInstance(Disk.class.getClassLoader(),
+                new Class<?>[] {Disk.class}, (_, method, arguments) -> {
+                    if (method.getName().equals("usableBytes"))
+                        below.faults().limitBytes(DATA, 1 << 20);
+                    return method.invoke(below, arguments);
+                }));
+        racing.use(DATA);
+        try (DiskFile file = racing.open(FILE, Mode.APPEND)) {
+            file.append(numbers(5), 0, 5);
+        }
+        assertThat(below.size(FILE)).isEqualTo(CAPACITY);
+        assertThat(below.exists(BALLAST)).isTrue();
     }
 
     @Test

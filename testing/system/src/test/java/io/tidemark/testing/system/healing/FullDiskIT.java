@@ -119,7 +119,8 @@ class FullDiskIT {
             acknowledged++;
             return true;
         } catch (ExecutionException e) {
-            assertThat(e).hasCauseInstanceOf(KafkaStorageException.class)
+            assertThat(e).as("the node's log:%n%s", Files.readString(cluster.output(1)))
+                    .hasCauseInstanceOf(KafkaStorageException.class)
                     .hasMessageContaining("The disk of broker 1 is full");
             return false;
         }

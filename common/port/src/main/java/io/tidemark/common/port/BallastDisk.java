@@ -21,7 +21,6 @@ public final class BallastDisk implements Disk {
     /** A file system with less free space than this is full. */
     private static final long FULL_BYTES = 64 << 10;
 
-    private static final String NO_SPACE = "No space left on device";
     private static final int MAX_ATTEMPTS = 3;
     private static final int PIECE_BYTES = 1 << 20;
 
@@ -74,7 +73,7 @@ public final class BallastDisk implements Disk {
 
     /**
      * Runs an operation, and again if it has failed for lack of space: in that of the ballast, or in space that a
-     * deletion has freed since. Then the file system no longer looks full, and only the message tells the cause.
+     * deletion has freed since. Then the file system no longer looks full.
      */
     private <T extends @Nullable Object> T complete(Operation<T> operation) throws IOException {
         for (int attempt = 1;; attempt++) {
@@ -83,7 +82,7 @@ public final class BallastDisk implements Disk {
                 return operation.run();
             } catch (IOException e) {
                 release();
-                boolean lackedSpace = releases != before || String.valueOf(e.getMessage()).contains(NO_SPACE);
+                boolean lackedSpace = releases != before || Disk.lackedSpace(e);
                 if (!lackedSpace || attempt == MAX_ATTEMPTS)
                     throw e;
             }

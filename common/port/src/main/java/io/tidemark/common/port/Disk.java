@@ -105,6 +105,11 @@ public interface Disk {
     /** How many bytes can still be written to the file system that holds {@code path}. */
     long usableBytes(Path path) throws IOException;
 
+    /** Whether an operation has failed because its file system was full. Java reports that only by the message. */
+    static boolean lackedSpace(IOException failure) {
+        return String.valueOf(failure.getMessage()).contains("No space left on device");
+    }
+
     /** How many bytes the file system that holds {@code path} has, used or not. */
     long totalBytes(Path path) throws IOException;
 

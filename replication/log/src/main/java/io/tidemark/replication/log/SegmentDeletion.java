@@ -81,8 +81,15 @@ public final class SegmentDeletion {
         if (!disk.exists(path))
             return;
         Path renamed = path.resolveSibling(path.getFileName() + SegmentFiles.DELETED);
-        disk.rename(path, renamed);
-        marked.add(renamed);
+        try {
+            disk.rename(path, renamed);
+            marked.add(renamed);
+        } catch (IOException e) {
+            if (!Disk.lackedSpace(e))
+                throw e;
+            // The directory cannot grow for the new name. Readers that have the file open go on.
+            disk.delete(path);
+        }
     }
 
     /** Deletes the renamed files. */

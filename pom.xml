@@ -20,6 +20,7 @@
   <modules>
     <module>common/port</module>
     <module>common/core</module>
+    <module>common/schema</module>
     <module>replication/log</module>
     <module>replication/tier</module>
     <module>replication/partition</module>
@@ -30,6 +31,8 @@
     <module>broker/share</module>
     <module>broker/groups</module>
     <module>broker/transactions</module>
+    <module>broker/http</module>
+    <module>broker/registry</module>
     <module>broker/server</module>
     <module>cli/commands</module>
     <module>cli/verify</module>
@@ -83,6 +86,10 @@
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>2.22.4</jackson.version>
     <jackson-annotations.version>2.22</jackson-annotations.version>
+    <avro.version>1.12.2</avro.version>
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
+    <wire.version>7.2.2</wire.version>
+    <common-protos.version>2.53.0</common-protos.version>
     <jose4j.version>0.9.6</jose4j.version>
     <awssdk.version>2.59.7</awssdk.version>
     <s3proxy.version>4.1.0</s3proxy.version>
@@ -127,6 +134,26 @@
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.avro</groupId>
+        <artifactId>avro</artifactId>
+        <version>${avro.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${json-schema-validator.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.squareup.wire</groupId>
+        <artifactId>wire-schema-jvm</artifactId>
+        <version>${wire.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.api.grpc</groupId>
+        <artifactId>proto-google-common-protos</artifactId>
+        <version>${common-protos.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bitbucket.b_c</groupId>

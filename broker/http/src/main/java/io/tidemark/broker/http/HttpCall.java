@@ -1,0 +1,15 @@
+package io.tidemark.broker.http;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A complete request of an authenticated client. Immutable.
+ *
+ * @param path the decoded segments, without empty ones
+ * @param query the first value of each parameter
+ * @param headers by their names in lower case; the values of a repeated one are joined by commas
+ * @param body decoded as UTF-8
+ */
+public record HttpCall(HttpCaller caller, String method, List<String> path, Map<String, String> query,
+        Map<String, String> headers, String body) {}

@@ -1,0 +1,9 @@
+package io.tidemark.common.schema;
+
+/** How JSON schemas are compared. */
+public enum CompatibilityPolicy {
+    /** The reader must accept every document that the writer's schema accepts. */
+    STRICT,
+    /** Optional properties may also be added to and removed from open objects. */
+    LENIENT
+}

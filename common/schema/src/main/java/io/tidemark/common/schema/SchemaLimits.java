@@ -1,0 +1,18 @@
+package io.tidemark.common.schema;
+
+/** The limits of schemas and payloads. */
+public final class SchemaLimits {
+
+    /** The longest text of one schema. */
+    public static final int MAX_TEXT_CHARS = 1_000_000;
+    /** The most direct and indirect references of a schema. */
+    public static final int MAX_REFERENCES = 1_000;
+    /** The longest that the texts of a schema and of all its references may be together. */
+    public static final int MAX_RESOLVED_CHARS = 4_000_000;
+    /** The deepest nesting of a schema, of a chain of references, and of a payload. */
+    public static final int MAX_DEPTH = 200;
+    /** The most reasons that a comparison returns. */
+    public static final int MAX_INCOMPATIBILITIES = 100;
+
+    private SchemaLimits() {}
+}

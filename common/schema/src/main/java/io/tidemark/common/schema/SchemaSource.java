@@ -1,0 +1,18 @@
+package io.tidemark.common.schema;
+
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+
+/**
+ * The text of a schema, with all that it refers to.
+ *
+ * @param dependencies the texts of its direct and indirect references by their names (a full name in Avro, an import
+ *     path in Protobuf, a {@code $ref} in JSON Schema), each after those that it refers to
+ */
+public record SchemaSource(SchemaType type, String text, SequencedMap<String, String> dependencies) {
+
+    /** Returns a source without references. */
+    public static SchemaSource of(SchemaType type, String text) {
+        return new SchemaSource(type, text, new LinkedHashMap<>());
+    }
+}

@@ -1,0 +1,129 @@
+package io.tidemark.common.schema.avro;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.common.schema.CompatibilityPolicy;
+import io.tidemark.common.schema.Incompatibility;
+import io.tidemark.common.schema.InvalidSchemaException;
+import io.tidemark.common.schema.ParsedSchema;
+import io.tidemark.common.schema.SchemaSource;
+import io.tidemark.common.schema.SchemaType;
+import io.tidemark.common.schema.bounded.JsonTrees;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import org.apache.avro.AvroRuntimeException;
+import org.apache.avro.NameValidator;
+import org.apache.avro.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** An Avro schema, with the named types of its references. */
+public final class AvroSchema implements ParsedSchema {
+
+    private final Schema schema;
+    private final String canonicalText;
+    private final SequencedMap<String, String> dependencies;
+
+    private AvroSchema(Schema schema, String canonicalText, SequencedMap<String, String> dependencies) {
+        this.schema = schema;
+        this.canonicalText = canonicalText;
+        this.dependencies = dependencies;
+    }
+
+    /** Parses a source. Like other registries, it accepts invalid defaults and any namespace. */
+    @SuppressWarnings("deprecation") // No other method prints referenced types by their names.
+    public static AvroSchema parse(SchemaSource source) {
+        AvroTexts.check(source);
+        Schema.Parser parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
+        // parse() would resolve all earlier types again for each text.
+        source.dependencies().values().stream().distinct().forEach(parser::parseInternal);
+        List<Schema> referenced = List.copyOf(parser.getTypes().values());
+        Schema schema = parser.parse(source.text());
+        parser.getTypes().values().forEach(AvroSchema::checkNames);
+        String canonicalText = schema.toString(referenced, false);
+        // Printing moves each definition to its first use, which may be deeper.
+        if (!canonicalText.equals(source.text()))
+            AvroTexts.check(new SchemaSource(SchemaType.AVRO, canonicalText, source.dependencies()));
+        return new AvroSchema(schema, canonicalText, source.dependencies());
+    }
+
+    private static void checkNames(Schema named) {
+        checkName(named.getName());
+        if (named.getType() == Schema.Type.RECORD)
+            named.getFields().forEach(field -> checkName(field.name()));
+        if (named.getType() == Schema.Type.ENUM)
+            named.getEnumSymbols().forEach(AvroSchema::checkName);
+    }
+
+    private static void checkName(@Nullable String name) {
+        if (!NameValidator.UTF_VALIDATOR.validate(name).isOK())
+            throw new InvalidSchemaException("Invalid Avro name '" + JsonTrees.excerpt(String.valueOf(name))
+                    + "': use letters, digits and underscores, and do not begin with a digit");
+    }
+
+    @Override
+    public String canonicalText() {
+        return canonicalText;
+    }
+
+    @Override
+    public String normalizedText() {
+        return parse(new SchemaSource(SchemaType.AVRO, AvroTexts.sorted(canonicalText), dependencies)).canonicalText;
+    }
+
+    @Override
+    public Optional<String> formatted(String format) {
+        try {
+            return format.equalsIgnoreCase("resolved") ? Optional.of(schema.toString()) : Optional.empty();
+        } catch (AvroRuntimeException e) {
+            throw new InvalidSchemaException("The schema's references are nested too deeply to print as one text", e);
+        }
+    }
+
+    @Override
+    public List<Incompatibility> checkReads(ParsedSchema writer, CompatibilityPolicy policy) {
+        return AvroCompatibility.check(schema, ((AvroSchema) writer).schema);
+    }
+
+    @Override
+    public Optional<String> recordName(ByteBuffer payload) {
+        Schema type = schema.isUnion() ? AvroValidator.branchOf(schema, payload) : schema;
+        return switch (type.getType()) {
+            case RECORD, ENUM, FIXED -> Optional.of(type.getFullName());
+            default -> Optional.empty();
+        };
+    }
+
+    @Override
+    public void validate(ByteBuffer payload) {
+        if (!isBareBytes())
+            AvroValidator.validate(schema, payload);
+    }
+
+    @Override
+    public String toJson(ByteBuffer payload) {
+        validate(payload);
+        byte[] bytes = new byte[payload.remaining()];
+        payload.duplicate().get(bytes);
+        try {
+            return (isBareBytes() ? AvroBinaries.toJson(schema, bytes) : AvroToJson.decode(schema, bytes)).toString();
+        } catch (AvroMismatch e) {
+            throw e.toPayloadException();
+        }
+    }
+
+    @Override
+    public byte[] fromJson(String json, @Nullable String message) {
+        JsonNode value = JsonTrees.readValue(json);
+        try {
+            return isBareBytes() ? AvroBinaries.fromJson(schema, value) : AvroFromJson.encode(schema, value);
+        } catch (AvroMismatch e) {
+            throw e.toPayloadException();
+        }
+    }
+
+    /** Serializers write a value of the schema {@code "bytes"} as it is, without a length. */
+    private boolean isBareBytes() {
+        return schema.getType() == Schema.Type.BYTES;
+    }
+}

@@ -1,0 +1,106 @@
+package io.tidemark.common.schema.bounded;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.common.schema.InvalidPayloadException;
+import io.tidemark.common.schema.InvalidSchemaException;
+import io.tidemark.common.schema.SchemaLimits;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.regex.Pattern;
+
+/** Reads JSON with exact numbers, within limits on its depth and size. */
+public final class JsonTrees {
+
+    /** The most tokens of a text. A tree takes far more memory than its text. */
+    public static final int MAX_TOKENS = 1_000_000;
+    /** The most digits of a number, and its largest exponent. Arithmetic on 1e999999999 would exhaust the heap. */
+    public static final int MAX_DIGITS = 1_000;
+
+    private static final int MAX_EXCERPT_CHARS = 200;
+    private static final Pattern LIBRARY_DETAILS = Pattern.compile(", from `[^`]*`|Source: REDACTED[^;]*; ");
+    private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder()
+            .maxNestingDepth(SchemaLimits.MAX_DEPTH).maxTokenCount(MAX_TOKENS).maxNumberLength(MAX_DIGITS).build();
+    private static final JsonMapper MAPPER = JsonMapper
+            .builder(JsonFactory.builder().streamReadConstraints(LIMITS)
+                    .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build())
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).build();
+
+    private JsonTrees() {}
+
+    /** Returns the tree of a schema, or throws {@link InvalidSchemaException}. */
+    public static JsonNode readSchema(String text, JsonParser.Feature... features) {
+        try {
+            return read(text, features);
+        } catch (IOException | NumberFormatException e) {
+            throw new InvalidSchemaException("Cannot read the schema as JSON: " + describe(e), e);
+        }
+    }
+
+    /** Returns the tree of a value without duplicate keys, or throws {@link InvalidPayloadException}. */
+    public static JsonNode readValue(String text) {
+        try {
+            return read(text, JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+        } catch (IOException | NumberFormatException e) {
+            throw new InvalidPayloadException("Cannot read the value as JSON: " + describe(e), e);
+        }
+    }
+
+    /** Returns the text of a tree with the keys of all objects in order. */
+    public static String sortedText(JsonNode tree) {
+        try {
+            return MAPPER.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED).writeValueAsString(tree);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns as much of a user's text as a message should quote. */
+    public static String excerpt(String text) {
+        return text.length() <= MAX_EXCERPT_CHARS ? text : text.substring(0, MAX_EXCERPT_CHARS) + "...";
+    }
+
+    private static JsonNode read(String text, JsonParser.Feature... features) throws IOException {
+        try (JsonParser parser = new ExactNumberParser(MAPPER.createParser(text))) {
+            for (JsonParser.Feature feature : features)
+                parser.enable(feature);
+            JsonNode tree = MAPPER.readTree(parser);
+            if (tree == null || parser.nextToken() != null)
+                throw new JsonParseException(parser, "expected exactly one value");
+            return tree;
+        }
+    }
+
+    private static String describe(Exception failure) {
+        if (!(failure instanceof JsonProcessingException json))
+            return excerpt(String.valueOf(failure.getMessage()));
+        String cause = excerpt(LIBRARY_DETAILS.matcher(json.getOriginalMessage()).replaceAll(""));
+        JsonLocation at = json.getLocation();
+        return at == null ? cause : cause + " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
+    }
+
+    /** Reads fractions as decimals, except for the negative zero, which only a double can hold. */
+    private static final class ExactNumberParser extends JsonParserDelegate {
+
+        ExactNumberParser(JsonParser parser) {
+            super(parser);
+        }
+
+        @Override
+        public NumberTypeFP getNumberTypeFP() throws IOException {
+            if (getText().equals("-0.0"))
+                return NumberTypeFP.DOUBLE64;
+            if (Math.abs((long) getDecimalValue().scale()) > MAX_DIGITS)
+                throw new JsonParseException(this, "the exponent of a number exceeds " + MAX_DIGITS);
+            return NumberTypeFP.BIG_DECIMAL;
+        }
+    }
+}

@@ -35,7 +35,8 @@ public final class TopicCreator {
 
     /** The most missing topics that are being created at the same time; a further one is created on a retry. */
     private static final int MAX_PENDING = 100;
-    private static final String OWN_PRINCIPAL = "User:tidemark-broker";
+    /** The principal of what the broker requests for itself. */
+    public static final String OWN_PRINCIPAL = "User:tidemark-broker";
     private static final Logger LOG = LoggerFactory.getLogger(TopicCreator.class);
 
     /**

@@ -5,6 +5,7 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.produce.RecordChecks;
 import io.tidemark.broker.replica.MetadataCache;
@@ -104,6 +105,11 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
     }
 
     private void append(Partition partition, PartitionAppend append, ProduceRequestData body) {
+        AppendCondition condition = AppendCondition.takeFrom(append.openBatch());
+        if (condition != null && !condition.isMetBy(partition)) {
+            append.refuse(AppendCondition.NOT_MET, null);
+            return;
+        }
         append.countIn(partition.traffic());
         BatchValidation validation = partition.isLeader()
                 ? RecordChecks.check(append.openBatch(), partition.log().config(), clock.wallMs())

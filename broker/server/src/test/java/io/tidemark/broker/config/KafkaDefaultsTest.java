@@ -69,7 +69,7 @@ class KafkaDefaultsTest {
             "num.shards", "num.disk.threads", "memory.budget.partitions.bytes",
             "memory.budget.producers.bytes", "memory.budget.offsets.bytes", "memory.budget.groups.bytes",
             "memory.budget.transactions.bytes", "memory.budget.shares.bytes", "memory.budget.sessions.bytes",
-            "memory.budget.connections.bytes");
+            "memory.budget.connections.bytes", "memory.budget.schemas.bytes");
 
     private final NodeConfig defaults = NodeConfigs.of();
     private final Map<String, KafkaKey> ofBrokers = kafkaKeys("broker");

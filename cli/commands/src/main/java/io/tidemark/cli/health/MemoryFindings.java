@@ -40,6 +40,7 @@ final class MemoryFindings {
             case "memory.budget.partitions.bytes" -> "delete topics that are not needed";
             case "memory.budget.sessions.bytes" -> "stop consumers that are not needed";
             case "memory.budget.connections.bytes" -> "stop clients that are not needed";
+            case "memory.budget.schemas.bytes" -> "permanently delete subjects that are not needed";
             default -> "delete groups that are not needed";
         };
     }

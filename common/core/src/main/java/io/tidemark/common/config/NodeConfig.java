@@ -143,6 +143,7 @@ public final class NodeConfig {
             case SHARES -> MemoryKeys.MEMORY_BUDGET_SHARES_BYTES;
             case SESSIONS -> MemoryKeys.MEMORY_BUDGET_SESSIONS_BYTES;
             case CONNECTIONS -> MemoryKeys.MEMORY_BUDGET_CONNECTIONS_BYTES;
+            case SCHEMAS -> MemoryKeys.MEMORY_BUDGET_SCHEMAS_BYTES;
         };
     }
 

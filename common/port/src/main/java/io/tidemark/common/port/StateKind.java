@@ -4,14 +4,15 @@ import java.util.Locale;
 
 /** What clients can make a node keep in its heap. Each kind has its own {@link MemoryBudget}, so none starves another. */
 public enum StateKind {
-    PARTITIONS("partitions", 20),
+    PARTITIONS("partitions", 19),
     PRODUCERS("producer states", 15),
     OFFSETS("committed offsets", 12),
     GROUPS("groups and their members", 5),
     TRANSACTIONS("transactional ids", 8),
     SHARES("share partition states", 2),
     SESSIONS("fetch and share sessions", 4),
-    CONNECTIONS("connections", 8);
+    CONNECTIONS("connections", 7),
+    SCHEMAS("schemas", 3);
 
     /** The part of the heap that no budget has: for the node itself and for requests in progress. */
     private static final long RESERVED_BYTES = 48L << 20;

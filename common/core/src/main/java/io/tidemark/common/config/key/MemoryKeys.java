@@ -17,6 +17,7 @@ public final class MemoryKeys {
     public static final ConfigKey<Long> MEMORY_BUDGET_SHARES_BYTES = budget(StateKind.SHARES);
     public static final ConfigKey<Long> MEMORY_BUDGET_SESSIONS_BYTES = budget(StateKind.SESSIONS);
     public static final ConfigKey<Long> MEMORY_BUDGET_CONNECTIONS_BYTES = budget(StateKind.CONNECTIONS);
+    public static final ConfigKey<Long> MEMORY_BUDGET_SCHEMAS_BYTES = budget(StateKind.SCHEMAS);
 
     private MemoryKeys() {}
 

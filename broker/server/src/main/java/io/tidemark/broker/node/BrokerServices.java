@@ -10,6 +10,7 @@ import io.tidemark.broker.coordinator.CoordinatorService;
 import io.tidemark.broker.group.api.GroupService;
 import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.admission.ConnectionLimits;
+import io.tidemark.broker.registry.RegistryService;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.share.api.ShareService;
@@ -34,6 +35,7 @@ final class BrokerServices {
     private final Authorization authorization;
     private final GroupService groups;
     private final QuotaService quotas;
+    private final RegistryService registry;
     private final List<BrokerService> services = new ArrayList<>();
 
     /**
@@ -52,7 +54,10 @@ final class BrokerServices {
         ShareService share = new ShareService(broker);
         TransactionService transactions = new TransactionService(broker, this::endOffsetsTransaction);
         groups = new GroupService(broker, share.states(), transactions.verifier());
+        registry = new RegistryService(broker, context.environment().faults(),
+                Runtime.getRuntime().maxMemory());
         List<BrokerService> features = List.of(new CoordinatorService(broker), share, groups, transactions,
+                registry,
                 new MemoryService(context.budgets(), Runtime.getRuntime().maxMemory(),
                         context.metadataShard(), broker.clock()));
         quotas = new QuotaService(context, addresses);
@@ -101,6 +106,10 @@ final class BrokerServices {
     /** Returns the replicas, whose damage, log ends and load are reported to the controllers. */
     ReplicaService replicas() {
         return replicas;
+    }
+
+    RegistryService registry() {
+        return registry;
     }
 
     /** Starts the periodic tasks. */

@@ -1,0 +1,64 @@
+package io.tidemark.broker.registry;
+
+import io.tidemark.broker.http.HttpApplication;
+import io.tidemark.broker.registry.api.RegistryApplication;
+import io.tidemark.broker.registry.resolve.ParsedSchemas;
+import io.tidemark.broker.registry.store.ReplicatedSchemaLog;
+import io.tidemark.broker.registry.store.SchemaStore;
+import io.tidemark.broker.registry.store.StoreContext;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.port.FaultHandler;
+import io.tidemark.common.port.StateKind;
+import io.tidemark.common.schema.parse.SchemaParser;
+import java.util.List;
+
+/**
+ * Joins the schema registry to a broker. It has no thread and no connection until the HTTP listener or a topic with
+ * validation uses it.
+ */
+public final class RegistryService implements BrokerService {
+
+    private static final int MIN_THREADS = 2;
+    private static final int MAX_WAITING_TASKS = 4_096;
+    /** The heap that a thread may need to parse the largest schema, with room to spare. */
+    private static final long HEAP_BYTES_PER_THREAD = 256L << 20;
+
+    private final ReplicatedSchemaLog log;
+    private final SchemaStore store;
+    private final ParsedSchemas schemas;
+    private final BoundedPool pool;
+
+    public RegistryService(BrokerContext context, FaultHandler faults, long heapBytes) {
+        log = new ReplicatedSchemaLog(context);
+        store = new SchemaStore(new StoreContext(log, context.metadataShard(), context.io(), context.clock(),
+                context.randomness(), context.budgets().of(StateKind.SCHEMAS)));
+        schemas = new ParsedSchemas(SchemaParser::parse, heapBytes);
+        int threads = (int) Math.min(context.replicas().shards().size(), heapBytes / HEAP_BYTES_PER_THREAD);
+        pool = new BoundedPool("registry", Math.max(MIN_THREADS, threads), MAX_WAITING_TASKS, faults);
+    }
+
+    /** Returns the REST API, and starts to load the schemas. */
+    public HttpApplication application() {
+        store.start();
+        return new RegistryApplication(store, schemas, pool);
+    }
+
+    @Override
+    public void onDelta(ClusterDelta delta) {
+        log.onMetadataChange();
+    }
+
+    @Override
+    public List<MetricSource> metrics() {
+        return List.of(store::addMetrics);
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        pool.close(0);
+    }
+}

@@ -1,0 +1,55 @@
+package io.tidemark.broker.registry.api;
+
+import io.tidemark.broker.http.HttpCall;
+import io.tidemark.broker.registry.state.RegistryError;
+import io.tidemark.broker.registry.state.SubjectName;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A call with its route.
+ *
+ * @param context the one that the prefix {@code /contexts/NAME} of the path selects
+ * @param path without that prefix
+ */
+record RoutedCall(HttpCall call, RegistryRoute route, Optional<String> context, List<String> path) {
+
+    static RoutedCall of(HttpCall call, List<RegistryRoute> routes) {
+        List<String> full = call.path();
+        Optional<String> context = full.size() > 2 && full.getFirst().equals("contexts")
+                ? Optional.of(contextName(full.get(1))) : Optional.empty();
+        List<String> path = context.isPresent() ? full.subList(2, full.size()) : full;
+        List<RegistryRoute> matching = routes.stream().filter(each -> each.matches(path)).toList();
+        if (matching.isEmpty())
+            throw RegistryError.UNKNOWN_ROUTE.exception("The schema registry has no such path.");
+        return matching.stream().filter(each -> each.method().equals(call.method())).findFirst()
+                .map(route -> new RoutedCall(call, route, context, path))
+                .orElseThrow(() -> RegistryError.METHOD_NOT_ALLOWED
+                        .exception("This path has only " + matching + "."));
+    }
+
+    private static String contextName(String segment) {
+        String name = segment.replace(":", "");
+        return name.startsWith(".") ? name : "." + name;
+    }
+
+    /** Returns the segment of the path where the route has a variable; empty if it has none of that name. */
+    String variable(String name) {
+        int index = route.pattern().indexOf("{" + name + "}");
+        return index < 0 ? "" : path.get(index);
+    }
+
+    List<String> parameters(String name) {
+        return Stream.ofNullable(call.query().get(name)).toList();
+    }
+
+    boolean flag(String name) {
+        return parameters(name).stream().limit(1).anyMatch(Boolean::parseBoolean);
+    }
+
+    /** Parses a subject of the request. */
+    SubjectName subject(String text) {
+        return SubjectName.parse(text, context.orElse(SubjectName.DEFAULT_CONTEXT));
+    }
+}

@@ -1,0 +1,77 @@
+package io.tidemark.broker.registry.resolve;
+
+import io.tidemark.broker.registry.state.RegistryImage;
+import io.tidemark.broker.registry.state.SchemaContent;
+import io.tidemark.broker.registry.state.SubjectVersion;
+import io.tidemark.common.schema.InvalidSchemaException;
+import io.tidemark.common.schema.ParsedSchema;
+import io.tidemark.common.schema.SchemaSource;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Parses schemas with their references, and caches them. Safe on any thread. */
+public final class ParsedSchemas {
+
+    /** The heap for each cached character. A parsed schema takes up to about 20 times the size of its text. */
+    private static final int HEAP_BYTES_PER_CHAR = 512;
+    private static final int MIN_CHARS = 200;
+    private static final int MAX_FINGERPRINTS = 40_000;
+
+    private record FingerprintKey(String context, int id, UUID guid) {}
+
+    private final Function<SchemaSource, ParsedSchema> parser;
+    private final WeightedCache<SchemaSource, ParsedSchema> parsed;
+    /** The hash codes of each version's spellings, so that a search in a subject does not parse all its versions. */
+    private final WeightedCache<FingerprintKey, List<Integer>> fingerprints = new WeightedCache<>(
+            MAX_FINGERPRINTS);
+
+    public ParsedSchemas(Function<SchemaSource, ParsedSchema> parser, long heapBytes) {
+        this.parser = parser;
+        parsed = new WeightedCache<>(heapBytes / HEAP_BYTES_PER_CHAR);
+    }
+
+    /** @throws InvalidSchemaException if another registry has stored what this one cannot parse */
+    public ParsedSchema of(RegistryImage image, SubjectVersion version) {
+        return of(image, version.context(), version.content());
+    }
+
+    /** @throws InvalidSchemaException if the text or a reference is invalid */
+    public ParsedSchema of(RegistryImage image, String context, SchemaContent content) {
+        SchemaSource source = ReferenceResolver.resolve(image.versions(), context, content);
+        long chars = source.text().length()
+                + source.dependencies().values().stream().mapToLong(String::length).sum();
+        return parsed.get(source, Math.max(MIN_CHARS, chars), () -> parser.apply(source));
+    }
+
+    /**
+     * Returns whether a version has a schema, whatever their metadata and rules are. Its text may be one that another
+     * registry has printed, and clients with generated Avro classes send the referenced types inline.
+     *
+     * @param wanted has a canonical text
+     */
+    public boolean isSameSchema(RegistryImage image, SubjectVersion version, SchemaContent wanted) {
+        SchemaContent stored = version.content();
+        if (stored.type() != wanted.type())
+            return false;
+        if (stored.text().equals(wanted.text()))
+            return stored.references().equals(wanted.references());
+        if (!wanted.references().isEmpty() && !stored.references().equals(wanted.references()))
+            return false;
+        List<Integer> hashes = fingerprints.get(
+                new FingerprintKey(version.context(), version.id(), version.guid()), 1,
+                () -> spellings(image, version).stream().map(String::hashCode).toList());
+        return hashes.contains(wanted.text().hashCode()) && spellings(image, version).contains(wanted.text());
+    }
+
+    private List<String> spellings(RegistryImage image, SubjectVersion version) {
+        try {
+            ParsedSchema schema = of(image, version);
+            return Stream.concat(Stream.of(schema.canonicalText()), schema.formatted("resolved").stream())
+                    .toList();
+        } catch (InvalidSchemaException e) {
+            return List.of();
+        }
+    }
+}

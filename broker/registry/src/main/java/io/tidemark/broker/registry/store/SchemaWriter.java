@@ -1,0 +1,115 @@
+package io.tidemark.broker.registry.store;
+
+import io.tidemark.broker.registry.state.RegistryChange;
+import io.tidemark.broker.registry.state.RegistryError;
+import io.tidemark.broker.registry.state.RegistryException;
+import io.tidemark.common.port.Backoff;
+import io.tidemark.common.port.Shard;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Writes this node's changes, one batch at a time. A batch that another node has overtaken is decided again. Owned by the
+ * store's shard.
+ */
+final class SchemaWriter {
+
+    static final int TIMEOUT_MS = 10_000;
+    static final int MAX_PENDING = 1_000;
+
+    private static final int MAX_BATCH_CHANGES = 100;
+    private static final int MAX_RETRY_MS = 16;
+    /** The node nearest to the leader would win every race, so one that has had work for this long pauses. */
+    private static final int MAX_BUSY_MS = 500;
+    private static final int PAUSE_MS = 50;
+
+    private final StoreContext context;
+    private final ReadBarrier barrier;
+    private final Backoff backoff;
+    /** In the order of their arrival, with their timeouts. */
+    private final Map<ChangeBatch.Pending<?>, Shard.Timer> pending = new LinkedHashMap<>();
+    private boolean isBusy;
+    private long busySinceMs;
+
+    SchemaWriter(StoreContext context, ReadBarrier barrier) {
+        this.context = context;
+        this.barrier = barrier;
+        backoff = new Backoff(context.randomness(), 1, MAX_RETRY_MS);
+    }
+
+    <T> CompletableFuture<T> submit(RegistryChange<T> change) {
+        if (pending.size() >= MAX_PENDING)
+            return CompletableFuture.failedFuture(
+                    RegistryError.OVERLOADED
+                            .exception(MAX_PENDING + " changes are waiting already. Retry later."));
+        CompletableFuture<T> result = new CompletableFuture<>();
+        pending.put(new ChangeBatch.Pending<>(change, result),
+                context.shard().schedule(TIMEOUT_MS, () -> result.completeExceptionally(outcomeUnknown())));
+        if (!isBusy)
+            resume();
+        return result;
+    }
+
+    private void resume() {
+        busySinceMs = context.clock().monotonicMs();
+        writeNext();
+    }
+
+    private void writeNext() {
+        pending.entrySet().stream().filter(each -> each.getKey().result().isDone())
+                .forEach(each -> each.getValue().cancel());
+        pending.keySet().removeIf(each -> each.result().isDone());
+        isBusy = !pending.isEmpty();
+        if (!isBusy)
+            return;
+        List<ChangeBatch.Pending<?>> changes = pending.keySet().stream().limit(MAX_BATCH_CHANGES).toList();
+        context.await(
+                barrier.pass().thenApplyAsync(base -> new ChangeBatch(context, base, changes),
+                        context.pool()),
+                this::append, failure -> fail(changes, failure));
+    }
+
+    private void append(ChangeBatch batch) {
+        context.await(batch.append(), outcome -> {
+            switch (outcome) {
+                case COMMITTED -> committed(batch);
+                case REFUSED -> retry();
+                // Deleting the latest version a second time would delete another one.
+                case UNKNOWN ->
+                    fail(batch.writing().stream().filter(each -> !each.change().isIdempotent()).toList(),
+                            outcomeUnknown());
+            }
+        }, failure -> fail(batch.writing(), failure));
+    }
+
+    private void committed(ChangeBatch batch) {
+        backoff.reset();
+        // Lookups by id pass no barrier, so this node's own image must have the batch before its clients go on.
+        context.await(barrier.pass(), _ -> complete(batch), _ -> complete(batch));
+    }
+
+    private void complete(ChangeBatch batch) {
+        batch.complete();
+        if (context.clock().monotonicMs() - busySinceMs < MAX_BUSY_MS)
+            writeNext();
+        else
+            context.shard().schedule(PAUSE_MS, this::resume);
+    }
+
+    private void fail(List<ChangeBatch.Pending<?>> changes, Throwable failure) {
+        changes.forEach(each -> each.result().completeExceptionally(failure));
+        retry();
+    }
+
+    private void retry() {
+        context.shard().schedule(backoff.nextMs(), this::resume);
+    }
+
+    private static RegistryException outcomeUnknown() {
+        return RegistryError.TIMED_OUT
+                .exception("The write to " + SchemaTopic.NAME + " was not acknowledged, and may"
+                        + " or may not take effect. If this persists, run 'tidemark cluster status'.");
+    }
+}

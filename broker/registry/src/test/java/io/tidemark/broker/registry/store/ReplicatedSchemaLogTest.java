@@ -1,0 +1,140 @@
+package io.tidemark.broker.registry.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.net.link.LinkSecurity;
+import io.tidemark.broker.peer.BrokerCalls;
+import io.tidemark.broker.peer.Peers;
+import io.tidemark.broker.produce.AppendCondition;
+import io.tidemark.broker.registry.state.SubjectName;
+import io.tidemark.broker.registry.state.SubjectVersion;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.common.metadata.record.Listener;
+import io.tidemark.common.port.EventLoopShard;
+import io.tidemark.common.port.MemoryBudget;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Stores on a real broker. */
+class ReplicatedSchemaLogTest {
+
+    private static final Map<String, String> COMPACT = Map.of("cleanup.policy", "compact");
+    private static final List<SimpleRecord> NOOP = List
+            .of(new SimpleRecord(Utils.utf8("{\"keytype\":\"NOOP\"}"), null));
+
+    private final List<BrokerCalls> connections = new ArrayList<>();
+    private final List<ReplicatedSchemaLog> logs = new ArrayList<>();
+    private TestBroker broker;
+    private BrokerContext context;
+
+    @BeforeEach
+    void start(@TempDir Path root) throws Exception {
+        broker = new TestBroker(root, it -> {
+            context = new BrokerContext(it.config(), it.clock(), it.randomness(), it.metadataShard(), it.io(),
+                    it.images(),
+                    it.replicas(), it.readings(), it.forwarding(), it.topics(), it.authorization(),
+                    this::connect,
+                    it.budgets());
+            return List.of();
+        });
+    }
+
+    @AfterEach
+    void stop() {
+        CompletableFuture.runAsync(() -> connections.forEach(BrokerCalls::close), context.metadataShard())
+                .join();
+        broker.close();
+    }
+
+    @Test
+    void theLeaderAppendsOnlyAtTheExpectedOffsetAndInTheExpectedEpoch() throws Exception {
+        broker.topic(SchemaTopic.NAME, 1, COMPACT);
+        SchemaLeader leader = new SchemaTopic(context).leader();
+        SchemaLeader other = new SchemaLeader(leader.topicId(), leader.brokerId(), leader.epoch() + 1);
+        Peers peers = connect();
+
+        List<CompletableFuture<Errors>> results = List.of(leader.produce(peers, 0, NOOP),
+                leader.produce(peers, 0, NOOP),
+                leader.produce(peers, 2, NOOP), other.produce(peers, 1, NOOP),
+                leader.produce(peers, 1, NOOP));
+
+        assertThat(results).map(CompletableFuture::join).containsExactly(Errors.NONE, AppendCondition.NOT_MET,
+                AppendCondition.NOT_MET, AppendCondition.NOT_MET, Errors.NONE);
+        assertThat(broker.endOf(SchemaTopic.NAME, 0)).isEqualTo(2);
+    }
+
+    @Test
+    void twoStoresGiveOutDistinctIdsAndAThirdLoadsThemInSeveralFetches() throws Exception {
+        broker.topic(SchemaTopic.NAME, 1, COMPACT);
+        List<SchemaStore> stores = List.of(newStore(), newStore());
+
+        List<CompletableFuture<SubjectVersion>> results = IntStream.range(0, 30)
+                .mapToObj(i -> stores.get(i % 2)
+                        .submit(SchemaStoreTest.register("s" + i, "x".repeat(50_000 + i))))
+                .toList();
+
+        assertThat(results).map(each -> each.join().id()).doesNotHaveDuplicates();
+        assertThat(newStore().latest().join().versions().size()).isEqualTo(30);
+    }
+
+    @Test
+    void aTopicThatIsCreatedAgainIsNotMixedWithItsPredecessor() throws Exception {
+        Uuid first = broker.topic(SchemaTopic.NAME, 1, COMPACT);
+        SchemaStore store = newStore();
+        store.submit(SchemaStoreTest.register("old", "")).join();
+
+        broker.delete(SchemaTopic.NAME, first, 1);
+        broker.topic(SchemaTopic.NAME, 1, COMPACT);
+        context.metadataShard().execute(logs.getFirst()::onMetadataChange);
+        newStore().submit(SchemaStoreTest.register("new", "")).join();
+
+        assertThat(store.latest().join().versions().subjects()).containsExactly(SubjectName.parse("new"));
+    }
+
+    @Test
+    void nothingIsWrittenToATopicWithRetention() throws Exception {
+        broker.topic(SchemaTopic.NAME, 1, Map.of("cleanup.policy", "compact,delete"));
+
+        assertThatThrownBy(newStore().submit(SchemaStoreTest.register("s", ""))::join)
+                .hasMessageContaining("cleanup.policy");
+        assertThat(broker.endOf(SchemaTopic.NAME, 0)).isZero();
+    }
+
+    @Test
+    void aTopicWithSeveralPartitionsHasNoKnownEnd() throws Exception {
+        broker.topic(SchemaTopic.NAME, 2, COMPACT);
+
+        assertThatThrownBy(new ReplicatedSchemaLog(context).end()::join)
+                .hasMessageContaining("must have one");
+    }
+
+    private SchemaStore newStore() {
+        logs.add(new ReplicatedSchemaLog(context));
+        return new SchemaStore(
+                new StoreContext(logs.getLast(), context.metadataShard(), context.io(), context.clock(),
+                        context.randomness(), MemoryBudget.unlimited()));
+    }
+
+    private Peers connect() {
+        connections.add(new BrokerCalls((EventLoopShard) context.metadataShard(),
+                _ -> Optional.of(Listener.newBuilder().setHost("127.0.0.1").setPort(broker.port()).build()),
+                context.io(),
+                LinkSecurity.NONE));
+        return connections.getLast();
+    }
+}

@@ -20,6 +20,12 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-codec-compression</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
   <profiles>
@@ -45,10 +51,8 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>io.tidemark</groupId>
-          <artifactId>tidemark-broker</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-pkitesting</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

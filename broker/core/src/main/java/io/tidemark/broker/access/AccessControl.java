@@ -20,6 +20,7 @@ import io.tidemark.common.access.StandardAcl;
 import io.tidemark.common.access.StandardAuthorizer;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,10 +28,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,6 +93,21 @@ final class AccessControl implements Authorization {
     public Predicate<String> readableTopics(ApiRequest<?> request) {
         ClientAccess access = access(request);
         return topic -> access.may(AclOperation.READ, ResourceType.TOPIC, topic);
+    }
+
+    @Override
+    public boolean isAllowed(KafkaPrincipal principal, InetAddress host, AccessRight right) {
+        return authorizer.isAllowed(principal, host, right.operation(), right.type(), right.name());
+    }
+
+    @Override
+    public void auditRefusal(KafkaPrincipal principal, InetAddress host, String request, AccessRight missing) {
+        audit.refused(new ClientAccess(principal, host, authorizer, newest, _ -> {}), request, missing);
+    }
+
+    @Override
+    public void auditChange(KafkaPrincipal principal, InetAddress host, String request, String change) {
+        audit.changed(AuditLog.actor(principal, host), request, Stream.of(change));
     }
 
     @Override

@@ -5,9 +5,12 @@ import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.api.NodeStatusHandler;
 import io.tidemark.broker.api.RequestHandler;
+import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.ClusterDelta;
+import java.net.InetAddress;
 import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** The authorization of a node without an authorizer: permits everything, and adds no stage to any request. */
 public final class NoAuthorizer implements Authorization {
@@ -46,6 +49,17 @@ public final class NoAuthorizer implements Authorization {
     public Predicate<String> readableTopics(ApiRequest<?> request) {
         return _ -> true;
     }
+
+    @Override
+    public boolean isAllowed(KafkaPrincipal principal, InetAddress host, AccessRight right) {
+        return true;
+    }
+
+    @Override
+    public void auditRefusal(KafkaPrincipal principal, InetAddress host, String request, AccessRight missing) {}
+
+    @Override
+    public void auditChange(KafkaPrincipal principal, InetAddress host, String request, String change) {}
 
     @Override
     public void onDelta(ClusterDelta delta) {}

@@ -124,7 +124,8 @@ public final class ClientListener implements AutoCloseable {
         return cause == null || cause.getMessage() == null ? String.valueOf(cause) : cause.getMessage();
     }
 
-    private static Class<? extends ServerChannel> serverChannel() {
+    /** Returns the type of channel that listens on the loops of a {@link ShardGroup}. */
+    public static Class<? extends ServerChannel> serverChannel() {
         return Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     }
 

@@ -65,6 +65,11 @@ public final class ClientNetwork implements AutoCloseable {
         quota.limit(limits);
     }
 
+    /** Returns the count of open connections, in which other listeners of the node can take part. */
+    public ConnectionQuota quota() {
+        return quota;
+    }
+
     /** Returns the quotas on new connections, which are replaced when the metadata changes. */
     public AddressQuotas addressQuotas() {
         return addressQuotas;

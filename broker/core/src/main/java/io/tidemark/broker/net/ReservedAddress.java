@@ -10,7 +10,7 @@ import java.nio.channels.SocketChannel;
  * An address that this process has reserved and does not listen on yet: connections to it are refused, and no other
  * process can bind it. Implemented by a socket that is bound and neither listens nor connects.
  */
-final class ReservedAddress implements AutoCloseable {
+public final class ReservedAddress implements AutoCloseable {
     private final SocketChannel bound;
 
     private ReservedAddress(SocketChannel bound) {
@@ -23,7 +23,7 @@ final class ReservedAddress implements AutoCloseable {
      * @param address resolved; with port 0 the system chooses one
      * @throws IOException if another process has it, or this machine does not
      */
-    static ReservedAddress of(InetSocketAddress address) throws IOException {
+    public static ReservedAddress of(InetSocketAddress address) throws IOException {
         try {
             return bind(address, false);
         } catch (BindException inUse) {
@@ -51,7 +51,7 @@ final class ReservedAddress implements AutoCloseable {
     }
 
     /** Returns the port, which the system has chosen if 0 was requested. */
-    int port() throws IOException {
+    public int port() throws IOException {
         return ((InetSocketAddress) bound.getLocalAddress()).getPort();
     }
 

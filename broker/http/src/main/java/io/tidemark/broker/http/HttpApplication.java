@@ -2,7 +2,7 @@ package io.tidemark.broker.http;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Serves the calls of the HTTP listener. Called on its event loops, so it must not block. */
+/** Serves the calls of the HTTP listener. Called on its event loop, so it must not block. */
 public interface HttpApplication {
 
     /** Returns the reply to a call. It may complete on any thread, and must do so within a bounded time. */

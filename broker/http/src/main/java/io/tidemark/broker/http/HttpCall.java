@@ -6,9 +6,10 @@ import java.util.Map;
 /**
  * A complete request of an authenticated client. Immutable.
  *
+ * @param method GET also for HEAD, whose reply the listener sends without the body
  * @param path the decoded segments, without empty ones
  * @param query the first value of each parameter
- * @param headers by their names in lower case; the values of a repeated one are joined by commas
+ * @param headers by their names in lower case, without Authorization; the values of a repeated one are joined by commas
  * @param body decoded as UTF-8
  */
 public record HttpCall(HttpCaller caller, String method, List<String> path, Map<String, String> query,

@@ -60,6 +60,7 @@ class KafkaDefaultsTest {
 
     private static final List<String> OWN = List.of("allow.everyone.if.no.acl.found",
             "auto.replica.rebalance.enable", "controller.listener.tls", "health.listener",
+            "http.listener", "http.security.listener.name", "http.allowed.hosts",
             "initial.scram.credentials", "leader.imbalance.per.broker.percentage", "log.dir.reserve.bytes",
             "log.scrub.bytes.per.second", "metrics.listener", "remote.log.backlog.max.disk.percent",
             "remote.log.backlog.policy", "remote.log.storage.s3.endpoint",

@@ -31,7 +31,7 @@ public final class ListenerTls {
     private final SslFactory stores;
     private final ListenerPeers peers;
     private final String listener;
-    private TlsSettings settings;
+    private volatile TlsSettings settings;
     private SslEngineFactory loaded;
 
     /** The last reason why new stores are not used, so that it is logged once. */
@@ -104,6 +104,11 @@ public final class ListenerTls {
     /** Returns the context for outbound connections. */
     public SslContext client() {
         return contexts.client();
+    }
+
+    /** Returns whether clients must show a certificate, by the settings in use. */
+    public boolean requiresCertificate() {
+        return settings.requiresCertificate();
     }
 
     /** Returns when the certificate in use expires. */

@@ -35,6 +35,13 @@ public final class NodeTls {
         return new NodeTls(byListener);
     }
 
+    /** Returns these listeners and one that is not in {@code listeners}. */
+    public NodeTls with(String listener, ListenerTls tls) {
+        Map<String, ListenerTls> all = new TreeMap<>(byListener);
+        all.put(listener, tls);
+        return new NodeTls(all);
+    }
+
     /** Returns whether all listeners speak in the clear. */
     public boolean isEmpty() {
         return byListener.isEmpty();

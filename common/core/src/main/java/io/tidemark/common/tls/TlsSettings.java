@@ -132,6 +132,11 @@ public record TlsSettings(String listener, Map<String, Object> values) {
                 : List.of();
     }
 
+    /** Returns whether clients must show a certificate. */
+    public boolean requiresCertificate() {
+        return clientAuth() == ClientAuth.REQUIRE;
+    }
+
     ClientAuth clientAuth() {
         return switch (text(SecurityKeys.SSL_CLIENT_AUTH.name())) {
             case "required" -> ClientAuth.REQUIRE;

@@ -172,6 +172,22 @@ public final class ListenerKeys {
             .own().served()
             .doc("Where the node serves `/metrics` for Prometheus, `/health/live` and `/health/ready` by HTTP, without "
                     + "TLS or a login; such as 127.0.0.1:9404. Without it, it serves none.");
+    public static final ConfigKey<Optional<String>> HTTP_LISTENER = TABLE
+            .optional("http.listener", ValueType.TEXT)
+            .matching("http://HOST:PORT or https://HOST:PORT", text -> text.isEmpty() || isUrl(text.get()))
+            .own().served()
+            .doc("Where a broker serves the schema registry, such as `http://:8081`. Without a host it binds to "
+                    + "127.0.0.1, or to all addresses if clients must log in. Without it, it serves none.");
+    public static final ConfigKey<Optional<String>> HTTP_SECURITY_LISTENER_NAME = TABLE
+            .optional("http.security.listener.name", ValueType.TEXT).own().served()
+            .doc("The listener whose logins and TLS settings apply to `http.listener`. By default, the first of "
+                    + "the most secure listeners for clients.");
+    public static final ConfigKey<List<String>> HTTP_ALLOWED_HOSTS = TABLE
+            .key("http.allowed.hosts", ValueType.LIST).defaultsTo(List.of())
+            .matching("host names without ports", hosts -> hosts.stream().allMatch(each -> each.matches("[\\w.-]+")))
+            .own().served()
+            .doc("Further names of `http.listener`, such as that of a proxy, which its checks of the headers Host "
+                    + "and Origin accept.");
     public static final ConfigKey<String> CONTROLLER_LISTENER_TLS = TABLE
             .text("controller.listener.tls", "required").oneOf("required", "preferred", "accepted").own()
             .served()
@@ -189,6 +205,11 @@ public final class ListenerKeys {
     private static boolean isAddress(String text) {
         Matcher matcher = ADDRESS.matcher(text);
         return matcher.matches() && Integer.parseInt(matcher.group(1)) <= MAX_PORT;
+    }
+
+    private static boolean isUrl(String text) {
+        String address = text.replaceFirst("(?i)^https?://", "");
+        return !address.equals(text) && isAddress(address.startsWith(":") ? "localhost" + address : address);
     }
 
     private static List<String> clientListeners(ConfigValues values) {

@@ -1,0 +1,25 @@
+package io.tidemark.broker.http;
+
+import io.tidemark.broker.access.Authorization;
+import io.tidemark.common.access.AccessRight;
+import java.net.InetAddress;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+
+/** A client with the rights that the newest ACLs give it. */
+record AuthorizedCaller(KafkaPrincipal principal, InetAddress host, Authorization authorization) implements HttpCaller {
+
+    @Override
+    public boolean has(AccessRight right) {
+        return authorization.isAllowed(principal, host, right);
+    }
+
+    @Override
+    public void auditRefusal(String request, AccessRight missing) {
+        authorization.auditRefusal(principal, host, request, missing);
+    }
+
+    @Override
+    public void auditChange(String request, String change) {
+        authorization.auditChange(principal, host, request, change);
+    }
+}

@@ -1,0 +1,73 @@
+package io.tidemark.broker.http;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.tidemark.common.port.MemoryBudget;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/**
+ * Collects the body of a connection's request, and counts first that and then the reply in the listener's budget. Only
+ * bytes that have arrived count, so a client reserves nothing by claiming a length. Owned by the event loop.
+ */
+final class BodyBuffer {
+    /** A growing array may be twice as large as its content, and so may the decoded text. */
+    private static final int HEAP_PER_BYTE = 2;
+    private static final byte[] EMPTY = {};
+
+    private final MemoryBudget budget;
+    private byte[] bytes = EMPTY;
+    private int length;
+    private long countedBytes;
+
+    BodyBuffer(MemoryBudget budget) {
+        this.budget = budget;
+    }
+
+    void append(ByteBuf content) throws HttpRefusal {
+        int end = length + content.readableBytes();
+        if (end > HttpLimits.MAX_BODY_BYTES)
+            throw HttpRefusal.bodyTooLarge();
+        int heapBytes = HEAP_PER_BYTE * end;
+        if (heapBytes > HttpLimits.CHUNK_BYTES && !budget.admits(heapBytes - countedBytes))
+            throw HttpRefusal.noMemory();
+        count(heapBytes);
+        if (end > bytes.length)
+            bytes = Arrays.copyOf(bytes, Math.clamp(2L * bytes.length, end, HttpLimits.MAX_BODY_BYTES));
+        content.readBytes(bytes, length, end - length);
+        length = end;
+    }
+
+    /** Returns the request's body, which stays counted until the reply replaces it. */
+    String takeText() throws HttpRefusal {
+        if (!ByteBufUtil.isText(Unpooled.wrappedBuffer(bytes, 0, length), StandardCharsets.UTF_8))
+            throw new HttpRefusal(HttpResponseStatus.BAD_REQUEST, "The request body is not valid UTF-8.");
+        String text = new String(bytes, 0, length, StandardCharsets.UTF_8);
+        bytes = EMPTY;
+        length = 0;
+        return text;
+    }
+
+    /** Counts a reply instead of the request. It exists already, so it is admitted unless the budget is used up. */
+    boolean tryHold(HttpReply reply) {
+        release();
+        int size = reply.body().remaining();
+        if (size > HttpLimits.CHUNK_BYTES && !budget.admits(1))
+            return false;
+        count(size);
+        return true;
+    }
+
+    void release() {
+        bytes = EMPTY;
+        length = 0;
+        count(0);
+    }
+
+    private void count(long heapBytes) {
+        budget.add(heapBytes - countedBytes);
+        countedBytes = heapBytes;
+    }
+}

@@ -1,0 +1,67 @@
+package io.tidemark.broker.http;
+
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.tidemark.common.config.Listener;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.ListenerKeys;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * Refuses what a foreign web page can make a browser send: requests from another origin, and requests for a name that
+ * the page's owner has pointed at this machine (DNS rebinding). TLS and logins each defeat the latter. Immutable.
+ */
+final class BrowserGuard {
+    /** Addresses, and names that nobody can register, such as those of containers. */
+    private static final Pattern PRIVATE_HOST = Pattern
+            .compile("[^.]*|[\\d.]+|\\[.*]|.*\\.(localhost|internal|svc|cluster\\.local)");
+    private static final Pattern SCHEME = Pattern.compile("^https?://");
+    private static final Pattern PORT = Pattern.compile(":\\d*$");
+
+    private final Set<String> allowed = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private final Set<String> own = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private final boolean checksHost;
+    private final boolean isLoopback;
+
+    BrowserGuard(NodeConfig config, HttpEndpoint endpoint, boolean isLoopback) {
+        allowed.addAll(config.get(ListenerKeys.HTTP_ALLOWED_HOSTS));
+        own.add(endpoint.host());
+        config.listeners().advertised().stream().map(Listener::host).forEach(own::add);
+        checksHost = endpoint.isOpen();
+        this.isLoopback = isLoopback;
+    }
+
+    void check(Map<String, String> headers) throws HttpRefusal {
+        String authority = headers.getOrDefault("host", "");
+        if (checksHost && !isKnown(hostOf(authority)) && mayBeFromPage(headers))
+            throw refusal("Host");
+        String origin = headers.get("origin");
+        // A proxy may have rewritten Host; then only the browser can compare the two.
+        if (origin == null || "same-origin".equals(headers.get("sec-fetch-site")))
+            return;
+        String page = SCHEME.matcher(origin).replaceFirst("");
+        if (!page.equalsIgnoreCase(authority) && !allowed.contains(hostOf(page)))
+            throw refusal("Origin");
+    }
+
+    private boolean isKnown(String host) {
+        return PRIVATE_HOST.matcher(host).matches() || own.contains(host) || allowed.contains(host);
+    }
+
+    /** Other machines and proxies may use any name. A page can set X-Forwarded-For, but not Via. */
+    private boolean mayBeFromPage(Map<String, String> headers) {
+        return (isLoopback && !headers.containsKey("via")) || headers.containsKey("origin")
+                || headers.getOrDefault("user-agent", "").startsWith("Mozilla/");
+    }
+
+    private static String hostOf(String authority) {
+        return PORT.matcher(authority).replaceFirst("");
+    }
+
+    private static HttpRefusal refusal(String header) {
+        return new HttpRefusal(HttpResponseStatus.FORBIDDEN, "The header " + header
+                + " names another site. If that is a name of this node, add it to http.allowed.hosts.");
+    }
+}

@@ -1,0 +1,30 @@
+package io.tidemark.broker.http;
+
+/**
+ * The bounds of the HTTP listener.
+ *
+ * @param maxBufferedBytes the heap for the bodies of all requests and replies
+ * @param timeoutMs how long a connection may wait for each of these: a request's head, its body, the reply, and the
+ *     client's reading of the reply
+ */
+public record HttpLimits(int maxConnections, long maxBufferedBytes, long timeoutMs) {
+    static final int MAX_LINE_BYTES = 8 << 10;
+    static final int MAX_HEADER_BYTES = 16 << 10;
+    static final int MAX_HEADERS = 100;
+    static final int MAX_BODY_BYTES = 4 << 20;
+    /** The most that is read or written at once. A body that takes no more heap is never refused for lack of it. */
+    static final int CHUNK_BYTES = 16 << 10;
+    /** How long the rest of a refused request is discarded. Closing at once would reset the connection, reply and all. */
+    static final int LINGER_MS = 5_000;
+
+    private static final int MAX_CONNECTIONS = 8_192;
+    private static final int HEAP_BYTES_PER_CONNECTION = 256 << 10;
+    private static final int BUFFERED_ONE_IN = 8;
+    private static final int TIMEOUT_MS = 60_000;
+
+    /** Returns the limits that suit a heap of this size. */
+    public static HttpLimits forHeap(long heapBytes) {
+        return new HttpLimits(Math.clamp(heapBytes / HEAP_BYTES_PER_CONNECTION, 1, MAX_CONNECTIONS),
+                heapBytes / BUFFERED_ONE_IN, TIMEOUT_MS);
+    }
+}

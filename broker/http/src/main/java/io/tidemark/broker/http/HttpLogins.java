@@ -1,0 +1,134 @@
+package io.tidemark.broker.http;
+
+import com.google.protobuf.ByteString;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.tidemark.broker.authentication.ListenerAuthentication;
+import io.tidemark.broker.http.CredentialCheck.Denied;
+import io.tidemark.broker.http.CredentialCheck.Verified;
+import io.tidemark.common.port.Shard;
+import io.tidemark.common.sasl.SaslMechanism;
+import io.tidemark.common.sasl.TokenSecret;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Authenticates requests by passwords and tokens. Each request repeats them, so verified ones are cached by their
+ * salted hash, and requests with the same ones share a check. Owned by the event loop.
+ */
+final class HttpLogins {
+    /** The most checks for one address at a time. A failed one counts until its delay has passed. */
+    static final int MAX_CHECKS_PER_ADDRESS = 64;
+    private static final int MAX_CACHED = 4_096;
+
+    private final HttpEnvironment node;
+    private final CredentialCheck credentials;
+    private final Shard loop;
+    private final Executor pool;
+    private final long salt;
+    /** The least recently used first. */
+    private final SequencedMap<ByteString, Verified> cache = new LinkedHashMap<>();
+    private final Map<ByteString, CompletableFuture<KafkaPrincipal>> checks = new HashMap<>();
+    private final Map<InetAddress, Integer> checksByAddress = new HashMap<>();
+
+    HttpLogins(HttpEnvironment node, ListenerAuthentication listener, Shard loop, Executor pool) {
+        this.node = node;
+        this.loop = loop;
+        this.pool = pool;
+        credentials = new CredentialCheck(listener, node.access(), node.clock());
+        salt = node.randomness().nextLong();
+    }
+
+    /** Returns the values of the header WWW-Authenticate. */
+    List<String> challenges() {
+        return credentials.listener().mechanisms().labels().stream()
+                .map(label -> label.equals(SaslMechanism.OAUTHBEARER.label()) ? "Bearer realm=\"Tidemark\""
+                        : "Basic realm=\"Tidemark\", charset=\"UTF-8\"")
+                .distinct().toList();
+    }
+
+    /** Returns the user of a header Authorization. Completes on the event loop, or fails with an {@link HttpRefusal}. */
+    CompletableFuture<KafkaPrincipal> authenticate(@Nullable String header, InetAddress client) {
+        if (header == null) {
+            node.logRefusal("no login", client, "it sent neither a password nor a token");
+            return CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.UNAUTHORIZED,
+                    "A login is required: send the password (Basic) or the token (Bearer) of a user of the cluster."));
+        }
+        ByteString key = TokenSecret.digest((salt + header).getBytes(StandardCharsets.UTF_8));
+        Verified cached = cache.remove(key);
+        if (cached != null && cached.isCurrent().getAsBoolean())
+            return CompletableFuture.completedFuture(remember(key, cached));
+        return checks.computeIfAbsent(key, _ -> new LoginAttempt(key, client).begin(header));
+    }
+
+    private KafkaPrincipal remember(ByteString key, Verified verified) {
+        cache.putLast(key, verified);
+        if (cache.size() > MAX_CACHED)
+            cache.pollFirstEntry();
+        return new KafkaPrincipal(KafkaPrincipal.USER_TYPE, verified.user());
+    }
+
+    /** One check of credentials that are not cached. It always ends in a later task. */
+    private final class LoginAttempt {
+        private final ByteString key;
+        private final InetAddress client;
+        private final CompletableFuture<KafkaPrincipal> principal = new CompletableFuture<>();
+
+        LoginAttempt(ByteString key, InetAddress client) {
+            this.key = key;
+            this.client = client;
+        }
+
+        CompletableFuture<KafkaPrincipal> begin(String header) {
+            if (checksByAddress.merge(client, 1, Integer::sum) > MAX_CHECKS_PER_ADDRESS || !trySubmit(header))
+                refuse(new Denied("overload", "too many concurrent authentications"),
+                        HttpResponseStatus.TOO_MANY_REQUESTS, "Too many logins are in progress; try again.");
+            return principal;
+        }
+
+        private boolean trySubmit(String header) {
+            try {
+                pool.execute(() -> {
+                    CredentialCheck.Result result = credentials.check(header);
+                    loop.dispatch(() -> onResult(result), () -> {});
+                });
+                return true;
+            } catch (RejectedExecutionException _) {
+                return false;
+            }
+        }
+
+        private void onResult(CredentialCheck.Result result) {
+            switch (result) {
+                case Verified verified -> {
+                    end();
+                    principal.complete(remember(key, verified));
+                }
+                case Denied denied -> refuse(denied, HttpResponseStatus.UNAUTHORIZED,
+                        "The credentials are not valid; the node's log has the reason.");
+            }
+        }
+
+        private void refuse(Denied denied, HttpResponseStatus status, String message) {
+            node.logRefusal(denied.kind(), client, denied.sentence());
+            loop.schedule(credentials.listener().failureDelayMs(), () -> {
+                end();
+                principal.completeExceptionally(new HttpRefusal(status, message));
+            });
+        }
+
+        private void end() {
+            checks.remove(key);
+            checksByAddress.computeIfPresent(client, (_, count) -> count == 1 ? null : count - 1);
+        }
+    }
+}

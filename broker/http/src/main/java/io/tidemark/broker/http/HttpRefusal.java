@@ -1,0 +1,45 @@
+package io.tidemark.broker.http;
+
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.tidemark.common.port.OutOfMemory;
+
+/** Thrown if the listener answers a request itself. The message is for the client, and names cause and remedy. */
+final class HttpRefusal extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private final int status;
+
+    HttpRefusal(HttpResponseStatus status, String message) {
+        super(message, null, false, false);
+        this.status = status.code();
+    }
+
+    static HttpRefusal bodyTooLarge() {
+        return new HttpRefusal(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
+                "The request body is larger than the limit of " + HttpLimits.MAX_BODY_BYTES + " bytes.");
+    }
+
+    static HttpRefusal noMemory() {
+        return new HttpRefusal(HttpResponseStatus.SERVICE_UNAVAILABLE,
+                "Too many large requests and replies are in progress; try again.");
+    }
+
+    /** Returns the refusal of input that Netty has failed to decode. Its message may quote a secret, so it is left out. */
+    static HttpRefusal undecodable(Throwable cause) {
+        OutOfMemory.escalate(cause);
+        return switch (cause) {
+            case TooLongHttpLineException _ -> new HttpRefusal(HttpResponseStatus.REQUEST_URI_TOO_LONG,
+                    "The request line is longer than the limit of " + HttpLimits.MAX_LINE_BYTES + " bytes.");
+            case TooLongHttpHeaderException _ -> new HttpRefusal(HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE,
+                    "A request may have at most %d headers, of %d bytes in all."
+                            .formatted(HttpLimits.MAX_HEADERS, HttpLimits.MAX_HEADER_BYTES));
+            default -> new HttpRefusal(HttpResponseStatus.BAD_REQUEST, "The request is not valid HTTP/1.1.");
+        };
+    }
+
+    HttpReply toReply(HttpApplication application) {
+        return application.refusal(status, String.valueOf(getMessage()));
+    }
+}

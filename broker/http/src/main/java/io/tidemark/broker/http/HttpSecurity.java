@@ -1,0 +1,101 @@
+package io.tidemark.broker.http;
+
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandler;
+import io.tidemark.broker.authentication.ListenerAuthentication;
+import io.tidemark.broker.net.security.TlsFailure;
+import io.tidemark.common.config.key.SecurityKeys;
+import io.tidemark.common.port.Shard;
+import io.tidemark.common.tls.ListenerTls;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.common.security.auth.SslAuthenticationContext;
+import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
+import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
+import org.jspecify.annotations.Nullable;
+
+/** Encrypts connections and identifies their clients, as the endpoint's Kafka listener does. Owned by the event loop. */
+final class HttpSecurity {
+    private final HttpEnvironment node;
+    private final HttpEndpoint endpoint;
+    private final Executor pool;
+    private final @Nullable HttpLogins logins;
+    private final DefaultKafkaPrincipalBuilder principals;
+
+    /** @param pool runs handshakes and the checks of credentials */
+    HttpSecurity(HttpEnvironment node, HttpEndpoint endpoint, Shard loop, Executor pool) {
+        this.node = node;
+        this.endpoint = endpoint;
+        this.pool = pool;
+        String listener = endpoint.securedAs().name();
+        ListenerAuthentication sasl = node.security().authentication().of(listener);
+        logins = sasl == null ? null : new HttpLogins(node, sasl, loop, pool);
+        principals = new DefaultKafkaPrincipalBuilder(null, SslPrincipalMapper
+                .fromRules(node.config().forListener(listener, SecurityKeys.SSL_PRINCIPAL_MAPPING_RULES)));
+    }
+
+    /** Adds TLS to a new connection, if the endpoint has it. */
+    void encrypt(Channel channel, InetAddress client) {
+        if (!endpoint.hasTls())
+            return;
+        SslHandler tls = Objects.requireNonNull(node.security().tls().of(HttpEndpoint.NAME)).server()
+                .newHandler(channel.alloc(), pool);
+        tls.handshakeFuture().addListener(handshake -> {
+            if (!handshake.isSuccess())
+                logFailure(handshake.cause(), client);
+        });
+        channel.pipeline().addLast(tls);
+    }
+
+    private void logFailure(Throwable cause, InetAddress client) {
+        TlsFailure failure = cause instanceof NotSslRecordException
+                ? new TlsFailure("the peer does not use TLS", "begin its URL with https://")
+                : TlsFailure.of(cause);
+        if (!failure.equals(TlsFailure.CLOSED))
+            node.logRefusal(failure.cause(), client, failure.sentence());
+    }
+
+    /** Returns who has sent a request. Completes on the event loop, or fails with an {@link HttpRefusal}. */
+    CompletableFuture<KafkaPrincipal> authenticate(HttpRequest request, Channel channel, InetAddress client) {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        if (tls == null && requiresCertificate())
+            return forbid(client, "client certificates are required; begin http.listener with https://");
+        if (logins != null)
+            return logins.authenticate(request.headers().get(HttpHeaderNames.AUTHORIZATION), client);
+        if (tls == null || endpoint.securedAs().protocol() != SecurityProtocol.SSL)
+            return CompletableFuture.completedFuture(KafkaPrincipal.ANONYMOUS);
+        try {
+            return CompletableFuture.completedFuture(principals
+                    .build(new SslAuthenticationContext(tls.engine().getSession(), client, HttpEndpoint.NAME)));
+        } catch (KafkaException _) {
+            return forbid(client, "no rule matches the client's certificate; correct ssl.principal.mapping.rules");
+        }
+    }
+
+    /** The start has checked only the file, and {@code ssl.client.auth} can change at run time. */
+    private boolean requiresCertificate() {
+        ListenerTls tls = node.security().tls().of(endpoint.securedAs().name());
+        return tls != null && tls.requiresCertificate();
+    }
+
+    private CompletableFuture<KafkaPrincipal> forbid(InetAddress client, String reason) {
+        node.logRefusal(reason, client, reason);
+        return CompletableFuture
+                .failedFuture(new HttpRefusal(HttpResponseStatus.FORBIDDEN, "Failed to authenticate: " + reason + "."));
+    }
+
+    /** Returns the values of the header WWW-Authenticate. */
+    List<String> challenges() {
+        return logins == null ? List.of() : logins.challenges();
+    }
+}

@@ -1,0 +1,87 @@
+package io.tidemark.broker.http;
+
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Validates and decodes the line and the headers of a request. The fields are those of {@link HttpCall}. */
+record RequestHead(String method, List<String> path, Map<String, String> query, Map<String, String> headers) {
+    private static final int MAX_TARGET_PARTS = 100;
+    /** A proxy may send the scheme and the authority, too. */
+    private static final Pattern TARGET = Pattern.compile("(?is)(?:https?://[^/?]*)?(/[^?]*)\\??(.*)");
+
+    static RequestHead of(HttpRequest request) throws HttpRefusal {
+        Matcher target = TARGET.matcher(request.uri());
+        if (!target.matches())
+            throw new HttpRefusal(HttpResponseStatus.BAD_REQUEST, "The path must begin with a slash.");
+        if (HttpUtil.getContentLength(request, 0L) > HttpLimits.MAX_BODY_BYTES)
+            throw HttpRefusal.bodyTooLarge();
+        Map<String, String> headers = new HashMap<>();
+        request.headers().forEach(each -> headers.merge(each.getKey().toLowerCase(Locale.ROOT), each.getValue(),
+                (first, next) -> first + "," + next));
+        headers.remove("authorization");
+        allowOnly(headers, "transfer-encoding", "chunked", HttpResponseStatus.NOT_IMPLEMENTED);
+        allowOnly(headers, "content-encoding", "identity", HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE);
+        allowOnly(headers, "expect", "100-continue", HttpResponseStatus.EXPECTATION_FAILED);
+        HttpMethod method = request.method().equals(HttpMethod.HEAD) ? HttpMethod.GET : request.method();
+        return new RequestHead(method.name(), segments(target.group(1)), parameters(target.group(2)),
+                Map.copyOf(headers));
+    }
+
+    private static void allowOnly(Map<String, String> headers, String name, String value,
+            HttpResponseStatus otherwise) throws HttpRefusal {
+        if (!headers.getOrDefault(name, value).equalsIgnoreCase(value))
+            throw new HttpRefusal(otherwise, "The header " + name + " must be " + value + ", or absent.");
+    }
+
+    private static List<String> segments(String path) throws HttpRefusal {
+        List<String> segments = new ArrayList<>();
+        for (String each : split(path, "/"))
+            segments.add(unescape(each.replace("+", "%2B")));
+        return List.copyOf(segments);
+    }
+
+    private static Map<String, String> parameters(String query) throws HttpRefusal {
+        Map<String, String> parameters = new HashMap<>();
+        for (String each : split(query, "&")) {
+            String[] pair = each.split("=", 2);
+            parameters.putIfAbsent(unescape(pair[0]), pair.length == 1 ? "" : unescape(pair[1]));
+        }
+        return Map.copyOf(parameters);
+    }
+
+    private static List<String> split(String text, String separator) throws HttpRefusal {
+        List<String> parts = Stream.of(text.split(separator)).filter(each -> !each.isEmpty()).toList();
+        if (parts.size() > MAX_TARGET_PARTS)
+            throw new HttpRefusal(HttpResponseStatus.REQUEST_URI_TOO_LONG,
+                    "A URL may have at most " + MAX_TARGET_PARTS + " path segments, and as many parameters.");
+        return parts;
+    }
+
+    /** Decodes to bytes first: Netty would replace invalid UTF-8, and so give different URLs the same name. */
+    private static String unescape(String text) throws HttpRefusal {
+        try {
+            String bytes = QueryStringDecoder.decodeComponent(text, StandardCharsets.ISO_8859_1);
+            return StandardCharsets.UTF_8.newDecoder().decode(StandardCharsets.ISO_8859_1.encode(bytes)).toString();
+        } catch (IllegalArgumentException | CharacterCodingException _) {
+            throw new HttpRefusal(HttpResponseStatus.BAD_REQUEST,
+                    "The URL has a malformed escape: encode text as UTF-8, and a percent sign as %25.");
+        }
+    }
+
+    HttpCall toCall(HttpCaller caller, String body) {
+        return new HttpCall(caller, method, path, query, headers, body);
+    }
+}

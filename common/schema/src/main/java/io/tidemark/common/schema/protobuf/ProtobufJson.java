@@ -1,0 +1,118 @@
+package io.tidemark.common.schema.protobuf;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.util.JsonFormat;
+import io.tidemark.common.schema.InvalidPayloadException;
+import io.tidemark.common.schema.SchemaLimits;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Protobuf's JSON mapping, with the schema's own field names, default values included, and readable decimals. */
+final class ProtobufJson {
+
+    private static final String DECIMAL = "confluent.type.Decimal";
+    /** A decimal with a longer text, or a greater scale, keeps the form of its message. */
+    private static final int MAX_DECIMAL_CHARS = 1_000;
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).build();
+
+    private final JsonFormat.Printer printer;
+    private final JsonFormat.Parser parser;
+
+    /** Creates a mapping in which an {@code Any} may hold one of the given messages. */
+    ProtobufJson(List<Descriptor> messages) {
+        JsonFormat.TypeRegistry types = JsonFormat.TypeRegistry.newBuilder().add(messages).build();
+        printer = JsonFormat.printer().usingTypeRegistry(types).preservingProtoFieldNames()
+                .alwaysPrintFieldsWithNoPresence().omittingInsignificantWhitespace();
+        parser = JsonFormat.parser().usingTypeRegistry(types);
+    }
+
+    String print(Descriptor type, ByteBuffer body) {
+        try {
+            CodedInputStream in = CodedInputStream.newInstance(body.slice());
+            in.setRecursionLimit(SchemaLimits.MAX_DEPTH);
+            JsonNode tree = JSON.readTree(printer.print(DynamicMessage.parseFrom(type, in)));
+            return mapDecimals(type, tree, ProtobufJson::decimalText).toString();
+        } catch (IOException | RuntimeException e) {
+            throw new InvalidPayloadException("Cannot show '" + type.getFullName() + "' as JSON: " + e.getMessage(), e);
+        } catch (StackOverflowError e) {
+            throw new InvalidPayloadException("The payload's Any values are nested too deeply", e);
+        }
+    }
+
+    ByteString parse(Descriptor type, String json) {
+        try {
+            JsonNode tree = JSON.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).readTree(json);
+            DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
+            parser.merge(mapDecimals(type, tree, ProtobufJson::decimalMessage).toString(), message);
+            return message.build().toByteString();
+        } catch (JsonProcessingException e) {
+            throw new InvalidPayloadException("Invalid JSON: " + e.getOriginalMessage(), e);
+        } catch (IOException | RuntimeException e) {
+            throw new InvalidPayloadException("The JSON does not match '" + type.getFullName() + "': " + e.getMessage(), e);
+        }
+    }
+
+    /** Replaces each decimal in a message, or in an array of messages. */
+    private static JsonNode mapDecimals(Descriptor type, JsonNode node, UnaryOperator<JsonNode> convert) {
+        if (node instanceof ArrayNode items) {
+            for (int i = 0; i < items.size(); i++)
+                items.set(i, mapDecimals(type, items.get(i), convert));
+            return items;
+        }
+        if (type.getFullName().equals(DECIMAL))
+            return convert.apply(node);
+        for (Map.Entry<String, JsonNode> member : node.properties()) {
+            FieldDescriptor field = field(type, member.getKey());
+            if (field != null && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE)
+                member.setValue(mapDecimals(field.getMessageType(), member.getValue(), convert));
+        }
+        return node;
+    }
+
+    private static @Nullable FieldDescriptor field(Descriptor type, String key) {
+        FieldDescriptor named = type.findFieldByName(ProtoFiles.isMapEntry(type) ? "value" : key);
+        if (named != null)
+            return named;
+        return type.getFields().stream().filter(field -> field.getJsonName().equals(key)).findFirst().orElse(null);
+    }
+
+    private static JsonNode decimalText(JsonNode message) {
+        byte[] unscaled = Base64.getDecoder().decode(message.path("value").asText());
+        int scale = message.path("scale").asInt();
+        if (unscaled.length > MAX_DECIMAL_CHARS || scale > MAX_DECIMAL_CHARS)
+            return message;
+        BigDecimal number = new BigDecimal(unscaled.length == 0 ? BigInteger.ZERO : new BigInteger(unscaled), scale);
+        String text = scale < 0 ? number.toString() : number.toPlainString();
+        return text.length() > MAX_DECIMAL_CHARS ? message : TextNode.valueOf(text);
+    }
+
+    private static JsonNode decimalMessage(JsonNode text) {
+        if (!(text.isTextual() || text.isNumber()) || text.asText().length() > MAX_DECIMAL_CHARS)
+            return text;
+        BigDecimal number = new BigDecimal(text.asText());
+        return JSON.createObjectNode().put("value", number.unscaledValue().toByteArray())
+                .put("precision", number.precision()).put("scale", number.scale());
+    }
+}

@@ -1,0 +1,103 @@
+package io.tidemark.common.schema.protobuf;
+
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.squareup.wire.schema.internal.parser.ProtoFileElement;
+import io.tidemark.common.schema.CompatibilityPolicy;
+import io.tidemark.common.schema.Incompatibility;
+import io.tidemark.common.schema.InvalidSchemaException;
+import io.tidemark.common.schema.ParsedSchema;
+import io.tidemark.common.schema.SchemaSource;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A Protobuf file, linked with its imports. */
+public final class ProtobufSchema implements ParsedSchema {
+
+    private final String canonicalText;
+    private final FileDescriptor file;
+    private final WireValidator validator;
+    private final ProtobufJson json;
+
+    private ProtobufSchema(String canonicalText, FileDescriptor file) {
+        this.canonicalText = canonicalText;
+        this.file = file;
+        List<Descriptor> messages = ProtoFiles.messages(ProtoFiles.withImports(file));
+        this.validator = new WireValidator(messages);
+        this.json = new ProtobufJson(messages);
+    }
+
+    /**
+     * Parses the text of a {@code .proto} file, or a FileDescriptorProto in base64.
+     *
+     * @throws InvalidSchemaException if it is malformed or exceeds a limit
+     */
+    public static ProtobufSchema parse(SchemaSource source) {
+        ProtoLinker linker = new ProtoLinker(source.dependencies());
+        ProtoFileElement tree = linker.read(source.text());
+        String text = ProtoPrinter.print(tree);
+        if (text.isEmpty())
+            throw new InvalidSchemaException("The Protobuf schema declares nothing");
+        return new ProtobufSchema(text, linker.link(tree));
+    }
+
+    @Override
+    public String canonicalText() {
+        return canonicalText;
+    }
+
+    @Override
+    public String normalizedText() {
+        ProtoFileElement tree = ProtoReader.read(canonicalText);
+        return ProtoPrinter.print(ProtoNormalizer.normalize(tree, scope(tree)));
+    }
+
+    @Override
+    public Optional<String> formatted(String format) {
+        if (!format.equalsIgnoreCase("serialized"))
+            return Optional.empty();
+        ProtoFileElement tree = ProtoReader.read(canonicalText);
+        FileDescriptorProto proto = new ProtoCompiler(tree, OptionCodec.of(file))
+                .compile(file.getName(), scope(tree));
+        return Optional.of(Base64.getEncoder().encodeToString(proto.toByteArray()));
+    }
+
+    private NameScope scope(ProtoFileElement tree) {
+        return NameScope.of(tree, file.getDependencies(), new LinkBudget());
+    }
+
+    @Override
+    public List<Incompatibility> checkReads(ParsedSchema writer, CompatibilityPolicy policy) {
+        return ProtobufComparison.compare(file, ((ProtobufSchema) writer).file);
+    }
+
+    @Override
+    public Optional<String> recordName(ByteBuffer payload) {
+        return Optional.of(MessageIndexes.read(file, payload.duplicate()).getFullName());
+    }
+
+    @Override
+    public void validate(ByteBuffer payload) {
+        ByteBuffer body = payload.duplicate();
+        Descriptor type = MessageIndexes.read(file, body);
+        validator.validate(type, body);
+    }
+
+    @Override
+    public String toJson(ByteBuffer payload) {
+        ByteBuffer body = payload.duplicate();
+        Descriptor type = MessageIndexes.read(file, body);
+        validator.validate(type, body);
+        return json.print(type, body);
+    }
+
+    @Override
+    public byte[] fromJson(String text, @Nullable String message) {
+        Descriptor type = MessageIndexes.find(file, message);
+        return MessageIndexes.of(type).concat(json.parse(type, text)).toByteArray();
+    }
+}

@@ -101,7 +101,8 @@ final class AccessControl implements Authorization {
     }
 
     @Override
-    public void auditRefusal(KafkaPrincipal principal, InetAddress host, String request, AccessRight missing) {
+    public void auditRefusal(KafkaPrincipal principal, InetAddress host, String request,
+            AccessRight missing) {
         audit.refused(new ClientAccess(principal, host, authorizer, newest, _ -> {}), request, missing);
     }
 

@@ -56,7 +56,8 @@ public final class NoAuthorizer implements Authorization {
     }
 
     @Override
-    public void auditRefusal(KafkaPrincipal principal, InetAddress host, String request, AccessRight missing) {}
+    public void auditRefusal(KafkaPrincipal principal, InetAddress host, String request,
+            AccessRight missing) {}
 
     @Override
     public void auditChange(KafkaPrincipal principal, InetAddress host, String request, String change) {}

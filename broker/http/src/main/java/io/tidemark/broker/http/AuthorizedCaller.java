@@ -6,7 +6,8 @@ import java.net.InetAddress;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** A client with the rights that the newest ACLs give it. */
-record AuthorizedCaller(KafkaPrincipal principal, InetAddress host, Authorization authorization) implements HttpCaller {
+record AuthorizedCaller(KafkaPrincipal principal, InetAddress host,
+        Authorization authorization) implements HttpCaller {
 
     @Override
     public boolean has(AccessRight right) {

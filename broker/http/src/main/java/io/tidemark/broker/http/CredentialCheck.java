@@ -60,7 +60,8 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
         if (!pair.matches())
             return MALFORMED;
         String user = pair.group(1);
-        Result result = new Denied("unknown user", "User:" + user + " has no password for " + offered.labels());
+        Result result = new Denied("unknown user",
+                "User:" + user + " has no password for " + offered.labels());
         for (String label : offered.labels()) {
             Optional<Result> next = password(offered.find(label).orElseThrow(), user, pair.group(2));
             result = next.orElse(result);
@@ -82,9 +83,12 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
     private Optional<Result> password(ServerMechanism mechanism, String user, String password) {
         return switch (mechanism.mechanism()) {
             case PLAIN -> Optional.of(login(mechanism, "\0" + user + "\0" + password))
-                    .filter(result -> !(result instanceof Denied denied && denied.kind().equals("unknown user")));
-            case SCRAM_SHA_256 -> scram(ScramMechanism.SCRAM_SHA_256, new ScramKey(user, SCRAM_SHA_256), password);
-            case SCRAM_SHA_512 -> scram(ScramMechanism.SCRAM_SHA_512, new ScramKey(user, SCRAM_SHA_512), password);
+                    .filter(result -> !(result instanceof Denied denied
+                            && denied.kind().equals("unknown user")));
+            case SCRAM_SHA_256 ->
+                scram(ScramMechanism.SCRAM_SHA_256, new ScramKey(user, SCRAM_SHA_256), password);
+            case SCRAM_SHA_512 ->
+                scram(ScramMechanism.SCRAM_SHA_512, new ScramKey(user, SCRAM_SHA_512), password);
             case OAUTHBEARER -> Optional.empty();
         };
     }
@@ -98,7 +102,8 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
     private static boolean matches(ScramMechanism hash, ScramCredentialChanged stored, String password) {
         try {
             ScramFormatter scram = new ScramFormatter(hash);
-            byte[] salted = scram.saltedPassword(password, stored.getSalt().toByteArray(), stored.getIterations());
+            byte[] salted = scram.saltedPassword(password, stored.getSalt().toByteArray(),
+                    stored.getIterations());
             return MessageDigest.isEqual(scram.storedKey(scram.clientKey(salted)),
                     stored.getStoredKey().toByteArray());
         } catch (GeneralSecurityException e) {
@@ -122,7 +127,8 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
             progress = login.evaluate(new byte[] {1});
         return switch (progress) {
             case LoginProgress.Complete complete -> untilExpiry(complete.user(), complete.expiresAtMs());
-            case LoginProgress.Refused refused -> new Denied(refused.objection().kind(), refused.objection().sentence());
+            case LoginProgress.Refused refused ->
+                new Denied(refused.objection().kind(), refused.objection().sentence());
             case LoginProgress.Challenge _ -> MALFORMED;
         };
     }
@@ -131,7 +137,8 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
         if (expiresAtMs.isEmpty())
             return new Verified(user, () -> true);
         long recheckMs = clock.monotonicMs() + TOKEN_RECHECK_MS;
-        BooleanSupplier isCurrent = () -> clock.wallMs() <= expiresAtMs.getAsLong() && clock.monotonicMs() < recheckMs;
+        BooleanSupplier isCurrent = () -> clock.wallMs() <= expiresAtMs.getAsLong()
+                && clock.monotonicMs() < recheckMs;
         return isCurrent.getAsBoolean() ? new Verified(user, isCurrent)
                 : new Denied("expired", "the credentials of User:" + user + " have expired");
     }

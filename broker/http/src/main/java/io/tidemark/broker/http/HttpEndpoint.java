@@ -61,8 +61,9 @@ public record HttpEndpoint(boolean hasTls, String host, int port, Listener secur
         Listener chosen = all.stream().filter(each -> !each.name().equals(config.listeners().interBroker()))
                 .sorted(security.reversed()).findFirst().orElse(all.getFirst());
         if (!authenticates(config, chosen) && all.stream().anyMatch(each -> authenticates(config, each)))
-            throw new IOException("Only the listener between brokers requires a login, so it is unclear whether"
-                    + " http.listener should: " + remedy(config));
+            throw new IOException(
+                    "Only the listener between brokers requires a login, so it is unclear whether"
+                            + " http.listener should: " + remedy(config));
         return chosen;
     }
 
@@ -81,7 +82,8 @@ public record HttpEndpoint(boolean hasTls, String host, int port, Listener secur
     }
 
     private static boolean isEncrypted(Listener listener) {
-        return listener.protocol() == SecurityProtocol.SSL || listener.protocol() == SecurityProtocol.SASL_SSL;
+        return listener.protocol() == SecurityProtocol.SSL
+                || listener.protocol() == SecurityProtocol.SASL_SSL;
     }
 
     private static boolean hasSasl(Listener listener) {
@@ -115,6 +117,7 @@ public record HttpEndpoint(boolean hasTls, String host, int port, Listener secur
     /** Returns the URL. */
     @Override
     public String toString() {
-        return (hasTls ? "https://" : "http://") + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        return (hasTls ? "https://" : "http://") + (host.contains(":") ? "[" + host + "]" : host) + ":"
+                + port;
     }
 }

@@ -71,7 +71,8 @@ public final class HttpListener {
     private static IOException cannotBind(HttpEndpoint endpoint, Throwable cause) {
         return new IOException(
                 "Failed to bind http.listener %s: %s; correct or remove http.listener, or stop the process that uses the port."
-                        .formatted(endpoint, Objects.requireNonNullElse(cause.getMessage(), cause)), cause);
+                        .formatted(endpoint, Objects.requireNonNullElse(cause.getMessage(), cause)),
+                cause);
     }
 
     /**
@@ -83,7 +84,8 @@ public final class HttpListener {
         Shard loop = loops.shard(0);
         ServerBootstrap bootstrap = bootstrap(new HttpConnection.Shared(loop, application, authorization,
                 new HttpSecurity(node, endpoint, loop, logins),
-                new BrowserGuard(node.config(), endpoint, address.isLoopbackAddress()), usage, limits.timeoutMs()));
+                new BrowserGuard(node.config(), endpoint, address.isLoopbackAddress()), usage,
+                limits.timeoutMs()));
         reserved.close();
         ChannelFuture bound = bootstrap.bind(address, endpoint.port()).awaitUninterruptibly();
         if (!bound.isSuccess())
@@ -92,7 +94,8 @@ public final class HttpListener {
         LOG.info("Serving HTTP on {}; clients authenticate as on the listener {} ({})", endpoint,
                 endpoint.securedAs().name(), endpoint.securedAs().protocol());
         if (!endpoint.hasTls() && !endpoint.isOpen() && !address.isLoopbackAddress())
-            LOG.warn("Passwords and tokens reach {} unencrypted: begin http.listener with https://", endpoint);
+            LOG.warn("Passwords and tokens reach {} unencrypted: begin http.listener with https://",
+                    endpoint);
     }
 
     private ServerBootstrap bootstrap(HttpConnection.Shared shared) {
@@ -101,7 +104,8 @@ public final class HttpListener {
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 // The shards' arenas have locks, which they should share with no other thread.
                 .childOption(ChannelOption.ALLOCATOR, new AdaptiveByteBufAllocator())
-                .childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(HttpLimits.CHUNK_BYTES))
+                .childOption(ChannelOption.RECVBUF_ALLOCATOR,
+                        new FixedRecvByteBufAllocator(HttpLimits.CHUNK_BYTES))
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
@@ -114,7 +118,8 @@ public final class HttpListener {
         InetAddress client = channel.remoteAddress().getAddress();
         if (!usage.tryOpen(client)) {
             node.logRefusal("too many connections", client, "there are too many connections: it takes "
-                    + limits.maxConnections() + ", within max.connections, max.connections.per.ip and the memory");
+                    + limits.maxConnections()
+                    + ", within max.connections, max.connections.per.ip and the memory");
             channel.close();
             return;
         }
@@ -137,10 +142,13 @@ public final class HttpListener {
 
     /** Stops to accept connections, lets the requests in progress finish, and ends the threads. */
     public void close() throws InterruptedException {
+        if (loops.eventLoops().isShuttingDown())
+            return;
         reserved.close();
         if (listening != null)
             listening.close().await(DRAIN_MS);
-        loops.shard(0).execute(() -> connections.forEach(each -> each.pipeline().get(HttpConnection.class).drain()));
+        loops.shard(0).execute(
+                () -> connections.forEach(each -> each.pipeline().get(HttpConnection.class).drain()));
         connections.newCloseFuture().await(DRAIN_MS);
         connections.close().await(DRAIN_MS);
         logins.close(DRAIN_MS);

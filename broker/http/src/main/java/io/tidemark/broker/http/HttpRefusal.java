@@ -32,9 +32,10 @@ final class HttpRefusal extends Exception {
         return switch (cause) {
             case TooLongHttpLineException _ -> new HttpRefusal(HttpResponseStatus.REQUEST_URI_TOO_LONG,
                     "The request line is longer than the limit of " + HttpLimits.MAX_LINE_BYTES + " bytes.");
-            case TooLongHttpHeaderException _ -> new HttpRefusal(HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE,
-                    "A request may have at most %d headers, of %d bytes in all."
-                            .formatted(HttpLimits.MAX_HEADERS, HttpLimits.MAX_HEADER_BYTES));
+            case TooLongHttpHeaderException _ ->
+                new HttpRefusal(HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE,
+                        "A request may have at most %d headers, of %d bytes in all."
+                                .formatted(HttpLimits.MAX_HEADERS, HttpLimits.MAX_HEADER_BYTES));
             default -> new HttpRefusal(HttpResponseStatus.BAD_REQUEST, "The request is not valid HTTP/1.1.");
         };
     }

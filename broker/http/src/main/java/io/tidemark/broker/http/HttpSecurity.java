@@ -76,9 +76,11 @@ final class HttpSecurity {
             return CompletableFuture.completedFuture(KafkaPrincipal.ANONYMOUS);
         try {
             return CompletableFuture.completedFuture(principals
-                    .build(new SslAuthenticationContext(tls.engine().getSession(), client, HttpEndpoint.NAME)));
+                    .build(new SslAuthenticationContext(tls.engine().getSession(), client,
+                            HttpEndpoint.NAME)));
         } catch (KafkaException _) {
-            return forbid(client, "no rule matches the client's certificate; correct ssl.principal.mapping.rules");
+            return forbid(client,
+                    "no rule matches the client's certificate; correct ssl.principal.mapping.rules");
         }
     }
 
@@ -91,7 +93,8 @@ final class HttpSecurity {
     private CompletableFuture<KafkaPrincipal> forbid(InetAddress client, String reason) {
         node.logRefusal(reason, client, reason);
         return CompletableFuture
-                .failedFuture(new HttpRefusal(HttpResponseStatus.FORBIDDEN, "Failed to authenticate: " + reason + "."));
+                .failedFuture(new HttpRefusal(HttpResponseStatus.FORBIDDEN,
+                        "Failed to authenticate: " + reason + "."));
     }
 
     /** Returns the values of the header WWW-Authenticate. */

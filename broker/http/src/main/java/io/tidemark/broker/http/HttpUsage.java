@@ -55,12 +55,15 @@ final class HttpUsage implements MetricSource {
 
     @Override
     public void addTo(MetricPage page) {
-        page.gauge("tidemark_http_connections", "Open connections of the HTTP listener.").add(connections.get());
-        page.counter("tidemark_http_refused_connections_total", "HTTP connections that were closed at a limit.")
+        page.gauge("tidemark_http_connections", "Open connections of the HTTP listener.")
+                .add(connections.get());
+        page.counter("tidemark_http_refused_connections_total",
+                "HTTP connections that were closed at a limit.")
                 .add(refusedConnections.get());
         page.gauge("tidemark_http_buffered_bytes", "The heap that bodies of HTTP requests and replies take.")
                 .add(bodies.usedBytes());
-        MetricFamily replies = page.counter("tidemark_http_responses_total", "HTTP responses, by their status.",
+        MetricFamily replies = page.counter("tidemark_http_responses_total",
+                "HTTP responses, by their status.",
                 "status");
         repliesByStatus.forEach((status, count) -> replies.add(count.longValue(), status.toString()));
     }

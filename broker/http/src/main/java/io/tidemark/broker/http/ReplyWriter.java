@@ -28,7 +28,8 @@ final class ReplyWriter {
         this.channel = channel;
         head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(reply.status()));
         reply.headers().forEach(head.headers()::set);
-        head.headers().setInt("Content-Length", reply.body().remaining()).set("X-Content-Type-Options", "nosniff");
+        head.headers().setInt("Content-Length", reply.body().remaining()).set("X-Content-Type-Options",
+                "nosniff");
         body = hasBody ? reply.body().duplicate() : ByteBuffer.allocate(0);
     }
 
@@ -46,7 +47,8 @@ final class ReplyWriter {
         int size = Math.min(body.remaining(), HttpLimits.CHUNK_BYTES);
         ByteBuf chunk = Unpooled.wrappedBuffer(body.slice(body.position(), size));
         body.position(body.position() + size);
-        channel.writeAndFlush(body.hasRemaining() ? new DefaultHttpContent(chunk) : new DefaultLastHttpContent(chunk))
+        channel.writeAndFlush(
+                body.hasRemaining() ? new DefaultHttpContent(chunk) : new DefaultLastHttpContent(chunk))
                 .addListener(write -> {
                     if (!write.isSuccess()) {
                         OutOfMemory.escalate(write.cause());

@@ -29,8 +29,9 @@ record RequestHead(String method, List<String> path, Map<String, String> query, 
         if (HttpUtil.getContentLength(request, 0L) > HttpLimits.MAX_BODY_BYTES)
             throw HttpRefusal.bodyTooLarge();
         Map<String, String> headers = new HashMap<>();
-        request.headers().forEach(each -> headers.merge(each.getKey().toLowerCase(Locale.ROOT), each.getValue(),
-                (first, next) -> first + "," + next));
+        request.headers()
+                .forEach(each -> headers.merge(each.getKey().toLowerCase(Locale.ROOT), each.getValue(),
+                        (first, next) -> first + "," + next));
         headers.remove("authorization");
         allowOnly(headers, "transfer-encoding", "chunked", HttpResponseStatus.NOT_IMPLEMENTED);
         allowOnly(headers, "content-encoding", "identity", HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE);
@@ -74,7 +75,8 @@ record RequestHead(String method, List<String> path, Map<String, String> query, 
     private static String unescape(String text) throws HttpRefusal {
         try {
             String bytes = QueryStringDecoder.decodeComponent(text, StandardCharsets.ISO_8859_1);
-            return StandardCharsets.UTF_8.newDecoder().decode(StandardCharsets.ISO_8859_1.encode(bytes)).toString();
+            return StandardCharsets.UTF_8.newDecoder().decode(StandardCharsets.ISO_8859_1.encode(bytes))
+                    .toString();
         } catch (IllegalArgumentException | CharacterCodingException _) {
             throw new HttpRefusal(HttpResponseStatus.BAD_REQUEST,
                     "The URL has a malformed escape: encode text as UTF-8, and a percent sign as %25.");

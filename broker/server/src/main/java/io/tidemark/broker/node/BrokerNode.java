@@ -2,6 +2,10 @@ package io.tidemark.broker.node;
 
 import io.tidemark.broker.api.ApiRouter;
 import io.tidemark.broker.authentication.NodeAuthentication;
+import io.tidemark.broker.http.HttpEndpoint;
+import io.tidemark.broker.http.HttpEnvironment;
+import io.tidemark.broker.http.HttpLimits;
+import io.tidemark.broker.http.HttpListener;
 import io.tidemark.broker.metrics.NetworkMetrics;
 import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.link.LinkSecurity;
@@ -79,6 +83,7 @@ final class BrokerNode {
     private final BoundedPool workers;
     private final BoundedPool handshakes;
     private final BoundedPool lookups;
+    private final @Nullable HttpEndpoint httpEndpoint;
     private final BrokerTls tls;
     private final ConnectionSecurity security;
     private final ClientNetwork network;
@@ -91,6 +96,7 @@ final class BrokerNode {
     private volatile @Nullable LogStore store;
     private volatile @Nullable ControllerClient client;
     private volatile @Nullable BrokerServices services;
+    private volatile @Nullable HttpListener http;
     private volatile boolean isStopping;
 
     BrokerNode(NodeConfig config, NodeEnvironment environment) throws IOException {
@@ -106,7 +112,8 @@ final class BrokerNode {
         handshakes = new BoundedPool("tls-handshake", shards.size(), MAX_WAITING_HANDSHAKES,
                 environment.faults());
         lookups = HostNames.newPool("lookup", environment.faults());
-        tls = BrokerTls.load(config);
+        httpEndpoint = config.get(ListenerKeys.HTTP_LISTENER).isEmpty() ? null : HttpEndpoint.of(config);
+        tls = BrokerTls.load(config, httpEndpoint);
         handshake = new BrokerHandshake(config.nodeId());
         voters = new VoterAddresses(config.voters(), config.bootstrapServers(),
                 config.listeners().controllerNames());
@@ -140,6 +147,11 @@ final class BrokerNode {
      */
     void bind() throws IOException {
         network.bind();
+        if (httpEndpoint != null)
+            http = new HttpListener(httpEndpoint,
+                    new HttpEnvironment(config, environment.clock(), environment.randomness(),
+                            environment.faults(), security, () -> images.get().access(), network.quota()),
+                    HttpLimits.forHeap(Runtime.getRuntime().maxMemory()));
     }
 
     /**
@@ -174,7 +186,13 @@ final class BrokerNode {
         await(registration.unfenced());
         applyDynamicSecurity();
         network.accept(router, router, router::unservedApiVersions);
+        serveHttp(created);
         StaticConfigMismatch.warn(config, images.get());
+    }
+
+    private void serveHttp(BrokerServices running) throws IOException {
+        if (http != null)
+            http.serve(running.registry().application(), running.authorization());
     }
 
     private void findVoters() throws NodeStartException, InterruptedException {
@@ -252,6 +270,8 @@ final class BrokerNode {
             return List.of();
         List<MetricSource> sources = new ArrayList<>(List.of(networkMetrics));
         sources.addAll(running.metrics());
+        if (http != null)
+            sources.add(http.metrics());
         return sources;
     }
 
@@ -308,6 +328,9 @@ final class BrokerNode {
 
     /** Hands over the leadership of partitions, closes all parts, and marks the logs as cleanly shut down. */
     void stop() throws InterruptedException {
+        // First, while the broker can still complete the calls in progress.
+        if (http != null)
+            http.close();
         handOver();
         network.close();
         BrokerServices running = services;

@@ -112,6 +112,10 @@ final class BrokerServices {
         return registry;
     }
 
+    Authorization authorization() {
+        return authorization;
+    }
+
     /** Starts the periodic tasks. */
     void begin() {
         services.forEach(BrokerService::begin);

@@ -1,5 +1,6 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.http.HttpEndpoint;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.tls.CertificateExpiry;
@@ -21,10 +22,13 @@ record BrokerTls(NodeTls listeners, @Nullable ListenerTls controllers) {
     /**
      * Loads the key and trust stores.
      *
+     * @param http null if the broker has no HTTP listener
      * @throws IOException if they cannot be used, with a sentence for the operator
      */
-    static BrokerTls load(NodeConfig config) throws IOException {
-        return new BrokerTls(NodeTls.load(config), ConfiguredTls.of(config));
+    static BrokerTls load(NodeConfig config, @Nullable HttpEndpoint http) throws IOException {
+        NodeTls listeners = NodeTls.load(config);
+        return new BrokerTls(http == null ? listeners : http.addTls(listeners, config),
+                ConfiguredTls.of(config));
     }
 
     /** Returns whether any connection is encrypted. */

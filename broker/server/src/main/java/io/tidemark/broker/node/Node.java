@@ -17,9 +17,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One node: a broker, a controller, or both. Used by the thread that runs it, except {@link #fatal}. */
 public final class Node {
+    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+
     private final NodeConfig config;
     private final NodeEnvironment environment;
     private final CompletableFuture<String> fatal = new CompletableFuture<>();
@@ -63,7 +67,8 @@ public final class Node {
             monitoring.add(newBroker);
             newBroker.bind();
             newBroker.fatal().thenAccept(fatal::complete);
-        }
+        } else if (config.get(ListenerKeys.HTTP_LISTENER).isPresent())
+            LOG.info("Ignoring http.listener, since only brokers serve it");
         if (config.roles().contains(NodeConfig.Role.CONTROLLER)) {
             ControllerNode newController = startController();
             controller = newController;

@@ -213,6 +213,31 @@ class NodeStartTest {
         }
     }
 
+    @Test
+    void anHttpPortInUseStopsTheStartOfABrokerBeforeItWritesAnything() throws Exception {
+        try (ServerSocket taken = new ServerSocket(0)) {
+            Starting starting = start("listeners=PLAINTEXT://127.0.0.1:" + clientPort
+                    + ",CONTROLLER://127.0.0.1:" + controllerPort,
+                    "http.listener=http://:" + taken.getLocalPort());
+            assertThatThrownBy(starting.served::join).hasMessageContainingAll(
+                    "Failed to bind http.listener http://127.0.0.1:" + taken.getLocalPort(),
+                    "stop the process");
+            stop(starting.node);
+            assertThat(root.resolve("data")).doesNotExist();
+        }
+    }
+
+    @Test
+    void aNodeThatIsOnlyAControllerIgnoresTheHttpListener() throws Exception {
+        Starting starting = start("process.roles=controller",
+                "listeners=CONTROLLER://127.0.0.1:" + controllerPort,
+                "http.listener=https://:" + clientPort);
+        starting.served.get();
+        assertThatThrownBy(() -> connectionTo(clientPort, "/").connect())
+                .isInstanceOf(ConnectException.class);
+        stop(starting.node);
+    }
+
     private static HttpURLConnection connectionTo(int port, String path) throws IOException {
         return (HttpURLConnection) URI.create("http://127.0.0.1:" + port + path).toURL().openConnection();
     }

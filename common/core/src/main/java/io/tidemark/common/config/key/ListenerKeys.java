@@ -184,7 +184,8 @@ public final class ListenerKeys {
                     + "the most secure listeners for clients.");
     public static final ConfigKey<List<String>> HTTP_ALLOWED_HOSTS = TABLE
             .key("http.allowed.hosts", ValueType.LIST).defaultsTo(List.of())
-            .matching("host names without ports", hosts -> hosts.stream().allMatch(each -> each.matches("[\\w.-]+")))
+            .matching("host names without ports",
+                    hosts -> hosts.stream().allMatch(each -> each.matches("[\\w.-]+")))
             .own().served()
             .doc("Further names of `http.listener`, such as that of a proxy, which its checks of the headers Host "
                     + "and Origin accept.");

@@ -18,6 +18,7 @@ import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.Record;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Validates all records of a producer's batch and corrects its header. The header determines the retention of a
@@ -30,7 +31,7 @@ import org.apache.kafka.common.record.internal.Record;
  */
 public final class RecordChecks {
     /** The maximum number of invalid records that are reported for a batch. */
-    static final int MAX_INVALID_RECORDS = 100;
+    public static final int MAX_INVALID_RECORDS = 100;
 
     /**
      * The maximum ratio of a batch's uncompressed to its compressed size, unless the uncompressed size is below
@@ -45,16 +46,20 @@ public final class RecordChecks {
     private final Acceptance acceptance;
     private final RecordRules rules;
     private final long nowMs;
+    private final @Nullable FieldObserver observer;
     private final List<BatchValidation.InvalidRecord> bad = new ArrayList<>(0);
     private int invalidCount;
     private long maxTimestampMs = RecordBatch.NO_TIMESTAMP;
     private boolean areOffsetsSequential = true;
+    private @Nullable BatchValidation failure;
 
-    private RecordChecks(ByteBuffer bytes, Acceptance acceptance, long nowMs) {
+    private RecordChecks(ByteBuffer bytes, Acceptance acceptance, long nowMs,
+            @Nullable FieldObserver observer) {
         this.bytes = bytes;
         this.acceptance = acceptance;
         this.rules = acceptance.records();
         this.nowMs = nowMs;
+        this.observer = observer;
         batch.wrap(bytes, bytes.position());
     }
 
@@ -65,27 +70,57 @@ public final class RecordChecks {
      * @param nowMs the broker's current time
      */
     public static BatchValidation check(ByteBuffer bytes, LogConfig config, long nowMs) {
-        return new RecordChecks(bytes, config.acceptance(), nowMs).check();
+        return read(bytes, config, nowMs, null).finish();
     }
 
-    private BatchValidation check() {
+    /** The first half of {@link #check}: reads the records, and changes nothing. */
+    public static RecordChecks read(ByteBuffer bytes, LogConfig config, long nowMs,
+            @Nullable FieldObserver observer) {
+        RecordChecks checks = new RecordChecks(bytes, config.acceptance(), nowMs, observer);
+        checks.failure = checks.findFailure();
+        return checks;
+    }
+
+    /** Returns whether all records were read and are valid. */
+    public boolean havePassed() {
+        return failure == null;
+    }
+
+    /** Returns whether a configuration has the rules by which the records were read. */
+    public boolean applyTo(LogConfig config) {
+        return acceptance.equals(config.acceptance());
+    }
+
+    /** The second half of {@link #check}. A batch that is compressed again takes its memory only now. */
+    public BatchValidation finish() {
+        try {
+            return failure == null ? corrected() : failure;
+        } catch (RuntimeException e) {
+            return unreadable(e);
+        }
+    }
+
+    private @Nullable BatchValidation findFailure() {
         if (!isHeaderAcceptable())
             return unchanged();
         try {
             readAll();
-            if (invalidCount == 0)
-                return corrected();
         } catch (RecordScanner.TooLarge e) {
             return refused(new BatchValidation.Invalid(Errors.MESSAGE_TOO_LARGE,
                     "The batch is too large: " + e.getMessage() + "."));
         } catch (IOException | RuntimeException e) {
             // Decompressors throw various exceptions for malformed data.
-            return refused(new BatchValidation.Invalid(Errors.INVALID_RECORD,
-                    "Failed to read the records of the batch (%s): %s.".formatted(codec().name,
-                            e.getMessage())));
+            return unreadable(e);
         }
-        return refused(new BatchValidation.Invalid(bad.getFirst().error(),
-                invalidCount + " of the batch's records were rejected.", List.copyOf(bad)));
+        return invalidCount == 0 ? null
+                : refused(new BatchValidation.Invalid(bad.getFirst().error(),
+                        invalidCount + " of the batch's records were rejected.", List.copyOf(bad)));
+    }
+
+    private BatchValidation unreadable(Exception cause) {
+        return refused(new BatchValidation.Invalid(Errors.INVALID_RECORD,
+                "Failed to read the records of the batch (%s): %s.".formatted(codec().name,
+                        cause.getMessage())));
     }
 
     private BatchValidation unchanged() {
@@ -96,7 +131,7 @@ public final class RecordChecks {
      * Refuses a batch with an intact checksum. One that was damaged in transit is passed on, and the log refuses it
      * as corrupt.
      */
-    private BatchValidation refused(BatchValidation.Invalid why) {
+    public BatchValidation refused(BatchValidation.Invalid why) {
         return batch.isIntact() ? why : unchanged();
     }
 
@@ -146,6 +181,7 @@ public final class RecordChecks {
     private void readAll(RecordScanner scanner) throws IOException {
         int count = batch.recordCount();
         long baseMs = batch.baseTimestamp();
+        scanner.setObserver(observer);
         for (int i = 0; i < count; i++) {
             scanner.next(i);
             areOffsetsSequential &= scanner.offsetDelta() == i;

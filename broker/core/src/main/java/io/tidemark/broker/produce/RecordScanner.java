@@ -1,5 +1,6 @@
 package io.tidemark.broker.produce;
 
+import io.tidemark.broker.produce.FieldObserver.Kind;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,6 +52,7 @@ final class RecordScanner {
     private long timestampDelta;
     private long offsetDelta;
     private boolean hasKey;
+    private @Nullable FieldObserver observer;
 
     /** Reads uncompressed records, from the buffer's position to its limit. */
     RecordScanner(ByteBuffer records) {
@@ -76,6 +78,10 @@ final class RecordScanner {
         this.bytesBeforeWindow = -window.position();
     }
 
+    void setObserver(@Nullable FieldObserver observer) {
+        this.observer = observer;
+    }
+
     /**
      * Reads the next record.
      *
@@ -95,11 +101,13 @@ final class RecordScanner {
         oneByte();
         timestampDelta = unzigzag(unsigned(MAX_LONG_BITS));
         offsetDelta = varint();
-        hasKey = skipField(index, end, true);
-        skipField(index, end, true);
+        hasKey = skipField(index, end, Kind.KEY);
+        skipField(index, end, Kind.VALUE);
         skipHeaders(index, end);
         if (read() != end)
             throw new IOException("record " + index + " has a length that does not match its fields");
+        if (observer != null)
+            observer.endRecord();
     }
 
     /**
@@ -131,7 +139,17 @@ final class RecordScanner {
         offsetDelta = value(offset);
         hasKey = value(key) != NULL_LENGTH;
         window.position(end);
+        if (observer != null)
+            showFast(observer, key, content);
         return true;
+    }
+
+    /** Shows the record that the fast path has just read, given the lengths of its fields as short numbers. */
+    private void showFast(FieldObserver to, int key, int content) {
+        int valueAt = window.position() - 1 - Math.max(0, value(content));
+        to.field(Kind.KEY, window, valueAt - (content & SHORT_BYTES) - value(key), value(key));
+        to.field(Kind.VALUE, window, valueAt, value(content));
+        to.endRecord();
     }
 
     /**
@@ -159,20 +177,35 @@ final class RecordScanner {
         if (count < 0)
             throw new IOException("record " + index + " declares " + count + " headers");
         for (long i = 0; i < count; i++) {
-            skipField(index, end, false);
-            skipField(index, end, true);
+            skipField(index, end, Kind.HEADER_NAME);
+            skipField(index, end, Kind.HEADER_VALUE);
         }
     }
 
     /** Skips a key or a value, and returns whether it is not null. */
-    private boolean skipField(int index, long end, boolean mayBeNull) throws IOException {
+    private boolean skipField(int index, long end, Kind kind) throws IOException {
         long length = varint();
-        if (length < (mayBeNull ? NULL_LENGTH : 0) || length > end - read())
+        if (length < (kind == Kind.HEADER_NAME ? 0 : NULL_LENGTH) || length > end - read())
             throw new IOException("record %d has a field of %d bytes, but only %d remain".formatted(index,
                     length, end - read()));
-        if (length > 0)
-            skip(length);
+        long left = observer == null ? length : length - show(observer, kind, length);
+        if (left > 0)
+            skip(left);
         return length != NULL_LENGTH;
+    }
+
+    /** Shows the next field, and returns how many of its bytes that has consumed: none, unless the window ends there. */
+    private int show(FieldObserver to, Kind kind, long length) throws IOException {
+        int visible = (int) Math.min(length, FieldObserver.VISIBLE_BYTES);
+        if (visible <= window.remaining()) {
+            to.field(kind, window, window.position(), length);
+            return 0;
+        }
+        ByteBuffer start = ByteBuffer.allocate(visible);
+        while (start.hasRemaining())
+            start.put(oneByte());
+        to.field(kind, start, 0, length);
+        return visible;
     }
 
     long timestampDelta() {

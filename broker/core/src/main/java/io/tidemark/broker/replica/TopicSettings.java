@@ -2,6 +2,7 @@ package io.tidemark.broker.replica;
 
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.SchemaRules;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.TopicDefaults;
 import io.tidemark.common.config.key.ConfigKey;
@@ -125,7 +126,8 @@ public final class TopicSettings {
 
     private static LogConfig.RecordRules recordRules(TopicConfig topic) {
         return new LogConfig.RecordRules(isCompacted(topic),
-                topic.get(TopicKeys.MAX_DECOMPRESSED_MESSAGE_BYTES), compression(topic));
+                topic.get(TopicKeys.MAX_DECOMPRESSED_MESSAGE_BYTES), compression(topic),
+                SchemaRules.of(topic));
     }
 
     private static @Nullable Compression compression(TopicConfig topic) {

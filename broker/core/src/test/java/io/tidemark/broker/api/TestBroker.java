@@ -14,6 +14,7 @@ import io.tidemark.broker.net.Waits;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.broker.peer.Peers;
+import io.tidemark.broker.produce.SchemaValidation;
 import io.tidemark.broker.quota.RequestQuotas;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
@@ -90,6 +91,13 @@ public final class TestBroker implements AutoCloseable {
         default TransactionVerification verifier() {
             return (_, _, _, _) -> {
                 throw new AssertionError("this broker has no transactions");
+            };
+        }
+
+        /** Returns the validation of schemas. Called after {@link #join}. */
+        default SchemaValidation schemas() {
+            return (_, _) -> {
+                throw new AssertionError("this broker has no schema registry");
             };
         }
     }
@@ -172,7 +180,7 @@ public final class TestBroker implements AutoCloseable {
                 new TopicCreator(NO_CONTROLLER),
                 new NoAuthorizer(), () -> unreachable, budgets);
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(feature.join(context));
-        handlers.addAll(new RecordService(context, feature.verifier()).handlers());
+        handlers.addAll(new RecordService(context, feature.verifier(), feature.schemas()).handlers());
         handlers.addAll(List.of(new DescribeLogDirsApi(config, OsDisk.INSTANCE, store, io, host),
                 new AlterReplicaLogDirsApi(config, store, images, host),
                 new DescribeTopicPartitionsApi(config, images),
@@ -260,6 +268,10 @@ public final class TestBroker implements AutoCloseable {
     /** Sets a dynamic config for all brokers. */
     public void setOnBrokers(String key, String value) {
         apply(Events.config(ConfigResourceType.CLUSTER_DEFAULT, "", Map.of(key, value)));
+    }
+
+    public void setOnTopic(String topic, String key, String value) {
+        apply(Events.config(ConfigResourceType.TOPIC, topic, Map.of(key, value)));
     }
 
     public void setShareVersion(int level) {

@@ -1,11 +1,13 @@
 package io.tidemark.broker.registry;
 
 import io.tidemark.broker.http.HttpApplication;
+import io.tidemark.broker.produce.SchemaValidation;
 import io.tidemark.broker.registry.api.RegistryApplication;
 import io.tidemark.broker.registry.resolve.ParsedSchemas;
 import io.tidemark.broker.registry.store.ReplicatedSchemaLog;
 import io.tidemark.broker.registry.store.SchemaStore;
 import io.tidemark.broker.registry.store.StoreContext;
+import io.tidemark.broker.registry.validation.RegistryValidation;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.metadata.image.ClusterDelta;
@@ -31,6 +33,8 @@ public final class RegistryService implements BrokerService {
     private final SchemaStore store;
     private final ParsedSchemas schemas;
     private final BoundedPool pool;
+    private final BoundedPool validationPool;
+    private final SchemaValidation validation;
 
     public RegistryService(BrokerContext context, FaultHandler faults, long heapBytes) {
         log = new ReplicatedSchemaLog(context);
@@ -39,6 +43,15 @@ public final class RegistryService implements BrokerService {
         schemas = new ParsedSchemas(SchemaParser::parse, heapBytes);
         int threads = (int) Math.min(context.replicas().shards().size(), heapBytes / HEAP_BYTES_PER_THREAD);
         pool = new BoundedPool("registry", Math.max(MIN_THREADS, threads), MAX_WAITING_TASKS, faults);
+        int validators = RegistryValidation.threadsFor(context.replicas().shards().size(), heapBytes);
+        validationPool = new BoundedPool("validation", validators, RegistryValidation.MAX_PENDING, faults);
+        validation = new RegistryValidation(store, schemas, validationPool, context.clock(),
+                heapBytes / validators);
+    }
+
+    /** Returns the validation of produced records. Its first batch starts to load the schemas. */
+    public SchemaValidation validation() {
+        return validation;
     }
 
     /** Returns the REST API, and starts to load the schemas. */
@@ -60,5 +73,6 @@ public final class RegistryService implements BrokerService {
     @Override
     public void close() throws InterruptedException {
         pool.close(0);
+        validationPool.close(0);
     }
 }

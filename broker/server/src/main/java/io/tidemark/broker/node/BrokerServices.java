@@ -69,7 +69,7 @@ final class BrokerServices {
         services.addAll(features);
         Collections.addAll(services, status, quotas, new DiskService(context, replicas.host()),
                 new CatalogService(context, replicas.remoteStorage(), groups.coordinators()),
-                new RecordService(broker, transactions.verifier()),
+                new RecordService(broker, transactions.verifier(), registry.validation()),
                 new ClusterService(context.config(), context.images(), context.forwarding(), broker.topics(),
                         context.environment().logLevels()),
                 new TlsService(context), new TelemetryService(broker, context.environment().faults()),

@@ -90,7 +90,7 @@ class KafkaDefaultsTest {
     @Test
     void everyKeyHasKafkasTypeAndScope() {
         nodeKeys().filter(key -> !key.isOwn()).forEach(key -> assertLike(key, ofBrokers));
-        TopicKeys.TABLE.keys().forEach(key -> assertLike(key, ofTopics));
+        kafkasTopicKeys().forEach(key -> assertLike(key, ofTopics));
     }
 
     private static void assertLike(ConfigKey<?> key, Map<String, KafkaKey> kafkaKeys) {
@@ -103,7 +103,7 @@ class KafkaDefaultsTest {
     @Test
     void everyKeyHasKafkasBoundsWhereKafkaHasAny() {
         nodeKeys().filter(key -> !key.isOwn()).forEach(key -> assertBounds(key, ofBrokers));
-        TopicKeys.TABLE.keys().forEach(key -> assertBounds(key, ofTopics));
+        kafkasTopicKeys().forEach(key -> assertBounds(key, ofTopics));
     }
 
     private static void assertBounds(ConfigKey<?> key, Map<String, KafkaKey> kafkaKeys) {
@@ -127,7 +127,7 @@ class KafkaDefaultsTest {
                 .forEach(key -> different.add(key.name()));
         assertThat(different).as("defaults that are not Kafka's").isSubsetOf(DEVIATIONS);
         TopicConfig plain = new TopicDefaults(defaults, Map.of(), Map.of()).forTopic(Map.of());
-        assertThat(TopicKeys.TABLE.keys().stream().filter(key -> differs(key, ofTopics, plain.get(key)))
+        assertThat(kafkasTopicKeys().filter(key -> differs(key, ofTopics, plain.get(key)))
                 .map(ConfigKey::name))
                 .containsExactly("min.insync.replicas");
     }
@@ -170,7 +170,11 @@ class KafkaDefaultsTest {
         assertThat(nodeKeys().filter(ConfigKey::isOwn).map(ConfigKey::name))
                 .containsExactlyInAnyOrderElementsOf(OWN);
         assertThat(OWN).noneMatch(ofBrokers::containsKey);
-        assertThat(TopicKeys.TABLE.keys()).extracting(ConfigKey::name).hasSize(ofTopics.size());
+        assertThat(kafkasTopicKeys()).hasSize(ofTopics.size());
+        assertThat(TopicKeys.all().stream().filter(ConfigKey::isOwn).map(ConfigKey::name)).containsExactly(
+                "confluent.key.schema.validation", "confluent.key.subject.name.strategy",
+                "confluent.schema.validation.context.name", "confluent.value.schema.validation",
+                "confluent.value.subject.name.strategy", "schema.payload.validation");
     }
 
     @Test
@@ -197,6 +201,10 @@ class KafkaDefaultsTest {
                     if (key.name().endsWith(suffix))
                         assertThat(key.type().unit()).as(key.name()).isEqualTo(unit);
                 }));
+    }
+
+    private static Stream<ConfigKey<?>> kafkasTopicKeys() {
+        return TopicKeys.TABLE.keys().stream().filter(key -> !key.isOwn());
     }
 
     private static Stream<ConfigKey<?>> nodeKeys() {

@@ -84,7 +84,9 @@ final class TransactionServer {
                 images, clock, io, withLateDuplicates(new MarkerSender(images, peers())),
                 callback -> incarnation.first().schedule(1, () -> callback.accept(producerIds.getAsLong())),
                 MemoryBudgets.unlimited());
-        requests.add(new ProduceApi(images, incarnation.replicas, clock, verifier));
+        requests.add(new ProduceApi(images, incarnation.replicas, clock, verifier, (_, _) -> {
+            throw new AssertionError("no simulated topic validates schemas");
+        }));
         requests.add(new InitProducerIdApi(
                 new ProducerIdBlocks(incarnation.first(), incarnation.broker().id, incarnation::epoch,
                         (_, _, body, _, _, _) -> {

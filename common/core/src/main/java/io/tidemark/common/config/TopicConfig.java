@@ -58,6 +58,14 @@ public final class TopicConfig {
         return value == null ? defaults.get(key) : (T) value;
     }
 
+    /**
+     * Whether a key is listed among all configs of the topic. One that Kafka lacks is listed only where it is set, since
+     * tools copy such lists to other clusters.
+     */
+    public boolean lists(ConfigKey<?> key) {
+        return !key.isInternal() && (!key.isOwn() || own.containsKey(key.name()));
+    }
+
     /** The source of the effective value. */
     public ConfigSource source(ConfigKey<?> key) {
         return own.containsKey(key.name()) ? ConfigSource.TOPIC_CONFIG

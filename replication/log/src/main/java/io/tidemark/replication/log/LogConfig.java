@@ -1,5 +1,6 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.common.config.SchemaRules;
 import io.tidemark.replication.log.segment.OffsetIndex;
 import io.tidemark.replication.log.segment.TimeIndex;
 import org.apache.kafka.common.compress.Compression;
@@ -209,11 +210,17 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
      * @param keysNeeded {@code cleanup.policy} with {@code compact}: whether each record must have a key
      * @param maxRecordBytes {@code max.decompressed.message.bytes}: the maximal decompressed size of a record
      * @param compression {@code compression.type}: the codec in which batches are stored; null for the producer's
+     * @param schemas the schemas that keys and values must have; null without schema validation
      */
-    public record RecordRules(boolean keysNeeded, int maxRecordBytes, @Nullable Compression compression) {
+    public record RecordRules(boolean keysNeeded, int maxRecordBytes, @Nullable Compression compression,
+            @Nullable SchemaRules schemas) {
         /** The maximal decompressed size of any batch, and so of the largest record that compaction can process. */
         public static final int MAX_UNPACKED_BYTES = 64 << 20;
 
         public static final RecordRules DEFAULT = new RecordRules(false, Integer.MAX_VALUE, null);
+
+        public RecordRules(boolean keysNeeded, int maxRecordBytes, @Nullable Compression compression) {
+            this(keysNeeded, maxRecordBytes, compression, null);
+        }
     }
 }

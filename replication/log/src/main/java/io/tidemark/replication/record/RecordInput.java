@@ -95,6 +95,16 @@ public final class RecordInput implements Closeable {
         return ByteBuffer.wrap(bytes);
     }
 
+    /** As {@link #bytes}, but returns only the first {@code maxBytes}, and skips the others. */
+    public @Nullable ByteBuffer firstBytes(long length, int maxBytes) throws IOException {
+        if (length <= maxBytes || length > remaining())
+            return bytes(length);
+        ByteBuffer first = bytes(maxBytes);
+        in.skipNBytes(length - maxBytes);
+        position += length - maxBytes;
+        return first;
+    }
+
     /** Skips the rest of the current record. */
     public void skipRemaining() throws IOException {
         in.skipNBytes(remaining());

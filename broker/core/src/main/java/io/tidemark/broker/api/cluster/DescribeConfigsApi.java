@@ -19,6 +19,7 @@ import io.tidemark.common.metadata.record.ConfigResourceType;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -105,7 +106,9 @@ public final class DescribeConfigsApi
             return refused(result, Errors.UNKNOWN_TOPIC_OR_PARTITION, "");
         TopicConfig config = images.settings().of(name);
         int replicas = topic.partitions().get(0).replicas().size();
+        List<String> named = Objects.requireNonNullElse(resource.configurationKeys(), List.of());
         return add(result, resource, request, DynamicConfigKeys.TOPIC.all().stream()
+                .filter(key -> config.lists(key) || named.contains(key.name()))
                 .map(key -> DescribedConfig.ofTopic(key, config, replicas)));
     }
 

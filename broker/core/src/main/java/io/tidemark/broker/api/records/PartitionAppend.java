@@ -1,6 +1,8 @@
 package io.tidemark.broker.api.records;
 
+import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.produce.BatchValidation;
+import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.request.ProduceListener;
 import io.tidemark.replication.request.ProduceResult;
 import io.tidemark.replication.traffic.TopicTraffic;
@@ -24,9 +26,11 @@ final class PartitionAppend implements ProduceListener {
     private final int index;
     private final @Nullable TopicIdPartition target;
     private final @Nullable ByteBuffer batch;
+    private final @Nullable AppendCondition condition;
     private ProduceResult produceResult = UNANSWERED;
     private List<BatchValidation.InvalidRecord> badRecords = List.of();
     private @Nullable TopicTraffic traffic;
+    private ValidatedAppends.@Nullable BatchFindings findings;
 
     /**
      * Creates an append that is open if the batch is valid, and refused otherwise.
@@ -46,6 +50,8 @@ final class PartitionAppend implements ProduceListener {
                 produceResult = result(invalid, NO_LOG_START);
             }
         }
+        // Before any check of the records, which is skipped for a batch whose base offset is not 0.
+        condition = batch == null ? null : AppendCondition.takeFrom(batch);
     }
 
     private static ProduceResult result(BatchValidation.Invalid invalid, long logStartOffset) {
@@ -55,6 +61,20 @@ final class PartitionAppend implements ProduceListener {
     /** Sets where the result is counted. Called on the partition's shard. */
     void countIn(TopicTraffic counts) {
         traffic = counts;
+    }
+
+    /** Returns whether the batch has no condition, or one that holds. */
+    boolean isConditionMetBy(Partition partition) {
+        return condition == null || condition.isMetBy(partition);
+    }
+
+    void inspected(ValidatedAppends.BatchFindings found) {
+        findings = found;
+    }
+
+    /** Returns null unless the batch has been through schema validation. */
+    ValidatedAppends.@Nullable BatchFindings findings() {
+        return findings;
     }
 
     /** Returns whether the batch is still to be appended. */

@@ -7,10 +7,11 @@ import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.produce.BatchValidation;
-import io.tidemark.broker.produce.RecordChecks;
+import io.tidemark.broker.produce.SchemaValidation;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.transactional.TransactionVerification;
 import io.tidemark.common.port.Clock;
 import io.tidemark.replication.partition.Partition;
@@ -32,20 +33,21 @@ import org.apache.kafka.common.protocol.Errors;
  * partition is done. A partition that a request names twice is appended to twice, in that order.
  *
  * <p>Before a transactional batch is appended, the transaction's coordinator verifies that the partition is part of
- * the transaction, or adds it; see {@link TransactionalAppends}.
+ * the transaction, or adds it; see {@link TransactionalAppends}. Schema validation comes before that; see
+ * {@link ValidatedAppends}.
  */
 public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceResponseData> {
     private final MetadataCache images;
     private final ReplicaHost replicas;
-    private final Clock clock;
+    private final ValidatedAppends validated;
     private final TransactionalAppends transactional;
 
     /** @param clock for the validation of timestamps */
     public ProduceApi(MetadataCache images, ReplicaHost replicas, Clock clock,
-            TransactionVerification verification) {
+            TransactionVerification verification, SchemaValidation schemas) {
         this.images = images;
         this.replicas = replicas;
-        this.clock = clock;
+        validated = new ValidatedAppends(schemas, replicas.shards(), clock);
         transactional = new TransactionalAppends(verification);
     }
 
@@ -88,31 +90,42 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
     private void append(ShardReplicas on, List<PartitionAppend> writes,
             ApiRequest<ProduceRequestData> request) {
         for (PartitionAppend append : writes) {
-            if (TransactionalAppends.isTransactional(append, request.body()))
-                transactional.appendVerified(on, append, request, () -> append(on, append, request.body()));
+            PartitionLookup lookup = on.find(append.openTarget());
+            if (lookup instanceof PartitionLookup.Hosted(Partition partition)
+                    && validated.needsInspection(on.shard(), partition, append))
+                validated.inspect(on.shard(), partition, append,
+                        () -> verifyAndAppend(on, on.find(append.openTarget()), append, request));
             else
-                append(on, append, request.body());
+                verifyAndAppend(on, lookup, append, request);
         }
     }
 
-    private void append(ShardReplicas on, PartitionAppend append, ProduceRequestData body) {
-        switch (on.find(append.openTarget())) {
-            case ShardReplicas.PartitionLookup.Hosted hosted ->
+    private void verifyAndAppend(ShardReplicas on, PartitionLookup lookup, PartitionAppend append,
+            ApiRequest<ProduceRequestData> request) {
+        if (TransactionalAppends.isTransactional(append, request.body()))
+            transactional.appendVerified(on, append, request,
+                    () -> append(on.find(append.openTarget()), append, request.body()));
+        else
+            append(lookup, append, request.body());
+    }
+
+    private void append(PartitionLookup lookup, PartitionAppend append, ProduceRequestData body) {
+        switch (lookup) {
+            case PartitionLookup.Hosted hosted ->
                 append(hosted.partition(), append, body);
-            case ShardReplicas.PartitionLookup.Unavailable unavailable ->
+            case PartitionLookup.Unavailable unavailable ->
                 append.refuse(unavailable.error(), null);
         }
     }
 
     private void append(Partition partition, PartitionAppend append, ProduceRequestData body) {
-        AppendCondition condition = AppendCondition.takeFrom(append.openBatch());
-        if (condition != null && !condition.isMetBy(partition)) {
+        if (!append.isConditionMetBy(partition)) {
             append.refuse(AppendCondition.NOT_MET, null);
             return;
         }
         append.countIn(partition.traffic());
         BatchValidation validation = partition.isLeader()
-                ? RecordChecks.check(append.openBatch(), partition.log().config(), clock.wallMs())
+                ? validated.check(partition, append)
                 : new BatchValidation.Valid(append.openBatch());
         switch (validation) {
             case BatchValidation.Valid(ByteBuffer batch) -> partition.append(new ProduceRequest(batch,

@@ -4,6 +4,7 @@ import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.fetch.FetchConnections;
 import io.tidemark.broker.fetch.FetchSessionFactory;
 import io.tidemark.broker.fetch.FetchSessionSlots;
+import io.tidemark.broker.produce.SchemaValidation;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.service.BrokerContext;
@@ -18,11 +19,13 @@ import java.util.List;
 public final class RecordService implements BrokerService {
     private final BrokerContext context;
     private final TransactionVerification verifier;
+    private final SchemaValidation schemas;
 
     /** @param verifier of transactional batches */
-    public RecordService(BrokerContext context, TransactionVerification verifier) {
+    public RecordService(BrokerContext context, TransactionVerification verifier, SchemaValidation schemas) {
         this.context = context;
         this.verifier = verifier;
+        this.schemas = schemas;
     }
 
     @Override
@@ -34,7 +37,7 @@ public final class RecordService implements BrokerService {
                 config.get(ReplicationKeys.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS), context.randomness()));
         FetchSessionFactory sessions = new FetchSessionFactory(images, replicas,
                 context.budgets().of(StateKind.SESSIONS));
-        return List.of(new ProduceApi(images, replicas, context.clock(), verifier),
+        return List.of(new ProduceApi(images, replicas, context.clock(), verifier, schemas),
                 new FetchApi(images, sessions, connections,
                         config.get(ReplicationKeys.FETCH_MAX_BYTES), config.usesRackAwareSelector()),
                 new ListOffsetsApi(config, images, replicas), new OffsetForLeaderEpochApi(images, replicas),

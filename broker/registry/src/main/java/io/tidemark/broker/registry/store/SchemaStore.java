@@ -2,6 +2,7 @@ package io.tidemark.broker.registry.store;
 
 import io.tidemark.broker.registry.state.RegistryChange;
 import io.tidemark.broker.registry.state.RegistryImage;
+import io.tidemark.broker.registry.state.RegistryImages;
 import io.tidemark.common.metrics.MetricPage;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * This node's copy of the registry, and its way to change it. It does nothing until it is first used. Safe on any thread;
  * its futures complete on its shard, so what depends on them must move elsewhere to do real work.
  */
-public final class SchemaStore {
+public final class SchemaStore implements RegistryImages {
 
     private final StoreContext context;
     private final SchemaLoader loader;
@@ -37,14 +38,14 @@ public final class SchemaStore {
             context.shard().dispatch(loader::follow, () -> isStarted.set(false));
     }
 
-    /** Returns the image that this node has, which may lack the newest changes; null while it is being loaded. */
+    @Override
     public @Nullable RegistryImage current() {
         start();
         LoadedImage loaded = loader.loaded();
         return loaded == null ? null : loaded.image();
     }
 
-    /** Returns an image with all changes that any node has acknowledged; fails within seconds if that is uncertain. */
+    @Override
     public CompletableFuture<RegistryImage> latest() {
         return onShard(barrier::pass).thenApply(LoadedImage::image);
     }

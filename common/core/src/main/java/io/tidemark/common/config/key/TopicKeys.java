@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 public final class TopicKeys {
     public static final KeyTable TABLE = KeyTable.ofTopic("Topic configs");
     private static final Pattern REPLICA = Pattern.compile("\\d{1,9}:\\d{1,9}");
+    private static final Pattern CONTEXT = Pattern.compile("[^:\\s\\p{Cntrl}]{1,255}");
     private static final String THROTTLED = "a list of PARTITION:BROKER (with commas), or * for all";
 
     public static final ConfigKey<List<String>> CLEANUP_POLICY = TABLE
@@ -140,6 +141,29 @@ public final class TopicKeys {
             .inheriting("unclean.leader.election.enable", ReplicationKeys.UNCLEAN_LEADER_ELECTION_ENABLE)
             .served()
             .doc("Whether a replica that may lack acknowledged records is elected leader when no other is left.");
+
+    public static final ConfigKey<Boolean> KEY_SCHEMA_VALIDATION = TABLE
+            .flag("confluent.key.schema.validation", false).own().served()
+            .doc("Whether each key must have the id of a schema that is registered under its subject.");
+    public static final ConfigKey<Boolean> VALUE_SCHEMA_VALIDATION = TABLE
+            .flag("confluent.value.schema.validation", false).own().served()
+            .doc("Whether each value must have the id of a schema that is registered under its subject.");
+    public static final ConfigKey<String> KEY_SUBJECT_NAME_STRATEGY = TABLE
+            .text("confluent.key.subject.name.strategy", SubjectStrategy.TOPIC_NAME.className())
+            .oneOf(SubjectStrategy.classNames()).own().served()
+            .doc("How schema validation derives the subject of a key.");
+    public static final ConfigKey<String> VALUE_SUBJECT_NAME_STRATEGY = TABLE
+            .text("confluent.value.subject.name.strategy", SubjectStrategy.TOPIC_NAME.className())
+            .oneOf(SubjectStrategy.classNames()).own().served()
+            .doc("How schema validation derives the subject of a value.");
+    public static final ConfigKey<String> SCHEMA_VALIDATION_CONTEXT_NAME = TABLE
+            .text("confluent.schema.validation.context.name", "default")
+            .matching("a name of up to 255 characters, without colons and spaces", CONTEXT.asMatchPredicate())
+            .own().served()
+            .doc("The context of the schema registry in which schema validation looks for subjects.");
+    public static final ConfigKey<Boolean> SCHEMA_PAYLOAD_VALIDATION = TABLE
+            .flag("schema.payload.validation", false).own().served()
+            .doc("Whether schema validation also decodes each key or value with its schema.");
 
     private static final List<ConfigKey<?>> SORTED = TABLE.keys().stream()
             .sorted(Comparator.comparing(ConfigKey::name)).toList();

@@ -13,6 +13,9 @@ public final class KnownFeatures {
     /** The level of {@link #METADATA_VERSION} from which there are delegation tokens. */
     public static final int WITH_DELEGATION_TOKENS = 2;
 
+    /** The level of {@link #METADATA_VERSION} from which topics may validate schemas; older brokers ignore those configs. */
+    public static final int WITH_SCHEMA_VALIDATION = 3;
+
     /**
      * The feature that determines how clients end transactions (KIP-890); from level 2 on each ends with a new producer
      * epoch.
@@ -32,11 +35,11 @@ public final class KnownFeatures {
     public static final String SHARE_VERSION = "share.version";
 
     /** The levels of a new cluster. */
-    public static final Map<String, Integer> OF_NEW_CLUSTERS = Map.of(METADATA_VERSION, 2,
+    public static final Map<String, Integer> OF_NEW_CLUSTERS = Map.of(METADATA_VERSION, 3,
             TRANSACTION_VERSION, 2, GROUP_VERSION, 1, STREAMS_VERSION, 1, SHARE_VERSION, 2);
 
     /** All supported features. */
-    public static final List<SupportedFeature> ALL = List.of(feature(METADATA_VERSION, 1, 2),
+    public static final List<SupportedFeature> ALL = List.of(feature(METADATA_VERSION, 1, 3),
             feature(TRANSACTION_VERSION, 0, 2), feature(GROUP_VERSION, 0, 1), feature(STREAMS_VERSION, 0, 1),
             feature(SHARE_VERSION, 0, 2));
 

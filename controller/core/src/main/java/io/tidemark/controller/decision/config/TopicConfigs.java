@@ -57,7 +57,9 @@ public final class TopicConfigs {
 
     /** Returns why these values contradict each other; empty if they do not. */
     Optional<Refusal> refuseTogether(String topic, Map<String, String> own) {
-        return TopicRules.problem(topic, with(own), context.config())
+        TopicConfig config = with(own);
+        return TopicRules.problem(topic, config, context.config())
+                .or(() -> TopicRules.validationProblem(topic, config, image.features()))
                 .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem));
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision.config;
 
+import static io.tidemark.common.config.key.TopicKeys.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE;
 import static io.tidemark.common.config.key.TopicKeys.LOCAL_RETENTION_BYTES;
 import static io.tidemark.common.config.key.TopicKeys.LOCAL_RETENTION_MS;
 import static io.tidemark.common.config.key.TopicKeys.MAX_COMPACTION_LAG_MS;
@@ -10,11 +11,15 @@ import static io.tidemark.common.config.key.TopicKeys.REMOTE_LOG_DELETE_ON_DISAB
 import static io.tidemark.common.config.key.TopicKeys.REMOTE_STORAGE_ENABLE;
 import static io.tidemark.common.config.key.TopicKeys.RETENTION_BYTES;
 import static io.tidemark.common.config.key.TopicKeys.RETENTION_MS;
+import static io.tidemark.common.config.key.TopicKeys.SCHEMA_PAYLOAD_VALIDATION;
 
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.SchemaRules;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.TieringKeys;
+import io.tidemark.common.metadata.image.FeaturesImage;
+import io.tidemark.common.metadata.image.KnownFeatures;
 import java.util.Optional;
 import org.apache.kafka.common.internals.Topic;
 
@@ -24,6 +29,7 @@ final class TopicRules {
     private static final long ALL = -2;
 
     private static final long NO_LIMIT = -1;
+    private static final String SCHEMAS_TOPIC = "_schemas";
 
     private TopicRules() {}
 
@@ -41,6 +47,23 @@ final class TopicRules {
                 : Optional.of("remote.storage.enable cannot become false while records are in remote storage:"
                         + " set remote.log.delete.on.disable to true to delete them, or remote.log.copy.disable to true"
                         + " to keep them and upload nothing further.");
+    }
+
+    /** Returns why schema validation would not apply to every record of a topic that asks for it. */
+    static Optional<String> validationProblem(String name, TopicConfig topic, FeaturesImage features) {
+        if (SchemaRules.of(topic) == null)
+            return !topic.get(SCHEMA_PAYLOAD_VALIDATION) ? Optional.empty()
+                    : Optional.of("schema.payload.validation has no effect alone: set it to false, or set"
+                            + " confluent.value.schema.validation or confluent.key.schema.validation to true.");
+        if (Topic.isInternal(name) || name.equals(SCHEMAS_TOPIC)
+                || topic.get(ERRORS_DEADLETTERQUEUE_GROUP_ENABLE))
+            return Optional.of("An internal topic or a dead-letter topic cannot have schema validation:"
+                    + " brokers write records without a schema to it.");
+        if (features.level(KnownFeatures.METADATA_VERSION) < KnownFeatures.WITH_SCHEMA_VALIDATION)
+            return Optional.of("Schema validation needs level " + KnownFeatures.WITH_SCHEMA_VALIDATION
+                    + " of metadata.version, since older brokers would ignore it: upgrade all nodes, then run"
+                    + " 'tidemark features upgrade'.");
+        return Optional.empty();
     }
 
     private static Optional<String> remoteProblem(String name, TopicConfig topic, NodeConfig node) {

@@ -65,7 +65,7 @@ public final class CreateTopics implements Decision<CreateTopicsRequestData, Cre
                 .setReplicationFactor((short) created.replicationFactor());
         TopicConfig config = creation.configs().with(created.configs());
         for (ConfigKey<?> key : TopicKeys.all())
-            if (!key.isInternal())
+            if (config.lists(key))
             result.configs().add(new CreatableTopicConfigs()
                     .setName(key.name())
                     .setValue(value(config, key, created.replicationFactor()))

@@ -67,6 +67,28 @@ class IncrementalAlterConfigsTest {
     }
 
     @Test
+    void schemaValidationNeedsALevelThatExcludesOlderBrokers() {
+        AlterConfigsResource wanted = of(TOPIC, "t");
+        op(wanted, SET, "confluent.value.schema.validation", "true");
+        assertRefused(decide(image.replay(Events.featureLevel("metadata.version", 2)), wanted.duplicate()),
+                Errors.INVALID_CONFIG,
+                "tidemark features upgrade");
+        assertDone(decide(image.replay(Events.featureLevel("metadata.version", 3)), wanted.duplicate()));
+    }
+
+    @Test
+    void schemaValidationThatWouldNotApplyIsRefused() {
+        AlterConfigsResource wanted = of(TOPIC, "t");
+        op(wanted, SET, "schema.payload.validation", "true");
+        assertRefused(decide(wanted.duplicate()), Errors.INVALID_CONFIG, "no effect alone");
+        op(wanted, SET, "confluent.key.schema.validation", "true");
+        op(wanted, SET, "errors.deadletterqueue.group.enable", "true");
+        assertRefused(decide(wanted.duplicate()), Errors.INVALID_CONFIG, "dead-letter topic");
+        op(wanted, SET, "confluent.key.subject.name.strategy", "com.example.OwnStrategy");
+        assertRefused(decide(wanted.duplicate()), Errors.INVALID_CONFIG, "TopicRecordNameStrategy");
+    }
+
+    @Test
     void aListThatIsNotSetGrowsFromWhatCounts() {
         ClusterImage compacting = image.replay(Events.config(ConfigResourceType.CLUSTER_DEFAULT, "",
                 Map.of("log.cleanup.policy", "compact"))).replay(Events.topic(

@@ -104,7 +104,7 @@ class CreateTopicsTest {
         assertConfig(configs, "cleanup.policy", "delete", ConfigSource.DEFAULT_CONFIG);
         assertConfig(configs, "min.insync.replicas", "2", ConfigSource.DEFAULT_CONFIG);
         assertThat(configs.keySet()).containsExactlyInAnyOrderElementsOf(TopicKeys.all().stream()
-                .filter(key -> !key.isInternal()).map(ConfigKey::name).toList());
+                .filter(key -> !key.isInternal() && !key.isOwn()).map(ConfigKey::name).toList());
     }
 
     private static void assertConfig(Map<String, CreatableTopicConfigs> configs, String name, String value,

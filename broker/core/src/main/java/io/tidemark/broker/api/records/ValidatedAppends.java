@@ -1,0 +1,158 @@
+package io.tidemark.broker.api.records;
+
+import io.tidemark.broker.produce.BatchFrame;
+import io.tidemark.broker.produce.BatchValidation;
+import io.tidemark.broker.produce.BatchValidation.Invalid;
+import io.tidemark.broker.produce.RecordChecks;
+import io.tidemark.broker.produce.SchemaValidation;
+import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.common.config.SchemaRules;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Shard;
+import io.tidemark.replication.partition.Partition;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicIdPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validates the records of batches, with their schemas where the topic requires that. The {@link SchemaValidation} may
+ * take a while; later batches of the same producer and partition then wait behind the batch, and other producers go on.
+ * That comes before the verification of a transaction, after which a batch must be appended at once.
+ *
+ * <p>Called on the partitions' shards.
+ */
+final class ValidatedAppends {
+    /** The most batches that wait in one queue. The request memory bounds the bytes of all queues. */
+    private static final int MAX_WAITING = 10_000;
+    /** How often a queue looks for results that a full shard has failed to receive. */
+    private static final int POLL_MS = 1_000;
+
+    private static final CompletableFuture<Optional<Invalid>> NOT_REFUSED = CompletableFuture
+            .completedFuture(Optional.empty());
+
+    /** What {@link #inspect} has found out about a batch. */
+    record BatchFindings(RecordChecks checks, CompletableFuture<Optional<Invalid>> refusal) {}
+
+    /** Producers without idempotence have the same id, and so share a queue. */
+    private record Source(TopicIdPartition partition, long producerId) {
+        Source(PartitionAppend append) {
+            this(append.openTarget(), BatchFrame.producerId(append.openBatch()));
+        }
+    }
+
+    private record Waiting(CompletableFuture<?> result, Runnable next) {}
+
+    private final SchemaValidation schemas;
+    private final Clock clock;
+    /** Each inner map is owned by its shard. */
+    private final Map<Shard, Map<Source, ProducerQueue>> queues = new HashMap<>();
+
+    ValidatedAppends(SchemaValidation schemas, List<ShardReplicas> shards, Clock clock) {
+        this.schemas = schemas;
+        this.clock = clock;
+        shards.forEach(each -> queues.put(each.shard(), new HashMap<>()));
+    }
+
+    /** Returns whether a batch must pass {@link #inspect}: also if earlier ones wait since validation was still on. */
+    boolean needsInspection(Shard shard, Partition partition, PartitionAppend append) {
+        Map<Source, ProducerQueue> ofShard = queuesOf(shard);
+        return rulesOf(partition) != null || (!ofShard.isEmpty() && ofShard.containsKey(new Source(append)));
+    }
+
+    /** Validates the schemas of a batch, and runs {@code next} on the shard when {@link #check} has the result. */
+    void inspect(Shard shard, Partition partition, PartitionAppend append, Runnable next) {
+        Source source = new Source(append);
+        ProducerQueue queue = queuesOf(shard).get(source);
+        if (queue != null && queue.batches.size() >= MAX_WAITING) {
+            partition.recordRefused(append.openBatch());
+            append.refuse(SchemaValidation.RETRY, "Too many batches wait for schema validation.");
+            return;
+        }
+        CompletableFuture<?> result = start(partition, append);
+        if (queue == null && result.isDone())
+            next.run();
+        else
+            queuesOf(shard).computeIfAbsent(source, _ -> new ProducerQueue(shard, source)).add(result, next);
+    }
+
+    private CompletableFuture<?> start(Partition partition, PartitionAppend append) {
+        SchemaRules rules = rulesOf(partition);
+        if (rules == null || !partition.isLeader())
+            return NOT_REFUSED;
+        ByteBuffer batch = append.openBatch();
+        SchemaValidation.Inspection inspection = schemas.begin(append.openTarget().topic(), rules);
+        RecordChecks checks = RecordChecks.read(batch, partition.log().config(), clock.wallMs(), inspection);
+        BatchFindings findings = new BatchFindings(checks,
+                checks.havePassed() ? inspection.finish(batch) : NOT_REFUSED);
+        append.inspected(findings);
+        return findings.refusal();
+    }
+
+    /** Returns the batch that a leader must append now, or its refusal. */
+    BatchValidation check(Partition leader, PartitionAppend append) {
+        ByteBuffer batch = append.openBatch();
+        if (rulesOf(leader) == null)
+            return RecordChecks.check(batch, leader.log().config(), clock.wallMs());
+        BatchFindings findings = append.findings();
+        if (findings == null || !findings.checks().applyTo(leader.log().config())) {
+            leader.recordRefused(batch);
+            return new Invalid(SchemaValidation.RETRY,
+                    "The leader or the topic's config changed while the batch waited.");
+        }
+        Invalid refusal = findings.refusal().resultNow().orElse(null);
+        // A stored batch is acknowledged again, even if its schema has been deleted since.
+        if (refusal == null || leader.log().isDuplicate(batch))
+            return findings.checks().finish();
+        if (refusal.error() == SchemaValidation.RETRY)
+            leader.recordRefused(batch);
+        return findings.checks().refused(refusal);
+    }
+
+    private static @Nullable SchemaRules rulesOf(Partition partition) {
+        return partition.log().config().acceptance().records().schemas();
+    }
+
+    private Map<Source, ProducerQueue> queuesOf(Shard shard) {
+        return Objects.requireNonNull(queues.get(shard));
+    }
+
+    /** The batches of one source in their order of arrival; it exists while there are any. */
+    private final class ProducerQueue {
+        private final Shard shard;
+        private final Source source;
+        private final Queue<Waiting> batches = new ArrayDeque<>();
+        private Shard.Timer timer;
+
+        ProducerQueue(Shard shard, Source source) {
+            this.shard = shard;
+            this.source = source;
+            timer = shard.schedule(POLL_MS, this::poll);
+        }
+
+        @SuppressWarnings("FutureReturnValueIgnored") // It fails only if the shard is full or closed.
+        void add(CompletableFuture<?> result, Runnable next) {
+            batches.add(new Waiting(result, next));
+            result.thenRun(() -> shard.execute(this::release));
+        }
+
+        private void poll() {
+            timer = shard.schedule(POLL_MS, this::poll);
+            release();
+        }
+
+        private void release() {
+            while (!batches.isEmpty() && batches.element().result().isDone())
+                batches.remove().next().run();
+            if (batches.isEmpty() && queuesOf(shard).remove(source, this))
+                timer.cancel();
+        }
+    }
+}

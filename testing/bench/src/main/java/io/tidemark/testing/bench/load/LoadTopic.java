@@ -49,6 +49,7 @@ public final class LoadTopic implements AutoCloseable {
     private final int partitions;
     private final AcknowledgedRecords acknowledged;
     private Uuid id = Uuid.ZERO_UUID;
+    private byte[] valuePrefix = new byte[0];
 
     private LoadTopic(ServerCluster cluster, int partitions) {
         this.cluster = cluster;
@@ -99,6 +100,11 @@ public final class LoadTopic implements AutoCloseable {
         return name;
     }
 
+    /** Sets the first bytes of the values that producers write. */
+    public void setValuePrefix(byte[] prefix) {
+        valuePrefix = prefix.clone();
+    }
+
     /** Runs producers; the report counts acknowledged records. */
     public LoadReport produce(ProduceLoad load) throws Exception {
         LoadReport report = LoadLoop.run(cluster, producers(load), List.of());
@@ -133,7 +139,7 @@ public final class LoadTopic implements AutoCloseable {
     }
 
     private List<ProduceStream> producers(ProduceLoad load) throws IOException, InterruptedException {
-        SampleBatches samples = new SampleBatches(load.valueBytes(), load.batchBytes());
+        SampleBatches samples = new SampleBatches(load.valueBytes(), load.batchBytes(), valuePrefix);
         int count = load.producers() * connectionsOf(0, load.style()).size();
         List<ProduceStream> streams = new ArrayList<>();
         try (ProducerIdSource ids = new ProducerIdSource(leaderOf(0))) {

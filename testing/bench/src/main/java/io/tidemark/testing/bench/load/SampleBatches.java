@@ -3,6 +3,7 @@ package io.tidemark.testing.bench.load;
 import io.tidemark.testing.bench.Payloads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -14,11 +15,14 @@ final class SampleBatches {
     private static final int RECORD_OVERHEAD_BYTES = 12;
 
     private final byte[] text = Payloads.text().getBytes(StandardCharsets.US_ASCII);
+    private final byte[] prefix;
     private final int valueBytes;
     private final int recordsPerBatch;
     private int position;
 
-    SampleBatches(int valueBytes, int batchBytes) throws IOException {
+    /** @param prefix the first bytes of each value */
+    SampleBatches(int valueBytes, int batchBytes, byte[] prefix) throws IOException {
+        this.prefix = prefix;
         this.valueBytes = valueBytes;
         recordsPerBatch = Math.max(1,
                 (batchBytes - DefaultRecordBatch.RECORD_BATCH_OVERHEAD)
@@ -29,8 +33,8 @@ final class SampleBatches {
     MemoryRecords next(long producerId) {
         SimpleRecord[] records = new SimpleRecord[recordsPerBatch];
         for (int i = 0; i < records.length; i++) {
-            byte[] value = new byte[valueBytes];
-            for (int at = 0; at < value.length; at++) {
+            byte[] value = Arrays.copyOf(prefix, valueBytes);
+            for (int at = prefix.length; at < value.length; at++) {
                 value[at] = text[position];
                 position = (position + 1) % text.length;
             }

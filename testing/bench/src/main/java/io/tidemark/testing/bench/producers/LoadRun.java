@@ -4,16 +4,14 @@ import io.tidemark.testing.bench.Clusters;
 import io.tidemark.testing.bench.Figures;
 import io.tidemark.testing.bench.ProcessCost;
 import io.tidemark.testing.bench.Stopwatch;
+import io.tidemark.testing.bench.host.NodeHeap;
 import io.tidemark.testing.cluster.NodeHosts;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.RawKafkaClient;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +22,6 @@ final class LoadRun {
     private static final int TIMEOUT_MS = 120_000;
     private static final int AFTER_HISTOGRAM_MS = 2_000;
     private static final double MIB = 1 << 20;
-    private static final Pattern HISTOGRAM_TOTAL = Pattern.compile("^Total +\\d+ +(\\d+)", Pattern.MULTILINE);
 
     private final String name;
     private final TidemarkCluster cluster;
@@ -137,21 +134,10 @@ final class LoadRun {
     /** Returns the size of the node's objects. The histogram stops a large node for long enough to get it fenced. */
     private long liveHeapBytes() throws IOException, InterruptedException {
         long before = fencings();
-        long bytes = histogramBytes();
+        long bytes = NodeHeap.liveBytes(cluster.process(NODE).pid());
         Pause.ms(AFTER_HISTOGRAM_MS);
         fencingsByHistogram += fencings() - before;
         return bytes;
-    }
-
-    private long histogramBytes() throws IOException {
-        Process jcmd = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
-                Long.toString(cluster.process(NODE).pid()), "GC.class_histogram").redirectErrorStream(true)
-                .start();
-        String output = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        Matcher total = HISTOGRAM_TOTAL.matcher(output);
-        if (!total.find())
-            throw new IOException("Failed to read the node's heap: " + output);
-        return Long.parseLong(total.group(1));
     }
 
     private void put(String figure, long count) {

@@ -12,6 +12,7 @@ import io.tidemark.testing.faults.machine.MachinePlan;
 import io.tidemark.testing.faults.machine.Machines;
 import io.tidemark.testing.faults.machine.NodeSupervisor;
 import io.tidemark.testing.faults.machine.NodeSupervisor.UnexpectedEnd;
+import io.tidemark.testing.faults.registry.RegistryWorkload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run, from the start of the nodes to the comparison of their logs. Faults are injected between {@link #start} and
@@ -70,6 +72,7 @@ final class FaultRun implements AutoCloseable {
     private final ClusterHealth health;
     private final List<String> findings = new ArrayList<>();
     private final Map<String, String> coverage = new LinkedHashMap<>();
+    private @Nullable RegistryWorkload registry;
     private boolean isClosed;
 
     private FaultRun(RunOptions wanted, RunDirectory directory, RunLog log, Machines machines) {
@@ -94,7 +97,7 @@ final class FaultRun implements AutoCloseable {
                     + " have nothing to read: add one that writes, such as idempotent");
         boolean needsFlush = options.faults().stream().filter(options::isPossible)
                 .anyMatch(FaultKind::needsFlush);
-        String settings = SETTINGS + WORKLOAD_SETTINGS
+        String settings = SETTINGS + WORKLOAD_SETTINGS + (options.hasRegistry() ? Machines.HTTP_SETTINGS : "")
                 + (needsFlush ? "log.flush.interval.messages=1\n" : "");
         RunDirectory directory = RunDirectory.create(parent);
         RunLog log = new RunLog(directory);
@@ -140,6 +143,10 @@ final class FaultRun implements AutoCloseable {
         if (!idle.isEmpty())
             throw new IOException("The workloads " + idle + " have neither written nor read a record; see "
                     + directory.file("clients.txt"));
+        if (options.hasRegistry()) {
+            registry = new RegistryWorkload(machines.nodes(), machines::httpAddress, options.duration());
+            registry.start(STARTS_WITHIN);
+        }
         log.event("all workloads run");
     }
 
@@ -166,6 +173,8 @@ final class FaultRun implements AutoCloseable {
                         + " s after the recovery; see clients.txt");
         }
         findings.addAll(clients.stop());
+        if (registry != null)
+            finishRegistry(registry, isHealthy);
         log.event("the clients have ended");
         if (isHealthy) {
             if (!clients.readAll())
@@ -179,6 +188,14 @@ final class FaultRun implements AutoCloseable {
         RunVerdict verdict = RunVerdict.of(directory, coverage, findings);
         verdict.write(directory);
         return new RunResult(options, directory, verdict);
+    }
+
+    private void finishRegistry(RegistryWorkload workload, boolean isHealthy) throws Exception {
+        workload.stop();
+        if (isHealthy)
+            findings.addAll(workload.readAll(ClusterHealth.RECOVERS_WITHIN));
+        findings.addAll(workload.check(directory.file("registry.txt")));
+        coverage.put("Schema registry", workload.totals());
     }
 
     /** Waits until the cluster is healthy, and says what its own diagnosis is if it is not. */
@@ -236,6 +253,8 @@ final class FaultRun implements AutoCloseable {
             return;
         isClosed = true;
         try (log; machines) {
+            if (registry != null)
+                registry.close();
             nodes.close();
             clients.close();
             clients.collectHistories(directory.history());

@@ -53,6 +53,9 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--workload", split = ",", paramLabel = "NAME", description = "Of plain, idempotent, transactions, assign, subscribe, topics, consumer, share, compacted and tiered; all by default.")
     private List<String> workloads = List.of();
 
+    @Option(names = "--registry", description = "Also registers, deletes and reads schemas on all nodes at once.")
+    private boolean hasRegistry;
+
     @Option(names = "--seed", paramLabel = "S", description = "Repeats the faults of another run.")
     private @Nullable Long seed;
 
@@ -128,7 +131,7 @@ final class FaultsMain implements Callable<Integer> {
         for (NodeSoftware each : contenders)
             results.add(
                     run(new RunOptions(each, platform(), nodes, Duration.ofMillis((long) (minutes * 60_000)),
-                            kinds(), workloads(), chosenSeed, shards, Map.of())));
+                            kinds(), workloads(), hasRegistry, chosenSeed, shards, Map.of())));
         System.out.println("Report: " + RunResult.report(results));
         return results.getFirst().verdict().broken() == 0 ? 0 : 1;
     }
@@ -139,6 +142,8 @@ final class FaultsMain implements Callable<Integer> {
                 "--shards is from 1 to " + MAX_SHARDS);
         require(minutes > 0 && minutes <= MAX_MINUTES, "--minutes is above 0, and at most " + MAX_MINUTES);
         require(against == null || against.equals("kafka"), "--against takes 'kafka' only");
+        require(!hasRegistry || (against == null && upgradeFrom == null),
+                "--registry excludes --against and --upgrade-from, whose nodes may have no registry");
         require(!inContainers || !inNamespaces, "--containers and --namespaces exclude each other");
         require(!inContainers || against == null, "Kafka's nodes do not run in containers");
         require(!workloads().contains(FaultWorkload.TIERED) || against == null,

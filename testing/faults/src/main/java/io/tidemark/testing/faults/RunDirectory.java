@@ -24,6 +24,7 @@ import java.util.Locale;
  * events.txt        what happened, with the seconds since the beginning
  * history/          the histories of all clients, and of the faults (faults.jsonl)
  * clients.txt       the output of the clients' processes
+ * registry.txt      the calls of the schema registry, if the run has any
  * nodes/            the nodes' configuration and output
  * replicas/         copies of the replicas that differ
  * verdict.json      figures and findings

@@ -25,12 +25,14 @@ import org.jspecify.annotations.Nullable;
  * @param duration for how long faults are injected
  * @param faults the kinds that are planned; those that are not {@link #isPossible} are left out of the rounds
  * @param workloads the workloads, each of which gets a process
+ * @param hasRegistry whether clients also use the schema registry
  * @param shards the shards of each node; null to let the seed choose
  * @param missing what the machines lack, each with the reason; known once they exist
  */
 record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration duration,
         List<FaultKind> faults,
-        List<FaultWorkload> workloads, long seed, @Nullable Integer shards, Map<Equipment, String> missing) {
+        List<FaultWorkload> workloads, boolean hasRegistry, long seed, @Nullable Integer shards,
+        Map<Equipment, String> missing) {
     private static final int SEVERAL_SHARDS = 4;
 
     RunOptions {
@@ -44,7 +46,8 @@ record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration 
     }
 
     RunOptions withMissing(Map<Equipment, String> lacking) {
-        return new RunOptions(software, platform, nodes, duration, faults, workloads, seed, shards, lacking);
+        return new RunOptions(software, platform, nodes, duration, faults, workloads, hasRegistry, seed,
+                shards, lacking);
     }
 
     /** The shards of each node. By default each has 1 or 4, by one bit of the seed; no random number is drawn. */
@@ -106,6 +109,7 @@ record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration 
                         : " --faults " + String.join(",", faults.stream().map(FaultKind::option).toList()))
                 + " --workload " + String.join(",", workloadNames()) + " --seed " + seed + " "
                 + platform.option()
+                + (hasRegistry ? " --registry" : "")
                 + (shards == null ? "" : " --shards " + shards)
                 + (product() == Product.KAFKA ? " --against kafka" : "")
                 + (software.upgradeFrom() == null ? "" : " --upgrade-from " + software.upgradeFrom())

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class RunOptionsTest {
     private final RunOptions withoutClocks = new RunOptions(NodeSoftware.BUILT, Platform.CONTAINERS, 3,
             Duration.ofMinutes(1),
-            RunOptions.usualFaults(), List.of(FaultWorkload.TIERED), 7, null,
+            RunOptions.usualFaults(), List.of(FaultWorkload.TIERED), false, 7, null,
             Map.of(Equipment.CLOCKS, "needs faketime"));
 
     @Test
@@ -48,12 +48,12 @@ class RunOptionsTest {
 
     private static RunOptions withShards(long seed, @Nullable Integer shards) {
         return new RunOptions(NodeSoftware.BUILT, Platform.CONTAINERS, 3, Duration.ofMinutes(1), List.of(),
-                List.of(), seed, shards, Map.of());
+                List.of(), false, seed, shards, Map.of());
     }
 
     private static List<String> leftOutOn(Platform platform) {
         return new RunOptions(NodeSoftware.BUILT, platform, 3, Duration.ofMinutes(1),
                 List.of(FaultKind.values()),
-                List.of(FaultWorkload.values()), 7, null, Map.of()).leftOut();
+                List.of(FaultWorkload.values()), false, 7, null, Map.of()).leftOut();
     }
 }

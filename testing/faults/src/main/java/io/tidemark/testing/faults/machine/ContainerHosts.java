@@ -74,7 +74,7 @@ final class ContainerHosts implements Hosts {
             GenericContainer<?> container = container(image);
             containers.add(container);
             if (machine <= nodes)
-                publishPort(container);
+                publishPorts(container);
             if (machine <= nodes && hasDisks)
                 container.withTmpFs(MemoryDisks.MOUNT);
             if (machine == 1)
@@ -98,12 +98,15 @@ final class ContainerHosts implements Hosts {
     }
 
     /** The nodes authenticate no one, so an engine of this machine publishes their ports on loopback only. */
-    private static void publishPort(GenericContainer<?> container) {
-        container.addExposedPort(OUTSIDE_PORT);
+    private static void publishPorts(GenericContainer<?> container) {
+        container.addExposedPorts(OUTSIDE_PORT, HTTP_PORT);
         if (DockerClientFactory.instance().dockerHostIpAddress().equals("localhost"))
             container.withCreateContainerCmdModifier(create -> Objects.requireNonNull(create.getHostConfig())
-                    .withPortBindings(new PortBinding(Ports.Binding.bindIp("127.0.0.1"),
-                            ExposedPort.tcp(OUTSIDE_PORT))));
+                    .withPortBindings(onLoopback(OUTSIDE_PORT), onLoopback(HTTP_PORT)));
+    }
+
+    private static PortBinding onLoopback(int port) {
+        return new PortBinding(Ports.Binding.bindIp("127.0.0.1"), ExposedPort.tcp(port));
     }
 
     private GenericContainer<?> container(int machine) {
@@ -114,6 +117,11 @@ final class ContainerHosts implements Hosts {
     public String address(int machine) {
         return Objects.requireNonNull(container(machine).getContainerInfo().getNetworkSettings().getNetworks()
                 .values().iterator().next().getIpAddress());
+    }
+
+    @Override
+    public InetSocketAddress httpFromOutside(int node) {
+        return new InetSocketAddress(container(node).getHost(), container(node).getMappedPort(HTTP_PORT));
     }
 
     @Override

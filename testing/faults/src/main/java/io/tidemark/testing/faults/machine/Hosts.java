@@ -10,6 +10,9 @@ import java.nio.file.Path;
  * is done to them by commands. Thread-safe.
  */
 interface Hosts extends NodeLauncher, MachineShell, AutoCloseable {
+    /** The port of each node's HTTP listener, on its own machine. */
+    int HTTP_PORT = 8081;
+
     /** A directory that all machines see. */
     Path shared();
 
@@ -24,6 +27,9 @@ interface Hosts extends NodeLauncher, MachineShell, AutoCloseable {
 
     /** Where this process reaches a node that the other machines reach at {@code inside}. */
     InetSocketAddress fromOutside(int node, InetSocketAddress inside);
+
+    /** Where this process reaches {@link #HTTP_PORT} of a node. */
+    InetSocketAddress httpFromOutside(int node);
 
     /**
      * Sets up a file system for each node.

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * independent of each other; the caller starts and stops one node in one thread at a time.
  */
 public final class Machines implements AutoCloseable {
+    /** The settings with which nodes serve {@link #httpAddress}. */
+    public static final String HTTP_SETTINGS = "http.listener=http://0.0.0.0:" + Hosts.HTTP_PORT + "\n";
+
     private static final int CLIENT_MACHINES = 2;
     private static final String LAUNCHER = "bin/tidemark";
 
@@ -96,6 +99,11 @@ public final class Machines implements AutoCloseable {
     /** The address of a node for clients in this process. */
     public InetSocketAddress outsideAddress(int node) {
         return hosts.fromOutside(node, cluster.clientAddress(node));
+    }
+
+    /** The address of a node's HTTP listener for clients in this process. */
+    public InetSocketAddress httpAddress(int node) {
+        return hosts.httpFromOutside(node);
     }
 
     /** Makes a node run the built distribution from its next start on. */

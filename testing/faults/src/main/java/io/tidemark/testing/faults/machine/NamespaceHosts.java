@@ -74,6 +74,11 @@ final class NamespaceHosts implements Hosts {
     }
 
     @Override
+    public InetSocketAddress httpFromOutside(int node) {
+        return new InetSocketAddress(address(node), HTTP_PORT);
+    }
+
+    @Override
     public InetSocketAddress fromOutside(int node, InetSocketAddress inside) {
         return inside;
     }

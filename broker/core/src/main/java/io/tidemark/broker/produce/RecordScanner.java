@@ -139,17 +139,18 @@ final class RecordScanner {
         offsetDelta = value(offset);
         hasKey = value(key) != NULL_LENGTH;
         window.position(end);
-        if (observer != null)
-            showFast(observer, key, content);
+        showFast(key, content);
         return true;
     }
 
     /** Shows the record that the fast path has just read, given the lengths of its fields as short numbers. */
-    private void showFast(FieldObserver to, int key, int content) {
+    private void showFast(int key, int content) {
+        if (observer == null)
+            return;
         int valueAt = window.position() - 1 - Math.max(0, value(content));
-        to.field(Kind.KEY, window, valueAt - (content & SHORT_BYTES) - value(key), value(key));
-        to.field(Kind.VALUE, window, valueAt, value(content));
-        to.endRecord();
+        observer.field(Kind.KEY, window, valueAt - (content & SHORT_BYTES) - value(key), value(key));
+        observer.field(Kind.VALUE, window, valueAt, value(content));
+        observer.endRecord();
     }
 
     /**

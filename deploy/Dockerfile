@@ -14,7 +14,7 @@ COPY docker/entrypoint /opt/tidemark/bin/
 USER tidemark
 WORKDIR /opt/tidemark
 VOLUME /var/lib/tidemark
-EXPOSE 9092
+EXPOSE 9092 8081
 
 # The node takes SIGTERM as its order to hand over and stop; the entrypoint makes place for it by exec.
 STOPSIGNAL SIGTERM

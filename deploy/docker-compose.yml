@@ -3,16 +3,18 @@
 #
 #   clients on this machine    127.0.0.1:19092,127.0.0.1:29092,127.0.0.1:39092
 #   clients in containers      tidemark-1:9092,tidemark-2:9092,tidemark-3:9092, in the network tidemark
+#   the schema registry        http://127.0.0.1:8081 (8181, 8281); in containers http://tidemark-1:8081
 #
 # "scripts/compose --profile secure up -d secure" brings up another cluster instead, with TLS on all paths, users and ACLs.
 #
 #   clients on this machine    127.0.0.1:19094,127.0.0.1:29094,127.0.0.1:39094
 #   clients in containers      secure-1:9092,secure-2:9092,secure-3:9092
+#   the schema registry        https://127.0.0.1:18081 (18181, 18281); in containers https://secure-1:8081
 #
 # "scripts/compose --profile monitoring up -d" brings up Prometheus as well, at http://127.0.0.1:9090, and Grafana at
 # http://127.0.0.1:3000.
 #
-# TIDEMARK_IMAGE, TIDEMARK_PORT_1, TIDEMARK_PORT_2 and TIDEMARK_PORT_3 choose other names and ports, TIDEMARK_MEMORY the
+# TIDEMARK_IMAGE, TIDEMARK_PORT_1 to _3 and TIDEMARK_HTTP_PORT_1 to _3 choose other names and ports, TIDEMARK_MEMORY the
 # memory of each node, KAFKA_HEAP_OPTS its heap, and CLUSTER_ID the id of a new cluster.
 
 x-logging: &logging
@@ -47,6 +49,7 @@ x-cluster: &cluster
   KAFKA_MIN_INSYNC_REPLICAS: 2
   KAFKA_NUM_PARTITIONS: 3
   KAFKA_METRICS_LISTENER: 0.0.0.0:9404
+  KAFKA_HTTP_LISTENER: http://0.0.0.0:8081
 
 x-secure-node: &secure-node
   <<: *node
@@ -64,6 +67,7 @@ services:
     <<: *node
     ports:
       - 127.0.0.1:${TIDEMARK_PORT_1:-19092}:19092
+      - 127.0.0.1:${TIDEMARK_HTTP_PORT_1:-8081}:8081
     volumes:
       - data-1:/var/lib/tidemark
     environment:
@@ -75,6 +79,7 @@ services:
     <<: *node
     ports:
       - 127.0.0.1:${TIDEMARK_PORT_2:-29092}:19092
+      - 127.0.0.1:${TIDEMARK_HTTP_PORT_2:-8181}:8081
     volumes:
       - data-2:/var/lib/tidemark
     environment:
@@ -86,6 +91,7 @@ services:
     <<: *node
     ports:
       - 127.0.0.1:${TIDEMARK_PORT_3:-39092}:19092
+      - 127.0.0.1:${TIDEMARK_HTTP_PORT_3:-8281}:8081
     volumes:
       - data-3:/var/lib/tidemark
     environment:
@@ -151,6 +157,7 @@ services:
     <<: *secure-node
     ports:
       - 127.0.0.1:19094:19094
+      - 127.0.0.1:18081:8081
     volumes:
       - security:/etc/tidemark:ro
       - secure-data-1:/var/lib/tidemark
@@ -162,11 +169,13 @@ services:
       - --override=advertised.listeners=CLIENTS://secure-1:9092,BROKERS://secure-1:9094,HOST://127.0.0.1:19094
       - --override=listener.security.protocol.map=CLIENTS:SASL_SSL,HOST:SASL_SSL,BROKERS:SSL,CONTROLLER:SSL
       - --override=metrics.listener=0.0.0.0:9404
+      - --override=http.listener=https://:8081
 
   secure-2:
     <<: *secure-node
     ports:
       - 127.0.0.1:29094:29094
+      - 127.0.0.1:18181:8081
     volumes:
       - security:/etc/tidemark:ro
       - secure-data-2:/var/lib/tidemark
@@ -178,11 +187,13 @@ services:
       - --override=advertised.listeners=CLIENTS://secure-2:9092,BROKERS://secure-2:9094,HOST://127.0.0.1:29094
       - --override=listener.security.protocol.map=CLIENTS:SASL_SSL,HOST:SASL_SSL,BROKERS:SSL,CONTROLLER:SSL
       - --override=metrics.listener=0.0.0.0:9404
+      - --override=http.listener=https://:8081
 
   secure-3:
     <<: *secure-node
     ports:
       - 127.0.0.1:39094:39094
+      - 127.0.0.1:18281:8081
     volumes:
       - security:/etc/tidemark:ro
       - secure-data-3:/var/lib/tidemark
@@ -194,6 +205,7 @@ services:
       - --override=advertised.listeners=CLIENTS://secure-3:9092,BROKERS://secure-3:9094,HOST://127.0.0.1:39094
       - --override=listener.security.protocol.map=CLIENTS:SASL_SSL,HOST:SASL_SSL,BROKERS:SSL,CONTROLLER:SSL
       - --override=metrics.listener=0.0.0.0:9404
+      - --override=http.listener=https://:8081
 
   # Ends when the cluster is healthy.
   secure:

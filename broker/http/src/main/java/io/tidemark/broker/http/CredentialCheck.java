@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
@@ -95,7 +96,7 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
 
     private Optional<Result> scram(ScramMechanism hash, ScramKey key, String password) {
         return Optional.ofNullable(access.get().credential(key)).map(stored -> matches(hash, stored, password)
-                ? new Verified(key.user(), () -> stored.equals(access.get().credential(key)))
+                ? new Verified(key.user(), () -> Objects.equals(stored, access.get().credential(key)))
                 : new Denied("wrong password", "User:" + key.user() + " sent a wrong password"));
     }
 

@@ -53,6 +53,7 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 /** An HTTP listener on a loopback port, with a node's real security and an application that echoes its calls. */
 final class TestHttpNode implements HttpApplication {
     static final HttpLimits LIMITS = HttpLimits.forHeap(256 << 20);
+    private static final Pattern PROTOCOL = Pattern.compile(":\\w+");
 
     final SimulatedClock clock = new SimulatedClock();
     final List<String> refusals = new CopyOnWriteArrayList<>();
@@ -84,7 +85,7 @@ final class TestHttpNode implements HttpApplication {
     /** Loads a file with the listeners of a protocol map, of which BROKERS is the one between brokers. */
     static NodeConfig config(Path directory, String protocols, String settings) throws Exception {
         AtomicInteger port = new AtomicInteger(9_100);
-        String listeners = Pattern.compile(":\\w+").matcher(protocols)
+        String listeners = PROTOCOL.matcher(protocols)
                 .replaceAll(_ -> "://127.0.0.1:" + port.incrementAndGet());
         return new ConfigLoader(OsDisk.INSTANCE, directory)
                 .load(Files.writeString(directory.resolve("node"), """

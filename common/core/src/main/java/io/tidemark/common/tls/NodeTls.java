@@ -35,7 +35,7 @@ public final class NodeTls {
         return new NodeTls(byListener);
     }
 
-    /** Returns these listeners and one that is not in {@code listeners}. */
+    /** Returns these listeners and one of another protocol than Kafka's. */
     public NodeTls with(String listener, ListenerTls tls) {
         Map<String, ListenerTls> all = new TreeMap<>(byListener);
         all.put(listener, tls);

@@ -22,13 +22,16 @@ final class ClusterInstructions {
                   %s
                 and Kafka's own tools do, for example
                   kafka-topics.sh --bootstrap-server %s --describe --topic %s%s
+                Serializers and 'tidemark schemas' find its schema registry at
+                  export TIDEMARK_REGISTRY=%s
                 %sIts files, with what each node says in node-N/node.out:
                   %s
                 To stop it, and then to remove it:
                   kill %s
                   rm -r %s
                 """, cluster.bootstrapServers(), cluster.nodes().getFirst().address(), Topic.NAME, login,
-                metrics(cluster), cluster.directory(), pids, cluster.directory());
+                cluster.nodes().getFirst().registryUrl(), metrics(cluster), cluster.directory(), pids,
+                cluster.directory());
         out.flush();
     }
 

@@ -37,7 +37,7 @@ final class LocalCluster {
     /** Creates the nodes' files; does not start them. */
     static LocalCluster create(Path directory, Path launcher, int size, Randomness randomness)
             throws CommandException, IOException {
-        List<Integer> ports = LoopbackPorts.take(3 * size, randomness);
+        List<Integer> ports = LoopbackPorts.take(4 * size, randomness);
         List<Integer> clientPorts = ports.subList(0, size);
         List<Integer> controllerPorts = ports.subList(size, 2 * size);
         String voters = IntStream.range(0, size)
@@ -49,6 +49,7 @@ final class LocalCluster {
             LocalNode node = new LocalNode(id, clientPorts.get(i), directory.resolve("node-" + id), launcher);
             node.configure(controllerPorts.get(i), voters);
             node.serveMetrics(ports.get(2 * size + i));
+            node.serveRegistry(false, ports.get(3 * size + i));
             nodes.add(node);
         }
         return new LocalCluster(directory, nodes, ClientConfig.plaintext(bootstrapServers(nodes)));
@@ -58,7 +59,7 @@ final class LocalCluster {
     static LocalCluster createSecure(Path directory, Path launcher, int size, Randomness randomness,
             Clock clock)
             throws CommandException, IOException {
-        List<Integer> ports = LoopbackPorts.take(ClusterFiles.PORTS_OF_NODE * size, randomness);
+        List<Integer> ports = LoopbackPorts.take((ClusterFiles.PORTS_OF_NODE + 1) * size, randomness);
         List<Integer> clientPorts = IntStream.range(0, size)
                 .mapToObj(i -> ports.get(ClusterFiles.PORTS_OF_NODE * i))
                 .toList();
@@ -69,10 +70,17 @@ final class LocalCluster {
                     launcher);
             node.complete();
             node.readMetricsAddress();
+            node.serveRegistry(true, ports.get(ClusterFiles.PORTS_OF_NODE * size + id - 1));
             nodes.add(node);
         }
         return new LocalCluster(directory, nodes,
                 ClientConfig.of(PropertiesFile.read(directory.resolve(ClusterFiles.ADMIN_FILE))));
+    }
+
+    /** Moves the first node's schema registry to a port, if that is free. Called before the start. */
+    void preferRegistryPort(int port) throws IOException {
+        if (LoopbackPorts.tryClaim(port))
+            nodes.getFirst().serveRegistry(isSecure(), port);
     }
 
     Path directory() {

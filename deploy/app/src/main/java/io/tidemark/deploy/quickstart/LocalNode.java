@@ -34,6 +34,7 @@ final class LocalNode {
     private volatile @Nullable Process process;
     private long startsBefore;
     private String metricsAddress = "";
+    private String registryUrl = "";
 
     LocalNode(int id, int clientPort, Path directory, Path launcher) {
         this.id = id;
@@ -101,6 +102,18 @@ final class LocalNode {
     /** The address for Prometheus; empty if the node has no port for metrics. */
     String metricsAddress() {
         return metricsAddress;
+    }
+
+    /** Sets or replaces the address of the schema registry in the configuration. */
+    void serveRegistry(boolean hasTls, int port) throws IOException {
+        registryUrl = (hasTls ? "https" : "http") + "://127.0.0.1:" + port;
+        String line = "http.listener=" + registryUrl + "\n";
+        String text = Files.readString(properties()).replaceFirst("(?m)^http\\.listener=.*\n", line);
+        Files.writeString(properties(), text.contains(line) ? text : text + line);
+    }
+
+    String registryUrl() {
+        return registryUrl;
     }
 
     /** Completes a configuration that exists. */

@@ -3,6 +3,7 @@ package io.tidemark.deploy.quickstart;
 import io.tidemark.cli.CommandException;
 import io.tidemark.common.port.Randomness;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
@@ -16,6 +17,8 @@ final class LoopbackPorts {
     private static final int FIRST = 11_000;
     private static final int LAST = 30_000;
     private static final int ATTEMPTS = 1_000;
+    /** Java would close a socket that is no longer referenced. */
+    private static final List<DatagramSocket> CLAIMS = new ArrayList<>();
 
     private LoopbackPorts() {}
 
@@ -33,6 +36,19 @@ final class LoopbackPorts {
             throw new CommandException(
                     "There are no " + count + " free ports in a row on the loopback interface");
         return found;
+    }
+
+    /**
+     * Returns whether a well-known port is free, and keeps other quickstarts from choosing it while its node is not
+     * running. The lock is the UDP port of the same number, which this process holds until it ends.
+     */
+    static boolean tryClaim(int port) {
+        try {
+            CLAIMS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+            return isFree(port);
+        } catch (IOException claimed) {
+            return false;
+        }
     }
 
     private static boolean isFree(int port) {

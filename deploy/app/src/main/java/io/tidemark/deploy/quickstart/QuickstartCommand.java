@@ -20,6 +20,7 @@ import picocli.CommandLine.Option;
             "", "Example:", "  tidemark quickstart --keep"})
 public final class QuickstartCommand extends ConsoleCommand {
     private static final int NODES = 3;
+    private static final int REGISTRY_PORT = 8081;
     private static final Duration ALL_WITHIN = Duration.ofSeconds(105);
 
     @Option(names = "--keep", description = "Leave the cluster running, and show how to use and stop it.")
@@ -27,6 +28,9 @@ public final class QuickstartCommand extends ConsoleCommand {
 
     @Option(names = "--secure", description = "With TLS on all paths, users who log in with a password, and ACLs.")
     private boolean secure;
+
+    @Option(names = "--random-ports", description = "With --keep, leave the port 8081 free, which the schema registry otherwise takes if it can.")
+    private boolean randomPorts;
 
     @Override
     public Integer call() throws CommandException, IOException, InterruptedException {
@@ -40,6 +44,8 @@ public final class QuickstartCommand extends ConsoleCommand {
                 ? LocalCluster.createSecure(directory, launcher, NODES, SystemRandomness.INSTANCE, clock)
                 : LocalCluster.create(directory, launcher, NODES, SystemRandomness.INSTANCE);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> removeNow(cluster), "clean up"));
+        if (keep && !randomPorts)
+            cluster.preferRegistryPort(REGISTRY_PORT);
         try {
             boolean holds = new QuickstartSteps(cluster, sample, clock, new TimeLimit(clock, ALL_WITHIN),
                     out())

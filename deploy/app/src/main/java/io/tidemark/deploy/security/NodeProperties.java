@@ -58,11 +58,13 @@ record NodeProperties(QuorumLine quorum, String firstUsers, int nodeCount) {
                 # Metrics for Prometheus (/metrics) and health checks (/health/live, /health/ready), without a login;
                 # docs/operations/monitoring.md describes them.
                 metrics.listener=127.0.0.1:%8$d
+                # The schema registry, with the logins of CLIENTS; see docs/operations/http.md.
+                http.listener=https://%9$s
                 """
                 .formatted(node.binding(node.port()), node.binding(node.brokerPort()),
                         isController ? ",CONTROLLER://" + node.binding(node.controllerPort()) : "",
                         node.address(node.port()), node.address(node.brokerPort()), quorum, node.healthPort(),
-                        node.metricsPort());
+                        node.metricsPort(), node.binding(node.httpPort()));
     }
 
     private static String tls(Path directory) {

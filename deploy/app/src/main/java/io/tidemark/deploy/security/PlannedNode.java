@@ -20,6 +20,9 @@ record PlannedNode(int id, List<String> hosts, int port) {
 
     /** How far the port for metrics is from that for clients: with the default one it is 9404, as in the shipped files. */
     private static final int TO_METRICS = 9_404 - DEFAULT_PORT;
+    /** Likewise for the schema registry, at 8081. */
+    private static final int TO_HTTP = 8_081 - DEFAULT_PORT;
+    private static final int FIRST_UNPRIVILEGED_PORT = 1_024;
 
     private static final Pattern FORM = Pattern
             .compile(
@@ -93,6 +96,10 @@ record PlannedNode(int id, List<String> hosts, int port) {
     /** The port for metrics, which is not in a row with the others, since nodes on one machine may follow each other. */
     int metricsPort() {
         return port + TO_METRICS <= MAX_PORT ? port + TO_METRICS : port - TO_METRICS;
+    }
+
+    int httpPort() {
+        return port + TO_HTTP >= FIRST_UNPRIVILEGED_PORT ? port + TO_HTTP : port - TO_HTTP;
     }
 
     /** Returns a host as a certificate has it. */

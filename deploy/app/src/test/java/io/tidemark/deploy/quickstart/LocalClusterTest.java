@@ -2,13 +2,16 @@ package io.tidemark.deploy.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.sim.SeededRandomness;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which files the end of a quickstart deletes. */
+/** Which ports a quickstart takes, and which files its end deletes. */
 class LocalClusterTest {
     @TempDir
     Path temporary;
@@ -35,6 +38,22 @@ class LocalClusterTest {
 
         assertThat(cluster.directory()).doesNotExist();
         assertThat(records).hasContent("kept");
+    }
+
+    @Test
+    void theRegistryTakesItsPreferredPortOnlyIfThatIsFreeAndUnclaimed() throws Exception {
+        LocalCluster cluster = create();
+        String random = cluster.node(1).registryUrl();
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            cluster.preferRegistryPort(taken.getLocalPort());
+        }
+        assertThat(cluster.node(1).registryUrl()).isEqualTo(random);
+
+        int free = LoopbackPorts.take(1, SystemRandomness.INSTANCE).getFirst();
+        cluster.preferRegistryPort(free);
+        assertThat(cluster.directory().resolve("node-1/server.properties")).content()
+                .containsOnlyOnce("http.listener=").contains("http.listener=http://127.0.0.1:" + free);
+        assertThat(LoopbackPorts.tryClaim(free)).isFalse();
     }
 
     private LocalCluster create() throws Exception {

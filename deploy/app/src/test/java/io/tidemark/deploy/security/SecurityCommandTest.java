@@ -130,6 +130,18 @@ class SecurityCommandTest {
     }
 
     @Test
+    void eachNodeServesHttpsAtAPortThatMovesWithItsOthers() throws Exception {
+        run("init", "kafka-1", "127.0.0.1:9192", "kafka-3:2000");
+
+        List<String> urls = List.of("https://:8081", "https://127.0.0.1:8181", "https://:3011");
+        for (int node = 1; node <= 3; node++) {
+            Path file = directory.resolve("node-" + node).resolve("server.properties");
+            assertThat(new ConfigLoader(OsDisk.INSTANCE, directory).load(file).config()
+                    .get(ListenerKeys.HTTP_LISTENER)).contains(urls.get(node - 1));
+        }
+    }
+
+    @Test
     void anInterruptedRunIsCompletedWithoutReplacingAnything() throws Exception {
         run("init", THREE);
         Map<String, String> before = files();

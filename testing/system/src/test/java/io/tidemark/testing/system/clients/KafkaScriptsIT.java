@@ -50,7 +50,8 @@ class KafkaScriptsIT {
         String shipped = Files.readString(installation.resolve("config/server.properties"));
         Files.createDirectory(directory.resolve("config"));
         Files.writeString(directory.resolve("config/server.properties"),
-                shipped.replace("9092", ports.getFirst().toString())
+                shipped.replace(":8081", ":0")
+                        .replace("9092", ports.getFirst().toString())
                         .replace("9093", ports.get(1).toString())
                         .replace("9404", ports.getLast().toString())
                         .replace("node.id=1", "node.id=" + NODE_ID) + """

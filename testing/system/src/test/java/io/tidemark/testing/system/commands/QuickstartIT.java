@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.testing.cluster.AotCache;
 import io.tidemark.testing.cluster.Polling;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -61,6 +64,10 @@ class QuickstartIT {
         assertThat(processes()).hasSize(3);
         List<String> commands = SHELL_COMMAND.matcher(said()).results().map(found -> found.group(1)).toList();
         assertThat(commands).hasSize(2);
+        String registry = said().replaceFirst("(?s).*TIDEMARK_REGISTRY=(\\S+).*", "$1");
+        try (InputStream types = URI.create(registry + "/schemas/types").toURL().openStream()) {
+            assertThat(types).asString(StandardCharsets.UTF_8).contains("AVRO");
+        }
         run(commands.getFirst());
         await("the nodes stop", () -> processes().isEmpty());
         run(commands.getLast());

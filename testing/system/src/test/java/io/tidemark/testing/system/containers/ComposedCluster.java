@@ -8,6 +8,7 @@ import io.tidemark.testing.cluster.FreePorts;
 import io.tidemark.testing.cluster.Polling;
 import io.tidemark.testing.cluster.ShortLivedJvm;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,17 +41,21 @@ final class ComposedCluster implements AutoCloseable {
     private final DockerClient docker = DockerClientFactory.lazyClient();
     private final String image = "tidemark-test-" + UUID.randomUUID();
     private final List<Integer> ports;
+    private final List<Integer> httpPorts;
     private final ComposeContainer compose;
     private String project = "";
 
     ComposedCluster(Path composeFile) throws IOException {
         ports = FreePorts.take(NODES);
+        httpPorts = FreePorts.take(NODES);
         compose = new ComposeContainer("tidemark", composeFile.toFile())
                 .withBuild(true)
                 .withPull(false)
                 .withEnv(Map.of("TIDEMARK_IMAGE", image, "TIDEMARK_PORT_1", port(1), "TIDEMARK_PORT_2",
                         port(2),
                         "TIDEMARK_PORT_3", port(3), "CLUSTER_ID", CLUSTER_ID, "KAFKA_HEAP_OPTS", HEAP_OPTS));
+        for (int node = 1; node <= NODES; node++)
+            compose.withEnv("TIDEMARK_HTTP_PORT_" + node, httpPorts.get(node - 1).toString());
     }
 
     private String port(int node) {
@@ -68,6 +73,11 @@ final class ComposedCluster implements AutoCloseable {
     /** The bootstrap servers for clients on this machine. */
     String bootstrapServers() {
         return ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+    }
+
+    /** The schema registry of a node, for clients on this machine. */
+    URI registry(int node) {
+        return URI.create("http://127.0.0.1:" + httpPorts.get(node - 1));
     }
 
     String image() {

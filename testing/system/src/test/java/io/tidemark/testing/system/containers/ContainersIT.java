@@ -6,6 +6,8 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.RestartPolicy;
 import io.tidemark.testing.cluster.SteadyProducer;
 import io.tidemark.testing.cluster.WrittenRecords;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -57,6 +59,16 @@ class ContainersIT {
         if (cluster != null) {
             cluster.close();
             assertThat(cluster.remains()).isEmpty();
+        }
+    }
+
+    @Test
+    void eachNodeServesTheSchemaRegistryToTheHost() throws Exception {
+        for (int node = 1; node <= ComposedCluster.NODES; node++) {
+            cluster.awaitHealthy(node);
+            try (InputStream types = cluster.registry(node).resolve("/schemas/types").toURL().openStream()) {
+                assertThat(types).asString(StandardCharsets.UTF_8).contains("AVRO");
+            }
         }
     }
 

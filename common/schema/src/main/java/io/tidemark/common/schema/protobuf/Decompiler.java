@@ -56,7 +56,8 @@ final class Decompiler {
     ProtoFileElement decompile() {
         Set<Integer> exported = new HashSet<>(file.getPublicDependencyList());
         Set<Integer> weak = new HashSet<>(file.getWeakDependencyList());
-        return new ProtoFileElement(LOCATION, file.getPackage().isEmpty() ? null : file.getPackage(), syntax(),
+        return new ProtoFileElement(LOCATION, file.getPackage().isEmpty() ? null : file.getPackage(),
+                syntax(),
                 imports(i -> !exported.contains(i) && !weak.contains(i)), imports(exported::contains),
                 imports(weak::contains), types(file.getMessageTypeList(), file.getEnumTypeList()),
                 map(file.getServiceList(), this::service), extensions(file.getExtensionList()),
@@ -90,8 +91,9 @@ final class Decompiler {
         Map<String, DescriptorProto> nested = new LinkedHashMap<>();
         for (DescriptorProto type : message.getNestedTypeList())
             if (nested.put(type.getName(), type) != null)
-                throw new InvalidSchemaException("The message " + type.getName() + " is declared twice");
-        List<FieldDescriptorProto> plain = message.getFieldList().stream().filter(field -> !inOneof(field)).toList();
+            throw new InvalidSchemaException("The message " + type.getName() + " is declared twice");
+        List<FieldDescriptorProto> plain = message.getFieldList().stream().filter(field -> !inOneof(field))
+                .toList();
         List<GroupElement> groups = takeGroups(plain, nested);
         List<OneOfElement> oneofs = oneofs(message, nested);
         List<IntRange> reserved = map(message.getReservedRangeList(),
@@ -99,18 +101,23 @@ final class Decompiler {
         List<ExtensionsElement> ranges = map(message.getExtensionRangeList(), range -> new ExtensionsElement(
                 LOCATION, "", List.of(new IntRange(range.getStart(), range.getEnd() - 1)), List.of()));
         return new MessageElement(LOCATION, message.getName(), "",
-                types(List.copyOf(nested.values()), message.getEnumTypeList()), options.decode(message.getOptions()),
-                reserved(reserved, message.getReservedNameList().asByteStringList()), fields(plain), oneofs, ranges,
+                types(List.copyOf(nested.values()), message.getEnumTypeList()),
+                options.decode(message.getOptions()),
+                reserved(reserved, message.getReservedNameList().asByteStringList()), fields(plain), oneofs,
+                ranges,
                 groups, extensions(message.getExtensionList()));
     }
 
     private List<OneOfElement> oneofs(DescriptorProto message, Map<String, DescriptorProto> nested) {
-        Map<Integer, List<FieldDescriptorProto>> members = message.getFieldList().stream().filter(Decompiler::inOneof)
-                .collect(Collectors.groupingBy(FieldDescriptorProto::getOneofIndex, TreeMap::new, Collectors.toList()));
+        Map<Integer, List<FieldDescriptorProto>> members = message.getFieldList().stream()
+                .filter(Decompiler::inOneof)
+                .collect(Collectors.groupingBy(FieldDescriptorProto::getOneofIndex, TreeMap::new,
+                        Collectors.toList()));
         List<OneOfElement> oneofs = new ArrayList<>();
         members.forEach((index, fields) -> {
             if (index < 0 || index >= message.getOneofDeclCount())
-                throw new InvalidSchemaException("The message " + message.getName() + " has no oneof " + index);
+                throw new InvalidSchemaException(
+                        "The message " + message.getName() + " has no oneof " + index);
             OneofDescriptorProto oneof = message.getOneofDecl(index);
             oneofs.add(new OneOfElement(oneof.getName(), "", fields(fields), takeGroups(fields, nested),
                     options.decode(oneof.getOptions()), LOCATION));
@@ -119,10 +126,13 @@ final class Decompiler {
     }
 
     /** Returns the groups among the fields, and removes their types from the nested ones. */
-    private List<GroupElement> takeGroups(List<FieldDescriptorProto> fields, Map<String, DescriptorProto> nested) {
+    private List<GroupElement> takeGroups(List<FieldDescriptorProto> fields,
+            Map<String, DescriptorProto> nested) {
         return fields.stream().filter(Decompiler::isGroup).map(field -> {
-            DescriptorProto type = nested.remove(field.getTypeName().substring(field.getTypeName().lastIndexOf('.') + 1));
-            if (type == null || type.getNestedTypeCount() + type.getEnumTypeCount() + type.getOneofDeclCount() > 0)
+            DescriptorProto type = nested
+                    .remove(field.getTypeName().substring(field.getTypeName().lastIndexOf('.') + 1));
+            if (type == null
+                    || type.getNestedTypeCount() + type.getEnumTypeCount() + type.getOneofDeclCount() > 0)
                 throw unsupportedGroup(field);
             return new GroupElement(label(field), LOCATION, type.getName(), field.getNumber(), "",
                     map(type.getFieldList(), this::field));
@@ -156,7 +166,8 @@ final class Decompiler {
                     ? TextFormat.unescapeBytes(field.getDefaultValue())
                     : field.getDefaultValueBytes();
         } catch (TextFormat.InvalidEscapeSequenceException e) {
-            throw new InvalidSchemaException("Invalid default of the field " + field.getName() + ": " + e.getMessage(), e);
+            throw new InvalidSchemaException(
+                    "Invalid default of the field " + field.getName() + ": " + e.getMessage(), e);
         }
     }
 
@@ -188,7 +199,8 @@ final class Decompiler {
     private EnumElement enumeration(EnumDescriptorProto type) {
         List<EnumConstantElement> constants = map(type.getValueList(), value -> new EnumConstantElement(
                 LOCATION, value.getName(), value.getNumber(), "", options.decode(value.getOptions())));
-        List<IntRange> reserved = map(type.getReservedRangeList(), range -> new IntRange(range.getStart(), range.getEnd()));
+        List<IntRange> reserved = map(type.getReservedRangeList(),
+                range -> new IntRange(range.getStart(), range.getEnd()));
         return new EnumElement(LOCATION, type.getName(), "", options.decode(type.getOptions()), constants,
                 reserved(reserved, type.getReservedNameList().asByteStringList()));
     }
@@ -198,9 +210,11 @@ final class Decompiler {
     }
 
     private ServiceElement service(ServiceDescriptorProto service) {
-        List<RpcElement> rpcs = map(service.getMethodList(), method -> new RpcElement(LOCATION, method.getName(), "",
-                method.getInputType(), method.getOutputType(), method.getClientStreaming(),
-                method.getServerStreaming(), options.decode(method.getOptions())));
-        return new ServiceElement(LOCATION, service.getName(), "", rpcs, options.decode(service.getOptions()));
+        List<RpcElement> rpcs = map(service.getMethodList(),
+                method -> new RpcElement(LOCATION, method.getName(), "",
+                        method.getInputType(), method.getOutputType(), method.getClientStreaming(),
+                        method.getServerStreaming(), options.decode(method.getOptions())));
+        return new ServiceElement(LOCATION, service.getName(), "", rpcs,
+                options.decode(service.getOptions()));
     }
 }

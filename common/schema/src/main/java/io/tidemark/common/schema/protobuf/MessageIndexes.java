@@ -29,8 +29,10 @@ final class MessageIndexes {
             CodedInputStream in = CodedInputStream.newInstance(payload.slice());
             int count = in.readSInt32();
             if (count < 0 || count > SchemaLimits.MAX_DEPTH)
-                throw new InvalidPayloadException("The payload has an invalid count of message indexes: " + count);
-            Descriptor message = select(declaringFile(file).getMessageTypes(), count == 0 ? 0 : in.readSInt32());
+                throw new InvalidPayloadException(
+                        "The payload has an invalid count of message indexes: " + count);
+            Descriptor message = select(declaringFile(file).getMessageTypes(),
+                    count == 0 ? 0 : in.readSInt32());
             for (int level = 1; level < count; level++)
                 message = select(message.getNestedTypes(), in.readSInt32());
             payload.position(payload.position() + in.getTotalBytesRead());
@@ -52,7 +54,8 @@ final class MessageIndexes {
         if (!ProtoFiles.isMapEntry(messages.get(index)))
             return messages.get(index);
         // No client writes a map entry. This one either does not count the entries, or counts them first.
-        List<Descriptor> declared = messages.stream().filter(message -> !ProtoFiles.isMapEntry(message)).toList();
+        List<Descriptor> declared = messages.stream().filter(message -> !ProtoFiles.isMapEntry(message))
+                .toList();
         int entries = messages.size() - declared.size();
         return select(declared, index < declared.size() || index < entries ? index : index - entries);
     }
@@ -87,7 +90,7 @@ final class MessageIndexes {
         for (String fullName : List.of(name, file.getPackage() + "." + name))
             for (Descriptor message : messages)
                 if (message.getFullName().equals(fullName))
-                    return message;
+                return message;
         throw new InvalidPayloadException("The schema has no message '" + name + "'; its first one is '"
                 + messages.getFirst().getFullName() + "'");
     }

@@ -29,10 +29,13 @@ final class NameScope {
         MESSAGE, ENUM, EXTENSION
     }
 
-    private static final Map<String, FieldDescriptorProto.Type> SCALARS = Stream.of(FieldDescriptor.Type.values())
+    private static final Map<String, FieldDescriptorProto.Type> SCALARS = Stream
+            .of(FieldDescriptor.Type.values())
             .filter(type -> type.getJavaType() != FieldDescriptor.JavaType.MESSAGE
                     && type != FieldDescriptor.Type.ENUM)
-            .collect(Collectors.toMap(type -> type.name().toLowerCase(Locale.ROOT), FieldDescriptor.Type::toProto));
+            .collect(Collectors.toMap(type -> type.name().toLowerCase(Locale.ROOT),
+                    FieldDescriptor.Type::toProto));
+    private static final int MAX_FULL_NAME_CHARS = 1_024;
     private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_]\\w*");
 
     /** All that is visible in the file, by full name. */
@@ -41,7 +44,8 @@ final class NameScope {
     private final @Nullable NameScope parent;
     private final String prefix;
 
-    private NameScope(Map<String, Declared> symbols, LinkBudget budget, @Nullable NameScope parent, String prefix) {
+    private NameScope(Map<String, Declared> symbols, LinkBudget budget, @Nullable NameScope parent,
+            String prefix) {
         this.symbols = symbols;
         this.budget = budget;
         this.parent = parent;
@@ -60,7 +64,8 @@ final class NameScope {
         return scope;
     }
 
-    private void addImported(List<Descriptor> messages, List<EnumDescriptor> enums, List<FieldDescriptor> extensions) {
+    private void addImported(List<Descriptor> messages, List<EnumDescriptor> enums,
+            List<FieldDescriptor> extensions) {
         enums.forEach(type -> symbols.put(fullName(type.getFullName()), Declared.ENUM));
         extensions.forEach(field -> symbols.put(fullName(field.getFullName()), Declared.EXTENSION));
         for (Descriptor message : messages) {
@@ -73,11 +78,13 @@ final class NameScope {
         for (ExtendElement extend : extensions)
             extend.getFields().forEach(field -> symbols.put(fullName(field.getName()), Declared.EXTENSION));
         for (TypeElement type : types) {
-            symbols.put(fullName(type.getName()), type instanceof EnumElement ? Declared.ENUM : Declared.MESSAGE);
+            symbols.put(fullName(type.getName()),
+                    type instanceof EnumElement ? Declared.ENUM : Declared.MESSAGE);
             if (type instanceof MessageElement message) {
                 NameScope inner = enter(message.getName());
                 inner.addOwn(message.getNestedTypes(), message.getExtendDeclarations());
-                message.getGroups().forEach(group -> symbols.put(inner.fullName(group.getName()), Declared.MESSAGE));
+                message.getGroups()
+                        .forEach(group -> symbols.put(inner.fullName(group.getName()), Declared.MESSAGE));
             }
         }
     }
@@ -88,6 +95,9 @@ final class NameScope {
 
     String fullName(String name) {
         String fullName = prefix + name;
+        if (fullName.length() > MAX_FULL_NAME_CHARS)
+            throw new InvalidSchemaException(
+                    "The full name of '" + name + "' is longer than " + MAX_FULL_NAME_CHARS + " characters");
         budget.chargeName(fullName);
         return fullName;
     }
@@ -111,9 +121,10 @@ final class NameScope {
     String qualify(String type) {
         if (SCALARS.containsKey(type))
             return type;
-        return "." + lookUp(type, false).orElseThrow(() -> new InvalidSchemaException("Unknown type '" + type + "'"
-                + (prefix.isEmpty() ? "" : " in " + prefix.substring(0, prefix.length() - 1))
-                + "; declare it, or import the file that does"));
+        return "." + lookUp(type, false)
+                .orElseThrow(() -> new InvalidSchemaException("Unknown type '" + type + "'"
+                        + (prefix.isEmpty() ? "" : " in " + prefix.substring(0, prefix.length() - 1))
+                        + "; declare it, or import the file that does"));
     }
 
     /** Returns what kind of type a result of {@link #qualify} is. */

@@ -70,12 +70,14 @@ final class OptionCodec {
 
     /** Adds options to a descriptor's, whose builder is only created if there are any. */
     void encode(List<OptionElement> options, NameScope scope, Supplier<Message.Builder> target) {
-        List<OptionElement> selected = options.stream().filter(option -> included.test(SyntaxTrees.key(option))).toList();
+        List<OptionElement> selected = options.stream()
+                .filter(option -> included.test(SyntaxTrees.key(option))).toList();
         if (selected.isEmpty())
             return;
         Message.Builder out = target.get();
         List<ByteString> encoded = map(OptionNormalizer.normalize(selected, scope),
-                option -> encodeField(out.getDescriptorForType(), SyntaxTrees.key(option), SyntaxTrees.value(option)));
+                option -> encodeField(out.getDescriptorForType(), SyntaxTrees.key(option),
+                        SyntaxTrees.value(option)));
         try {
             out.mergeFrom(ByteString.copyFrom(encoded));
         } catch (InvalidProtocolBufferException e) {
@@ -94,7 +96,8 @@ final class OptionCodec {
             return ByteString.EMPTY;
         if (!(value instanceof Map<?, ?> fields))
             return encodeScalar(field, key, value);
-        fields.forEach((name, inner) -> parts.add(encodeField(field.getMessageType(), name.toString(), inner)));
+        fields.forEach(
+                (name, inner) -> parts.add(encodeField(field.getMessageType(), name.toString(), inner)));
         UnknownFieldSet.Field message = UnknownFieldSet.Field.newBuilder()
                 .addLengthDelimited(ByteString.copyFrom(parts)).build();
         return tagged(field, message);
@@ -119,7 +122,8 @@ final class OptionCodec {
     private @Nullable FieldDescriptor findField(Descriptor type, String key) {
         if (!key.startsWith("["))
             return type.findFieldByName(key);
-        ExtensionRegistry.ExtensionInfo found = extensions.findImmutableExtensionByName(key.substring(1, key.length() - 1));
+        ExtensionRegistry.ExtensionInfo found = extensions
+                .findImmutableExtensionByName(key.substring(1, key.length() - 1));
         return found != null && found.descriptor.getContainingType().equals(type) ? found.descriptor : null;
     }
 
@@ -128,7 +132,8 @@ final class OptionCodec {
             return List.of();
         List<OptionElement> decoded = new ArrayList<>();
         try {
-            Message resolved = options.getParserForType().parsePartialFrom(options.toByteString(), extensions);
+            Message resolved = options.getParserForType().parsePartialFrom(options.toByteString(),
+                    extensions);
             decodeFields(resolved).forEach((key, value) -> {
                 if (included.test(key))
                     for (Object item : value instanceof List<?> items ? items : List.of(value))
@@ -142,7 +147,8 @@ final class OptionCodec {
 
     private Map<String, Object> decodeFields(Message message) {
         Map<String, Object> fields = new LinkedHashMap<>();
-        for (FieldDescriptor field : message.getAllFields().keySet().stream().sorted(DECLARATION_ORDER).toList())
+        for (FieldDescriptor field : message.getAllFields().keySet().stream().sorted(DECLARATION_ORDER)
+                .toList())
             fields.put(field.isExtension() ? "[" + field.getFullName() + "]" : field.getName(),
                     decodeValue(field, message.getField(field)));
         return fields;

@@ -27,7 +27,8 @@ final class OptionNormalizer {
         OptionNormalizer root = new OptionNormalizer(scope);
         options.forEach(option -> root.add(SyntaxTrees.key(option), SyntaxTrees.value(option)));
         List<OptionElement> normalized = new ArrayList<>();
-        root.fields.forEach((key, values) -> values.forEach(value -> normalized.add(SyntaxTrees.option(key, build(value)))));
+        root.fields.forEach((key, values) -> values
+                .forEach(value -> normalized.add(SyntaxTrees.option(key, build(value)))));
         return normalized;
     }
 
@@ -36,10 +37,12 @@ final class OptionNormalizer {
             items.forEach(item -> add(key, item));
             return;
         }
-        String fullKey = key.startsWith("[") ? "[" + scope.extension(key.substring(1, key.length() - 1)) + "]" : key;
+        String fullKey = key.startsWith("[") ? "[" + scope.extension(key.substring(1, key.length() - 1)) + "]"
+                : key;
         List<Object> values = fields.computeIfAbsent(fullKey, _ -> new ArrayList<>());
         switch (value) {
-            case OptionElement part -> lastMessage(values).add(SyntaxTrees.key(part), SyntaxTrees.value(part));
+            case OptionElement part ->
+                lastMessage(values).add(SyntaxTrees.key(part), SyntaxTrees.value(part));
             case Map<?, ?> members -> {
                 OptionNormalizer message = newMessage(values);
                 members.forEach((name, member) -> message.add(name.toString(), member));
@@ -49,7 +52,8 @@ final class OptionNormalizer {
     }
 
     private OptionNormalizer lastMessage(List<Object> values) {
-        return !values.isEmpty() && values.getLast() instanceof OptionNormalizer last ? last : newMessage(values);
+        return !values.isEmpty() && values.getLast() instanceof OptionNormalizer last ? last
+                : newMessage(values);
     }
 
     private OptionNormalizer newMessage(List<Object> values) {
@@ -63,7 +67,8 @@ final class OptionNormalizer {
             return value;
         Map<String, Object> members = new LinkedHashMap<>();
         message.fields.forEach((key, values) -> members.put(key,
-                values.size() == 1 ? build(values.getFirst()) : SyntaxTrees.map(values, OptionNormalizer::build)));
+                values.size() == 1 ? build(values.getFirst())
+                        : SyntaxTrees.map(values, OptionNormalizer::build)));
         return members;
     }
 }

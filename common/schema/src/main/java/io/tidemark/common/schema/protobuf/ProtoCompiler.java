@@ -79,7 +79,8 @@ final class ProtoCompiler {
         // Declared messages come before the entries of maps, so that a map does not shift their indexes.
         for (MessageElement nested : only(MessageElement.class, message.getNestedTypes()))
             out.addNestedType(message(nested, scope));
-        only(EnumElement.class, message.getNestedTypes()).forEach(type -> out.addEnumType(enumeration(type, scope)));
+        only(EnumElement.class, message.getNestedTypes())
+                .forEach(type -> out.addEnumType(enumeration(type, scope)));
         message.getGroups().forEach(group -> out.addField(group(group, out, scope)));
         message.getFields().forEach(field -> out.addField(member(field, out, scope)));
         message.getOneOfs().forEach(oneof -> addOneof(oneof, out, scope));
@@ -95,8 +96,8 @@ final class ProtoCompiler {
 
     private static boolean hasKeyAndValue(MessageElement entry) {
         return entry.getOneOfs().isEmpty() && entry.getGroups().isEmpty()
- && map(entry.getFields(), field -> field.getName() + "=" + field.getTag())
-                .equals(List.of("key=1", "value=2"))
+                && map(entry.getFields(), field -> field.getName() + "=" + field.getTag())
+                        .equals(List.of("key=1", "value=2"))
                 && entry.getFields().stream().noneMatch(field -> field.getLabel() == Label.REPEATED)
                 && MAP_KEY.matcher(entry.getFields().getFirst().getType()).matches();
     }
@@ -113,10 +114,12 @@ final class ProtoCompiler {
 
     private void addOneof(OneOfElement oneof, DescriptorProto.Builder message, NameScope scope) {
         int index = message.getOneofDeclCount();
-        OneofDescriptorProto.Builder out = message.addOneofDeclBuilder().setName(scope.declare(oneof.getName()));
+        OneofDescriptorProto.Builder out = message.addOneofDeclBuilder()
+                .setName(scope.declare(oneof.getName()));
         options.encode(oneof.getOptions(), scope, out::getOptionsBuilder);
         oneof.getFields().forEach(field -> message.addField(typedField(field, scope).setOneofIndex(index)));
-        oneof.getGroups().forEach(group -> message.addField(group(group, message, scope).setOneofIndex(index)));
+        oneof.getGroups()
+                .forEach(group -> message.addField(group(group, message, scope).setOneofIndex(index)));
     }
 
     private static void addSyntheticOneofs(DescriptorProto.Builder message) {
@@ -136,22 +139,26 @@ final class ProtoCompiler {
     }
 
     /** Returns the field of a group, and adds its type to the message. */
-    private FieldDescriptorProto.Builder group(GroupElement group, DescriptorProto.Builder message, NameScope scope) {
+    private FieldDescriptorProto.Builder group(GroupElement group, DescriptorProto.Builder message,
+            NameScope scope) {
         DescriptorProto.Builder type = message.addNestedTypeBuilder().setName(scope.declare(group.getName()));
         NameScope inner = scope.enter(group.getName());
         group.getFields().forEach(field -> type.addField(member(field, type, inner)));
         return field(group.getLabel(), group.getName().toLowerCase(Locale.ROOT), group.getTag(), scope)
-                .setType(FieldDescriptorProto.Type.TYPE_GROUP).setTypeName("." + scope.fullName(group.getName()));
+                .setType(FieldDescriptorProto.Type.TYPE_GROUP)
+                .setTypeName("." + scope.fullName(group.getName()));
     }
 
     /** Returns a field of a message. For a map it also adds the type of the entries. */
-    private FieldDescriptorProto.Builder member(FieldElement field, DescriptorProto.Builder message, NameScope scope) {
+    private FieldDescriptorProto.Builder member(FieldElement field, DescriptorProto.Builder message,
+            NameScope scope) {
         SyntaxTrees.MapType map = SyntaxTrees.MapType.of(field.getType()).orElse(null);
         if (map == null)
             return typedField(field, scope);
         if (!MAP_KEY.matcher(map.key()).matches())
             throw new InvalidSchemaException(
-                    "The key of the map " + scope.fullName(field.getName()) + " must be an integer, bool or string");
+                    "The key of the map " + scope.fullName(field.getName())
+                            + " must be an integer, bool or string");
         String entry = scope.declare(SyntaxTrees.camelCase("_" + field.getName()) + "Entry");
         message.addNestedTypeBuilder().setName(entry)
                 .addField(withType(field(null, "key", 1, scope), map.key(), scope))
@@ -163,7 +170,7 @@ final class ProtoCompiler {
 
     private List<FieldDescriptorProto> extensions(ExtendElement extend, NameScope scope) {
         return map(extend.getFields(),
- field -> typedField(field, scope).setExtendee(scope.qualify(extend.getName())).build());
+                field -> typedField(field, scope).setExtendee(scope.qualify(extend.getName())).build());
     }
 
     private FieldDescriptorProto.Builder typedField(FieldElement field, NameScope scope) {
@@ -187,7 +194,8 @@ final class ProtoCompiler {
         return out;
     }
 
-    private FieldDescriptorProto.Builder field(@Nullable Label label, String name, int number, NameScope scope) {
+    private FieldDescriptorProto.Builder field(@Nullable Label label, String name, int number,
+            NameScope scope) {
         if (number < 1 || number > SyntaxTrees.MAX_FIELD_NUMBER)
             throw new InvalidSchemaException("The number of the field " + scope.fullName(name)
                     + " must be from 1 to " + SyntaxTrees.MAX_FIELD_NUMBER);
@@ -205,13 +213,15 @@ final class ProtoCompiler {
         if (field.getType().equals("bytes"))
             return TextFormat.escapeBytes(StringLiterals.bytes(value));
         if (!WORD.matcher(value).matches())
-            throw new InvalidSchemaException("The default of the field " + field.getName() + " is not of its type");
+            throw new InvalidSchemaException(
+                    "The default of the field " + field.getName() + " is not of its type");
         Matcher hex = HEXADECIMAL.matcher(value);
         return hex.matches() ? hex.group(1) + new BigInteger(hex.group(2), 16) : value;
     }
 
     private EnumDescriptorProto enumeration(EnumElement type, NameScope outer) {
-        EnumDescriptorProto.Builder out = EnumDescriptorProto.newBuilder().setName(outer.declare(type.getName()));
+        EnumDescriptorProto.Builder out = EnumDescriptorProto.newBuilder()
+                .setName(outer.declare(type.getName()));
         NameScope scope = outer.enter(type.getName());
         for (EnumConstantElement constant : type.getConstants()) {
             EnumValueDescriptorProto.Builder value = out.addValueBuilder()
@@ -222,7 +232,8 @@ final class ProtoCompiler {
         out.addAllReservedName(map(only(String.class, reserved), StringLiterals::text));
         for (IntRange range : scope.count(SyntaxTrees.ranges(reserved)))
             out.addReservedRangeBuilder().setStart(range.getFirst())
-                    .setEnd(range.getLast() == SyntaxTrees.MAX_FIELD_NUMBER ? Integer.MAX_VALUE : range.getLast());
+                    .setEnd(range.getLast() == SyntaxTrees.MAX_FIELD_NUMBER ? Integer.MAX_VALUE
+                            : range.getLast());
         options.encode(type.getOptions(), outer, out::getOptionsBuilder);
         return out.build();
     }
@@ -232,7 +243,8 @@ final class ProtoCompiler {
                 .setName(outer.declare(service.getName()));
         NameScope scope = outer.enter(service.getName());
         for (RpcElement rpc : service.getRpcs()) {
-            MethodDescriptorProto.Builder method = out.addMethodBuilder().setName(scope.declare(rpc.getName()))
+            MethodDescriptorProto.Builder method = out.addMethodBuilder()
+                    .setName(scope.declare(rpc.getName()))
                     .setInputType(scope.qualify(rpc.getRequestType()))
                     .setOutputType(scope.qualify(rpc.getResponseType()));
             if (rpc.getRequestStreaming())

@@ -37,7 +37,7 @@ final class ProtoFiles {
         for (int i = 0; i < found.size(); i++)
             for (T next : successors.apply(found.get(i)))
                 if (seen.add(next))
-                    found.add(next);
+                found.add(next);
         return found;
     }
 }

@@ -19,8 +19,8 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /** Links a schema with its imports, which are its references or else built in. */
@@ -31,6 +31,8 @@ final class ProtoLinker {
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/=\\r\\n]+");
     private static final Pattern BUILT_IN = Pattern
             .compile("(google/protobuf|google/type|confluent|confluent/types?)/\\w+\\.proto");
+    /** Shared by all schemas, and bounded by the files on the class path. */
+    private static final Map<String, FileDescriptor> LINKED_BUILT_INS = new ConcurrentHashMap<>();
 
     private final Map<String, String> references;
     private final Map<String, FileDescriptor> linked = new HashMap<>();
@@ -60,7 +62,9 @@ final class ProtoLinker {
             return FileDescriptorProto.parseFrom(in);
         } catch (IOException | IllegalArgumentException e) {
             throw new InvalidSchemaException(
-                    "The schema is neither Protobuf text nor a FileDescriptorProto in base64: " + e.getMessage(), e);
+                    "The schema is neither Protobuf text nor a FileDescriptorProto in base64: "
+                            + e.getMessage(),
+                    e);
         }
     }
 
@@ -89,16 +93,28 @@ final class ProtoLinker {
             throw new InvalidSchemaException(
                     "The imports form a cycle: " + String.join(", ", importChain) + ", " + path);
         ProtoReader.checkDepth(importChain.size());
-        file = link(path, read(Objects.requireNonNullElseGet(references.get(path), () -> builtIn(path))));
+        String text = references.get(path);
+        file = text == null ? builtIn(path) : link(path, read(text));
         importChain.remove(path);
         linked.put(path, file);
         return file;
     }
 
-    private static String builtIn(String path) {
+    private static FileDescriptor builtIn(String path) {
+        // Not computeIfAbsent: built-in files import each other.
+        FileDescriptor file = LINKED_BUILT_INS.get(path);
+        if (file == null) {
+            file = new ProtoLinker(Map.of()).link(path, ProtoReader.read(builtInText(path)));
+            LINKED_BUILT_INS.put(path, file);
+        }
+        return file;
+    }
+
+    private static String builtInText(String path) {
         // Some of Confluent's clients have their types under the plural.
         String resource = "/" + path.replace("confluent/types/", "confluent/type/");
-        try (InputStream in = BUILT_IN.matcher(path).matches() ? ProtoLinker.class.getResourceAsStream(resource) : null) {
+        try (InputStream in = BUILT_IN.matcher(path).matches()
+                ? ProtoLinker.class.getResourceAsStream(resource) : null) {
             if (in == null)
                 throw new InvalidSchemaException(
                         "The import '" + path + "' is not built in; add a reference with this name");

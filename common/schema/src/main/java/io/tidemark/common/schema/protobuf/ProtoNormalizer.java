@@ -72,11 +72,13 @@ final class ProtoNormalizer {
 
     private void addMap(MessageElement entry) {
         List<String> types = map(entry.getFields(), field -> scope.qualify(field.getType()));
-        maps.put("." + scope.fullName(entry.getName()), new SyntaxTrees.MapType(types.get(0), types.get(1)).text());
+        maps.put("." + scope.fullName(entry.getName()),
+                new SyntaxTrees.MapType(types.get(0), types.get(1)).text());
     }
 
     private OneOfElement oneof(OneOfElement oneof) {
-        return new OneOfElement(oneof.getName(), "", fields(oneof.getFields()), map(oneof.getGroups(), this::group),
+        return new OneOfElement(oneof.getName(), "", fields(oneof.getFields()),
+                map(oneof.getGroups(), this::group),
                 options(oneof.getOptions()), LOCATION);
     }
 
@@ -96,7 +98,8 @@ final class ProtoNormalizer {
         boolean defaultJsonName = SyntaxTrees.camelCase(field.getName()).equals(field.getJsonName());
         return new FieldElement(LOCATION, maps.containsKey(type) ? null : field.getLabel(),
                 maps.getOrDefault(type, type), field.getName(), field.getDefaultValue(),
-                defaultJsonName ? null : field.getJsonName(), field.getTag(), "", options(field.getOptions()));
+                defaultJsonName ? null : field.getJsonName(), field.getTag(), "",
+                options(field.getOptions()));
     }
 
     private EnumElement enumeration(EnumElement type) {
@@ -125,9 +128,11 @@ final class ProtoNormalizer {
     private List<ExtendElement> extensions(List<ExtendElement> blocks) {
         Map<String, List<FieldElement>> byExtendee = new TreeMap<>();
         for (ExtendElement block : blocks)
-            byExtendee.computeIfAbsent(scope.qualify(block.getName()), _ -> new ArrayList<>()).addAll(block.getFields());
+            byExtendee.computeIfAbsent(scope.qualify(block.getName()), _ -> new ArrayList<>())
+                    .addAll(block.getFields());
         return byExtendee.entrySet().stream()
-                .map(block -> new ExtendElement(LOCATION, block.getKey(), "", fields(block.getValue()))).toList();
+                .map(block -> new ExtendElement(LOCATION, block.getKey(), "", fields(block.getValue())))
+                .toList();
     }
 
     private ServiceElement service(ServiceElement service) {

@@ -112,11 +112,13 @@ final class ProtoPrinter {
         List<OptionElement> options = new ArrayList<>(field.getOptions());
         if (field.getDefaultValue() != null) {
             boolean quoted = field.getType().equals("string") || field.getType().equals("bytes");
-            options.add(new OptionElement("default", quoted ? Kind.STRING : Kind.ENUM, field.getDefaultValue(), false));
+            options.add(new OptionElement("default", quoted ? Kind.STRING : Kind.ENUM,
+                    field.getDefaultValue(), false));
         }
         if (field.getJsonName() != null)
             options.add(SyntaxTrees.option("json_name", field.getJsonName()));
-        statement(label(field.getLabel()) + field.getType() + " " + field.getName() + " = " + field.getTag(), options);
+        statement(label(field.getLabel()) + field.getType() + " " + field.getName() + " = " + field.getTag(),
+                options);
     }
 
     private static String label(@Nullable Label label) {
@@ -245,7 +247,8 @@ final class ProtoPrinter {
         if (depth > 0 && out.charAt(out.length() - 1) == '\n')
             out.repeat("  ", text.equals("\n") ? depth - 1 : depth);
         if (out.append(text).length() > SchemaLimits.MAX_TEXT_CHARS)
-            throw new InvalidSchemaException("The formatted schema is longer than " + SchemaLimits.MAX_TEXT_CHARS
-                    + " characters; move some of its types to references");
+            throw new InvalidSchemaException(
+                    "The formatted schema is longer than " + SchemaLimits.MAX_TEXT_CHARS
+                            + " characters; move some of its types to references");
     }
 }

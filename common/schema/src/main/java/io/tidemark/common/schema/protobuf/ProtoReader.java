@@ -22,7 +22,7 @@ final class ProtoReader {
 
     private static final int MAX_WORD_CHARS = 1_024;
     /** Wire compares the name of each top-level type with all before it. */
-    private static final int MAX_TOP_LEVEL_BLOCKS = 10_000;
+    private static final int MAX_TOP_LEVEL_BLOCKS = 5_000;
     private static final Pattern TOKEN = Pattern.compile("//[^\\n]*+|/\\*.*?(?:\\*/|\\z)|[\\w.+-]++|\\s++|.",
             Pattern.DOTALL);
     private static final Pattern OCTAL = Pattern.compile("-?0[0-7]+");
@@ -33,7 +33,8 @@ final class ProtoReader {
     private final StringBuilder out = new StringBuilder();
     private int position;
     private int depth;
-    private int parentheses;
+    /** The parts so far of an option's name such as {@code (a).(b)}, which Wire nests. */
+    private int nameParts;
     private int topLevelBlocks;
 
     private ProtoReader(String text) {
@@ -100,12 +101,12 @@ final class ProtoReader {
         switch (symbol) {
             case '{', '[', '<' -> checkDepth(++depth);
             case '}', ']', '>' -> depth--;
-            case '(' -> checkDepth(++parentheses);
-            case '=', ':', ';' -> parentheses = 0;
-            default -> {}
+            case '(' -> checkDepth(++nameParts);
+            default -> {
+            }
         }
-        if (symbol == '{')
-            parentheses = 0;
+        if ("=:;{".indexOf(symbol) >= 0)
+            nameParts = 0;
         out.append(symbol == BYTE_ORDER_MARK ? ' ' : symbol);
     }
 

@@ -50,7 +50,8 @@ final class ProtobufComparison {
             if (read != null)
                 enqueue(read, written);
             else if (outer == null || readable.containsKey(outer.getFullName()))
-                report("MESSAGE_REMOVED", name, "The writer's message '" + name + "' is missing in the reader");
+                report("MESSAGE_REMOVED", name,
+                        "The writer's message '" + name + "' is missing in the reader");
         });
         while (!pending.isEmpty()) {
             MessagePair pair = pending.remove();
@@ -63,7 +64,7 @@ final class ProtobufComparison {
         Map<String, Descriptor> byName = new LinkedHashMap<>();
         for (Descriptor message : ProtoFiles.messages(ProtoFiles.withPublicImports(List.of(file))))
             if (!ProtoFiles.isMapEntry(message))
-                byName.putIfAbsent(message.getFullName(), message);
+            byName.putIfAbsent(message.getFullName(), message);
         return byName;
     }
 
@@ -90,7 +91,8 @@ final class ProtobufComparison {
     private void field(FieldDescriptor read, FieldDescriptor written) {
         if (read.isMapField() && written.isMapField()) {
             for (FieldDescriptor part : read.getMessageType().getFields())
-                type(read, part.getName() + " type", part, written.getMessageType().findFieldByNumber(part.getNumber()));
+                type(read, part.getName() + " type", part,
+                        written.getMessageType().findFieldByNumber(part.getNumber()));
             return;
         }
         type(read, "type", read, written);
@@ -106,15 +108,17 @@ final class ProtobufComparison {
     private void type(FieldDescriptor field, String part, FieldDescriptor read, FieldDescriptor written) {
         String kind = typeChange(read, written);
         if (kind != null)
-            report(kind, field, "has the " + part + " " + typeName(read) + " in the reader and " + typeName(written)
-                    + " in the writer");
+            report(kind, field,
+                    "has the " + part + " " + typeName(read) + " in the reader and " + typeName(written)
+                            + " in the writer");
         else if (isMessage(read))
             enqueue(read.getMessageType(), written.getMessageType());
     }
 
     private static @Nullable String typeChange(FieldDescriptor read, FieldDescriptor written) {
         if (!isMessage(read) && !isMessage(written))
-            return encoding(read.getType()) == encoding(written.getType()) ? null : "FIELD_SCALAR_KIND_CHANGED";
+            return encoding(read.getType()) == encoding(written.getType()) ? null
+                    : "FIELD_SCALAR_KIND_CHANGED";
         if (read.getType() != written.getType() || read.isMapField() != written.isMapField())
             return "FIELD_KIND_CHANGED";
         return typeName(read).equals(typeName(written)) ? null : "FIELD_NAMED_TYPE_CHANGED";
@@ -153,9 +157,11 @@ final class ProtobufComparison {
             String where = "is in the oneof '" + read.getName() + "' ";
             if (moved.size() > 1)
                 report("MULTIPLE_FIELDS_MOVED_TO_ONEOF", moved.get(1),
-                        where + "with '" + moved.getFirst().getName() + "' in the reader, but the writer can set both");
+                        where + "with '" + moved.getFirst().getName()
+                                + "' in the reader, but the writer can set both");
             else if (!moved.isEmpty() && written != null)
-                report("FIELD_MOVED_TO_EXISTING_ONEOF", moved.getFirst(), where + "in the reader, but not in the writer");
+                report("FIELD_MOVED_TO_EXISTING_ONEOF", moved.getFirst(),
+                        where + "in the reader, but not in the writer");
         }
     }
 

@@ -55,7 +55,8 @@ final class ProtobufJson {
             JsonNode tree = JSON.readTree(printer.print(DynamicMessage.parseFrom(type, in)));
             return mapDecimals(type, tree, ProtobufJson::decimalText).toString();
         } catch (IOException | RuntimeException e) {
-            throw new InvalidPayloadException("Cannot show '" + type.getFullName() + "' as JSON: " + e.getMessage(), e);
+            throw new InvalidPayloadException(
+                    "Cannot show '" + type.getFullName() + "' as JSON: " + e.getMessage(), e);
         } catch (StackOverflowError e) {
             throw new InvalidPayloadException("The payload's Any values are nested too deeply", e);
         }
@@ -70,7 +71,8 @@ final class ProtobufJson {
         } catch (JsonProcessingException e) {
             throw new InvalidPayloadException("Invalid JSON: " + e.getOriginalMessage(), e);
         } catch (IOException | RuntimeException e) {
-            throw new InvalidPayloadException("The JSON does not match '" + type.getFullName() + "': " + e.getMessage(), e);
+            throw new InvalidPayloadException(
+                    "The JSON does not match '" + type.getFullName() + "': " + e.getMessage(), e);
         }
     }
 
@@ -95,7 +97,8 @@ final class ProtobufJson {
         FieldDescriptor named = type.findFieldByName(ProtoFiles.isMapEntry(type) ? "value" : key);
         if (named != null)
             return named;
-        return type.getFields().stream().filter(field -> field.getJsonName().equals(key)).findFirst().orElse(null);
+        return type.getFields().stream().filter(field -> field.getJsonName().equals(key)).findFirst()
+                .orElse(null);
     }
 
     private static JsonNode decimalText(JsonNode message) {
@@ -103,7 +106,8 @@ final class ProtobufJson {
         int scale = message.path("scale").asInt();
         if (unscaled.length > MAX_DECIMAL_CHARS || scale > MAX_DECIMAL_CHARS)
             return message;
-        BigDecimal number = new BigDecimal(unscaled.length == 0 ? BigInteger.ZERO : new BigInteger(unscaled), scale);
+        BigDecimal number = new BigDecimal(unscaled.length == 0 ? BigInteger.ZERO : new BigInteger(unscaled),
+                scale);
         String text = scale < 0 ? number.toString() : number.toPlainString();
         return text.length() > MAX_DECIMAL_CHARS ? message : TextNode.valueOf(text);
     }

@@ -62,13 +62,14 @@ final class SyntaxTrees {
 
     /** Returns the numbers and ranges among the values of {@code reserved} or {@code extensions}. */
     static List<IntRange> ranges(List<Object> values) {
-        return only(IntRange.class, map(values, value -> value instanceof Integer n ? new IntRange(n, n) : value));
+        return only(IntRange.class,
+                map(values, value -> value instanceof Integer n ? new IntRange(n, n) : value));
     }
 
     static boolean isMapEntry(MessageElement message) {
         return message.getOptions().stream().anyMatch(option -> !option.isParenthesized()
                 && option.getName().equals("map_entry") && option.getKind() == Kind.BOOLEAN
- && option.getValue().equals("true"));
+                && option.getValue().equals("true"));
     }
 
     /** Returns an option's value in the form of the values within braces. */

@@ -34,7 +34,8 @@ final class WireValidator {
     /** Reads fields up to the tag that ends a group, or for an {@code endTag} of 0 up to the stream's limit. */
     private void message(CodedInputStream in, Descriptor type, int endTag, int depth) {
         if (depth > SchemaLimits.MAX_DEPTH)
-            throw new InvalidPayloadException("The payload is nested deeper than " + SchemaLimits.MAX_DEPTH + " levels");
+            throw new InvalidPayloadException(
+                    "The payload is nested deeper than " + SchemaLimits.MAX_DEPTH + " levels");
         List<FieldDescriptor> expected = required.get(type);
         Set<FieldDescriptor> missing = expected == null ? Set.of() : new LinkedHashSet<>(expected);
         try {
@@ -48,10 +49,12 @@ final class WireValidator {
                     missing.remove(field);
             }
         } catch (IOException e) {
-            throw new InvalidPayloadException("The message '" + type.getFullName() + "' is malformed: " + e.getMessage(), e);
+            throw new InvalidPayloadException(
+                    "The message '" + type.getFullName() + "' is malformed: " + e.getMessage(), e);
         }
         if (!missing.isEmpty())
-            throw new InvalidPayloadException("The required field '" + missing.iterator().next().getFullName() + "' is missing");
+            throw new InvalidPayloadException(
+                    "The required field '" + missing.iterator().next().getFullName() + "' is missing");
     }
 
     private void field(CodedInputStream in, FieldDescriptor field, int wireType, int depth) {
@@ -65,10 +68,12 @@ final class WireValidator {
                     value(in, field, depth);
                 in.popLimit(outer);
             } else {
-                throw new InvalidProtocolBufferException("Its wire type is " + wireType + " instead of " + declared);
+                throw new InvalidProtocolBufferException(
+                        "Its wire type is " + wireType + " instead of " + declared);
             }
         } catch (IOException e) {
-            throw new InvalidPayloadException("The field '" + field.getFullName() + "' is malformed: " + e.getMessage(), e);
+            throw new InvalidPayloadException(
+                    "The field '" + field.getFullName() + "' is malformed: " + e.getMessage(), e);
         }
     }
 

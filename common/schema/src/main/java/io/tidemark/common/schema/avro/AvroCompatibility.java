@@ -4,6 +4,7 @@ import io.tidemark.common.schema.Incompatibility;
 import io.tidemark.common.schema.bounded.JsonTrees;
 import io.tidemark.common.schema.bounded.PairComparison;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
@@ -14,7 +15,7 @@ import org.apache.avro.SchemaCompatibility;
  */
 final class AvroCompatibility {
 
-    private final PairComparison<Schema> pairs = new PairComparison<>(this::compare);
+    private final PairComparison<Schema> pairs = new PairComparison<>(UnaryOperator.identity(), this::compare);
 
     static List<Incompatibility> check(Schema reader, Schema writer) {
         return new AvroCompatibility().pairs.run(reader, writer);

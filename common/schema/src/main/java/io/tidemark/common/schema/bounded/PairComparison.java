@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ public final class PairComparison<T> {
     /** Unions and references add levels that a payload does not have. */
     private static final int MAX_NESTED_PAIRS = 3 * SchemaLimits.MAX_DEPTH;
 
+    private final UnaryOperator<T> resolver;
     private final BiConsumer<T, T> rules;
     private final StepBudget budget = new StepBudget(MAX_STEPS, () -> tooComplex(MAX_STEPS + " steps"));
     private final Map<TypePair, List<Breach>> results = new HashMap<>();
@@ -36,8 +38,14 @@ public final class PairComparison<T> {
     private final List<TypePair> compatible = new ArrayList<>();
     private List<Breach> current = new ArrayList<>();
 
-    /** Creates a comparison whose rules take a reader's and a writer's type, and call the methods of this class. */
-    public PairComparison(BiConsumer<T, T> rules) {
+    /**
+     * Creates a comparison.
+     *
+     * @param resolver returns the type that a reference stands for
+     * @param rules compare a reader's with a writer's type, and call the methods of this class
+     */
+    public PairComparison(UnaryOperator<T> resolver, BiConsumer<T, T> rules) {
+        this.resolver = resolver;
         this.rules = rules;
     }
 
@@ -86,7 +94,9 @@ public final class PairComparison<T> {
         }
     }
 
-    private List<Breach> compare(T reader, T writer) {
+    private List<Breach> compare(T readerReference, T writerReference) {
+        T reader = resolver.apply(readerReference);
+        T writer = resolver.apply(writerReference);
         budget.spend(1);
         TypePair pair = new TypePair(reader, writer);
         List<Breach> known = assumed.replace(pair, true) != null ? List.of() : results.get(pair);

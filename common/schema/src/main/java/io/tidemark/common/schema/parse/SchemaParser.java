@@ -6,6 +6,8 @@ import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.schema.SchemaSource;
 import io.tidemark.common.schema.avro.AvroSchema;
 import io.tidemark.common.schema.bounded.JsonTrees;
+import io.tidemark.common.schema.json.JsonSchema;
+import io.tidemark.common.schema.protobuf.ProtobufSchema;
 import java.util.Collection;
 import java.util.Objects;
 
@@ -24,8 +26,8 @@ public final class SchemaParser {
         try {
             ParsedSchema schema = switch (source.type()) {
                 case AVRO -> AvroSchema.parse(source);
-                case JSON -> throw new InvalidSchemaException("JSON schemas are not supported");
-                case PROTOBUF -> throw new InvalidSchemaException("Protobuf schemas are not supported");
+                case JSON -> JsonSchema.parse(source);
+                case PROTOBUF -> ProtobufSchema.parse(source);
             };
             // The stored text may be longer than the given one, and must parse again.
             checkSize(schema.canonicalText(), source.dependencies().values());

@@ -1,0 +1,99 @@
+package io.tidemark.common.schema.json;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.common.schema.CompatibilityPolicy;
+import io.tidemark.common.schema.Incompatibility;
+import io.tidemark.common.schema.InvalidPayloadException;
+import io.tidemark.common.schema.ParsedSchema;
+import io.tidemark.common.schema.SchemaSource;
+import io.tidemark.common.schema.bounded.JsonTrees;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A JSON schema with its references. A payload is a JSON text in UTF-8. */
+public final class JsonSchema implements ParsedSchema {
+
+    private final String canonicalText;
+    private final @Nullable String title;
+    private final JsonBundle bundle;
+    /** Built for the first payload, since most schemas of a registry get none. A race only builds it twice. */
+    private volatile @Nullable JsonValidator validator;
+
+    private JsonSchema(JsonNode document, JsonBundle bundle) {
+        this.canonicalText = document.toString();
+        this.title = document.path("title").textValue();
+        this.bundle = bundle;
+    }
+
+    /** Parses a source, as draft 7 unless its {@code $schema} names another draft. */
+    public static JsonSchema parse(SchemaSource source) {
+        JsonNode document = JsonTrees.readSchema(source.text());
+        return new JsonSchema(document, JsonBundler.bundle(document, source.dependencies()));
+    }
+
+    @Override
+    public String canonicalText() {
+        return canonicalText;
+    }
+
+    @Override
+    public String normalizedText() {
+        return JsonTrees.sortedText(JsonTrees.readSchema(canonicalText));
+    }
+
+    @Override
+    public Optional<String> formatted(String format) {
+        return Optional.empty();
+    }
+
+    @Override
+    public List<Incompatibility> checkReads(ParsedSchema writer, CompatibilityPolicy policy) {
+        JsonBundle written = ((JsonSchema) writer).bundle;
+        return bundle.root().equals(written.root()) ? List.of() : JsonCompatibility.check(bundle, written, policy);
+    }
+
+    @Override
+    public Optional<String> recordName(ByteBuffer payload) {
+        return Optional.ofNullable(title);
+    }
+
+    @Override
+    public void validate(ByteBuffer payload) {
+        validator().read(text(payload));
+    }
+
+    @Override
+    public String toJson(ByteBuffer payload) {
+        return validator().read(text(payload)).toString();
+    }
+
+    @Override
+    public byte[] fromJson(String json, @Nullable String message) {
+        String compact = validator().read(json).toString();
+        if (!UTF_8.newEncoder().canEncode(compact))
+            throw new InvalidPayloadException("A string has half of a surrogate pair");
+        return compact.getBytes(UTF_8);
+    }
+
+    private JsonValidator validator() {
+        JsonValidator built = validator;
+        if (built == null) {
+            built = new JsonValidator(bundle);
+            validator = built;
+        }
+        return built;
+    }
+
+    private static String text(ByteBuffer payload) {
+        try {
+            return UTF_8.newDecoder().decode(payload.duplicate()).toString();
+        } catch (CharacterCodingException e) {
+            throw new InvalidPayloadException("The payload is not valid UTF-8", e);
+        }
+    }
+}

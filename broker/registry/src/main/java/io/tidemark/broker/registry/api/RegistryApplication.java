@@ -99,6 +99,7 @@ public final class RegistryApplication implements HttpApplication {
             }
         }
 
+        @SuppressWarnings("FutureReturnValueIgnored") // The next step flattens the nested future.
         CompletableFuture<HttpReply> whenUpToDate() {
             return store.latest().handleAsync((image, outage) -> outage == null ? serve(request(image))
                     : serveStale(outage), pool).thenCompose(Function.identity())

@@ -42,7 +42,7 @@ public final class ScopeSettings {
         return new Decided<>(List.of(), image.config(scope));
     }
 
-    /** @param force whether a scope that has versions may enter {@link RegistryMode#IMPORT} */
+    /** Sets a mode. A scope that has versions enters {@link RegistryMode#IMPORT} only by force. */
     public static Decided<RegistryMode> setMode(RegistryImage image, SubjectName scope, RegistryMode mode,
             boolean force) {
         scope.requireValid();

@@ -32,12 +32,12 @@ public final class ParsedSchemas {
         parsed = new WeightedCache<>(heapBytes / HEAP_BYTES_PER_CHAR);
     }
 
-    /** @throws InvalidSchemaException if another registry has stored what this one cannot parse */
+    /** Parses a version. That fails only if another registry has stored what this one cannot parse. */
     public ParsedSchema of(RegistryImage image, SubjectVersion version) {
         return of(image, version.context(), version.content());
     }
 
-    /** @throws InvalidSchemaException if the text or a reference is invalid */
+    /** Parses a schema; throws {@link InvalidSchemaException} if its text or a reference is invalid. */
     public ParsedSchema of(RegistryImage image, String context, SchemaContent content) {
         SchemaSource source = ReferenceResolver.resolve(image.versions(), context, content);
         long chars = source.text().length()

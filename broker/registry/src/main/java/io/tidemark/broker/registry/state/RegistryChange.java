@@ -18,7 +18,7 @@ public interface RegistryChange<T> {
      */
     record Decided<T>(List<RegistryRecord> records, T result) {}
 
-    /** @throws RegistryException if the change is refused */
+    /** Decides the change, or refuses it by a {@link RegistryException}. */
     Decided<T> decide(RegistryImage image);
 
     /** Whether deciding it again after it has taken effect gives the same result, and no records. */

@@ -26,7 +26,7 @@ public record SubjectName(String context, String name) implements Comparable<Sub
         return parse(text, DEFAULT_CONTEXT);
     }
 
-    /** @param context that of a text which names none */
+    /** Parses a subject that is in the given context unless it names its own. */
     public static SubjectName parse(String text, String context) {
         if (!text.startsWith(":."))
             return new SubjectName(context, text);

@@ -4,11 +4,14 @@ import static io.tidemark.broker.registry.api.SimulatedRegistry.body;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.Randomness;
+import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(QuietLogging.class)
 class RegistryStorageTest {
 
     private final SimulatedRegistry registry = new SimulatedRegistry();

@@ -10,6 +10,7 @@ import io.tidemark.broker.registry.store.SimulatedSchemaTopic;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.schema.parse.SchemaParser;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +29,7 @@ final class SimulatedRegistry implements HttpCaller {
     final List<String> audit = new ArrayList<>();
     final Map<String, String> headers = new HashMap<>();
     Predicate<AccessRight> rights = _ -> true;
-    HttpReply lastReply;
+    HttpReply lastReply = new HttpReply(0, Map.of(), ByteBuffer.allocate(0));
     private List<RegistryApplication> nodes;
     private int calls;
 

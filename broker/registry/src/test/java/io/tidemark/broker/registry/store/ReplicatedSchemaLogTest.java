@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -40,6 +41,7 @@ class ReplicatedSchemaLogTest {
     private final List<BrokerCalls> connections = new ArrayList<>();
     private final List<ReplicatedSchemaLog> logs = new ArrayList<>();
     private TestBroker broker;
+    @SuppressWarnings("NullAway.Init") // The broker provides it when it starts.
     private BrokerContext context;
 
     @BeforeEach
@@ -64,7 +66,7 @@ class ReplicatedSchemaLogTest {
     @Test
     void theLeaderAppendsOnlyAtTheExpectedOffsetAndInTheExpectedEpoch() throws Exception {
         broker.topic(SchemaTopic.NAME, 1, COMPACT);
-        SchemaLeader leader = new SchemaTopic(context).leader();
+        SchemaLeader leader = Objects.requireNonNull(new SchemaTopic(context).leader());
         SchemaLeader other = new SchemaLeader(leader.topicId(), leader.brokerId(), leader.epoch() + 1);
         Peers peers = connect();
 

@@ -15,6 +15,7 @@ import io.tidemark.broker.registry.state.VersionKey;
 import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.schema.SchemaType;
 import io.tidemark.common.schema.parse.SchemaParser;
+import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +23,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Several nodes on one simulated topic. */
+@ExtendWith(QuietLogging.class)
 class SchemaStoreTest {
 
     private static final ParsedSchemas SCHEMAS = new ParsedSchemas(SchemaParser::parse, 1 << 30);

@@ -8,9 +8,9 @@ import java.util.Map;
  *
  * @param method GET also for HEAD, whose reply the listener sends without the body
  * @param path the decoded segments, without empty ones
- * @param query the first value of each parameter
+ * @param query the values of each parameter
  * @param headers by their names in lower case, without Authorization; the values of a repeated one are joined by commas
  * @param body decoded as UTF-8
  */
-public record HttpCall(HttpCaller caller, String method, List<String> path, Map<String, String> query,
+public record HttpCall(HttpCaller caller, String method, List<String> path, Map<String, List<String>> query,
         Map<String, String> headers, String body) {}

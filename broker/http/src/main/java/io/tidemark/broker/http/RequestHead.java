@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Validates and decodes the line and the headers of a request. The fields are those of {@link HttpCall}. */
-record RequestHead(String method, List<String> path, Map<String, String> query, Map<String, String> headers) {
+record RequestHead(String method, List<String> path, Map<String, List<String>> query,
+        Map<String, String> headers) {
     private static final int MAX_TARGET_PARTS = 100;
     /** A proxy may send the scheme and the authority, too. */
     private static final Pattern TARGET = Pattern.compile("(?is)(?:https?://[^/?]*)?(/[^?]*)\\??(.*)");
@@ -54,12 +55,14 @@ record RequestHead(String method, List<String> path, Map<String, String> query, 
         return List.copyOf(segments);
     }
 
-    private static Map<String, String> parameters(String query) throws HttpRefusal {
-        Map<String, String> parameters = new HashMap<>();
+    private static Map<String, List<String>> parameters(String query) throws HttpRefusal {
+        Map<String, List<String>> parameters = new HashMap<>();
         for (String each : split(query, "&")) {
             String[] pair = each.split("=", 2);
-            parameters.putIfAbsent(unescape(pair[0]), pair.length == 1 ? "" : unescape(pair[1]));
+            parameters.computeIfAbsent(unescape(pair[0]), _ -> new ArrayList<>())
+                    .add(pair.length == 1 ? "" : unescape(pair[1]));
         }
+        parameters.replaceAll((_, values) -> List.copyOf(values));
         return Map.copyOf(parameters);
     }
 

@@ -55,7 +55,7 @@ class HttpListenerTest {
     void segmentsParametersAndHeadersAreDecoded() throws Exception {
         RawHttpClient client = node.connect();
         assertThat(client.get("//a%2Fb/c+d%20%C3%A9/%2525/?x=1+2&x=3&y&z=a;b%3D").body())
-                .isEqualTo("GET [a/b, c+d é, %25] {x=1 2, y=, z=a;b=}");
+                .isEqualTo("GET [a/b, c+d é, %25] {x=[1 2, 3], y=[], z=[a;b=]}");
         assertThat(client.get("http://localhost/a").body()).isEqualTo("GET [a] {}");
         assertThat(client.get("/headers", "A: 1", "a: 2", "Authorization: secret").body())
                 .isEqualTo("{a=1,2}");

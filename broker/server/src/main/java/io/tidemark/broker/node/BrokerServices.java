@@ -54,12 +54,11 @@ final class BrokerServices {
         ShareService share = new ShareService(broker);
         TransactionService transactions = new TransactionService(broker, this::endOffsetsTransaction);
         groups = new GroupService(broker, share.states(), transactions.verifier());
-        registry = new RegistryService(broker, context.environment().faults(),
-                Runtime.getRuntime().maxMemory());
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        registry = new RegistryService(broker, context.environment().faults(), heapBytes);
         List<BrokerService> features = List.of(new CoordinatorService(broker), share, groups, transactions,
                 registry,
-                new MemoryService(context.budgets(), Runtime.getRuntime().maxMemory(),
-                        context.metadataShard(), broker.clock()));
+                new MemoryService(broker.budgets(), heapBytes, broker.metadataShard(), broker.clock()));
         quotas = new QuotaService(context, addresses);
         status = new StatusService(context, replicas, new ThrottleStatus(quotas.requests(), addresses),
                 features, isStopping);
@@ -73,9 +72,12 @@ final class BrokerServices {
                 new ClusterService(context.config(), context.images(), context.forwarding(), broker.topics(),
                         context.environment().logLevels()),
                 new TlsService(context), new TelemetryService(broker, context.environment().faults()),
-                producerExpiration(),
-                new DynamicConfigPublisher(context.metadataShard(), context.io(),
-                        () -> context.images().settings().broker(), this::apply, network));
+                producerExpiration(), configPublisher(network));
+    }
+
+    private BrokerService configPublisher(Consumer<ConnectionLimits> network) {
+        return new DynamicConfigPublisher(context.metadataShard(), context.io(),
+                () -> context.images().settings().broker(), this::apply, network);
     }
 
     private BrokerService producerExpiration() {

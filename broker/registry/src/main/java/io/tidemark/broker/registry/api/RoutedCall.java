@@ -5,7 +5,6 @@ import io.tidemark.broker.registry.state.RegistryError;
 import io.tidemark.broker.registry.state.SubjectName;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A call with its route.
@@ -41,7 +40,7 @@ record RoutedCall(HttpCall call, RegistryRoute route, Optional<String> context, 
     }
 
     List<String> parameters(String name) {
-        return Stream.ofNullable(call.query().get(name)).toList();
+        return call.query().getOrDefault(name, List.of());
     }
 
     boolean flag(String name) {

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /** Parses schemas with their references, and caches them. Safe on any thread. */
 public final class ParsedSchemas {
 
-    /** The heap for each cached character. A parsed schema takes up to about 20 times the size of its text. */
-    private static final int HEAP_BYTES_PER_CHAR = 512;
+    /** The heap for each cached character. A parsed schema takes up to about 60 times the size of its text. */
+    private static final int HEAP_BYTES_PER_CHAR = 1_024;
     private static final int MIN_CHARS = 200;
     private static final int MAX_FINGERPRINTS = 40_000;
 

@@ -71,10 +71,8 @@ final class SimulatedRegistry implements HttpCaller {
     String call(String line, String body) {
         QueryStringDecoder target = new QueryStringDecoder(line.split(" ")[1]);
         List<String> path = Stream.of(target.path().split("/")).filter(each -> !each.isEmpty()).toList();
-        Map<String, String> query = new HashMap<>();
-        target.parameters().forEach((k, v) -> query.put(k, v.getFirst()));
         lastReply = topic.await(nodes.get(calls++ % nodes.size())
-                .handle(new HttpCall(this, line.split(" ")[0], path, query, headers,
+                .handle(new HttpCall(this, line.split(" ")[0], path, target.parameters(), headers,
                         body.replace('\'', '"'))));
         return lastReply.status() == 200 ? Utils.utf8(lastReply.body()).replace('"', '\'')
                 : field("error_code");

@@ -33,6 +33,9 @@
 
   <logger name="org.apache.kafka" level="${TIDEMARK_KAFKA_LOG_LEVEL:-WARN}"/>
   <logger name="io.netty" level="WARN"/>
+  <!-- These log flaws of clients' schemas and records, with their text and without a limit. -->
+  <logger name="org.apache.avro" level="OFF"/>
+  <logger name="com.networknt.schema" level="OFF"/>
   <!--
     The raft library logs each attempt to reach a controller or to elect one, several times a second. The package
     io.tidemark.controller.raft logs lost controllers, elections and voters, once each.

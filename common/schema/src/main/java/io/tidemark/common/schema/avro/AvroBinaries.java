@@ -24,7 +24,8 @@ import org.apache.avro.SchemaBuilder;
  */
 final class AvroBinaries {
 
-    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    private static final Pattern UUID_TEXT = Pattern
+            .compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final Pattern DURATION_TEXT = Pattern.compile("P(\\d{1,10})M(\\d{1,10})DT([\\d.]{1,11})S");
     private static final int MILLIS_SCALE = 3;
     private static final Conversions.BigDecimalConversion BIG_DECIMAL = new Conversions.BigDecimalConversion();
@@ -90,7 +91,8 @@ final class AvroBinaries {
         checkDigits(scale);
         BigDecimal number = number(value).stripTrailingZeros();
         if (number.scale() > scale || number.setScale(scale).precision() > decimal.getPrecision())
-            throw AvroMismatch.expected("a decimal of precision " + decimal.getPrecision() + " and scale " + scale,
+            throw AvroMismatch.expected(
+                    "a decimal of precision " + decimal.getPrecision() + " and scale " + scale,
                     value);
         Conversions.DecimalConversion conversion = new Conversions.DecimalConversion();
         return type.getType() == Schema.Type.FIXED
@@ -117,7 +119,8 @@ final class AvroBinaries {
     }
 
     private static String durationText(ByteBuffer parts) {
-        return "P" + Integer.toUnsignedString(parts.getInt()) + "M" + Integer.toUnsignedString(parts.getInt()) + "DT"
+        return "P" + Integer.toUnsignedString(parts.getInt()) + "M" + Integer.toUnsignedString(parts.getInt())
+                + "DT"
                 + BigDecimal.valueOf(Integer.toUnsignedLong(parts.getInt()), MILLIS_SCALE) + "S";
     }
 
@@ -127,7 +130,8 @@ final class AvroBinaries {
             throw AvroMismatch.expected("a duration such as \"P1M2DT3.500S\"", value);
         String millis = new BigDecimal(parts.group(3)).setScale(MILLIS_SCALE).unscaledValue().toString();
         return ByteBuffer.allocate(3 * Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN)
-                .putInt(Integer.parseUnsignedInt(parts.group(1))).putInt(Integer.parseUnsignedInt(parts.group(2)))
+                .putInt(Integer.parseUnsignedInt(parts.group(1)))
+                .putInt(Integer.parseUnsignedInt(parts.group(2)))
                 .putInt(Integer.parseUnsignedInt(millis)).array();
     }
 }

@@ -15,7 +15,8 @@ import org.apache.avro.SchemaCompatibility;
  */
 final class AvroCompatibility {
 
-    private final PairComparison<Schema> pairs = new PairComparison<>(UnaryOperator.identity(), this::compare);
+    private final PairComparison<Schema> pairs = new PairComparison<>(UnaryOperator.identity(),
+            this::compare);
 
     static List<Incompatibility> check(Schema reader, Schema writer) {
         return new AvroCompatibility().pairs.run(reader, writer);
@@ -49,7 +50,8 @@ final class AvroCompatibility {
                     pairs.report("FIXED_SIZE_MISMATCH", "", "the reader's size is " + reader.getFixedSize()
                             + ", the writer's " + writer.getFixedSize());
             }
-            default -> {}
+            default -> {
+            }
         }
     }
 
@@ -64,7 +66,8 @@ final class AvroCompatibility {
             }
         }
         if (closest == null)
-            pairs.report("MISSING_UNION_BRANCH", "", "the reader's union lacks the writer's type " + name(writer));
+            pairs.report("MISSING_UNION_BRANCH", "",
+                    "the reader's union lacks the writer's type " + name(writer));
         else
             pairs.checkAs("MISSING_UNION_BRANCH", "", closest, writer);
     }
@@ -74,7 +77,8 @@ final class AvroCompatibility {
         List<String> written = Stream.concat(Stream.of(field.name()), field.aliases().stream()).distinct()
                 .filter(name -> writer.getField(name) != null).toList();
         if (written.size() > 1)
-            pairs.report("NAME_MISMATCH", field.name(), "the reader's aliases match several fields of the writer");
+            pairs.report("NAME_MISMATCH", field.name(),
+                    "the reader's aliases match several fields of the writer");
         else if (written.size() == 1)
             pairs.check(field.name(), field.schema(), writer.getField(written.getFirst()).schema());
         else if (!field.hasDefaultValue())
@@ -84,7 +88,8 @@ final class AvroCompatibility {
 
     private void compareSymbols(Schema reader, Schema writer) {
         pairs.budget().spend(writer.getEnumSymbols().size());
-        List<String> missing = writer.getEnumSymbols().stream().filter(symbol -> !reader.hasEnumSymbol(symbol))
+        List<String> missing = writer.getEnumSymbols().stream()
+                .filter(symbol -> !reader.hasEnumSymbol(symbol))
                 .map(JsonTrees::excerpt).toList();
         if (!missing.isEmpty() && reader.getEnumDefault() == null)
             pairs.report("MISSING_ENUM_SYMBOLS", "",
@@ -101,7 +106,8 @@ final class AvroCompatibility {
     private static boolean typesMatch(Schema reader, Schema writer) {
         Schema.Type read = reader.getType();
         return read == writer.getType() || switch (writer.getType()) {
-            case INT, LONG -> read == Schema.Type.LONG || read == Schema.Type.FLOAT || read == Schema.Type.DOUBLE;
+            case INT, LONG ->
+                read == Schema.Type.LONG || read == Schema.Type.FLOAT || read == Schema.Type.DOUBLE;
             case FLOAT -> read == Schema.Type.DOUBLE;
             case STRING, BYTES -> read == Schema.Type.STRING || read == Schema.Type.BYTES;
             default -> false;

@@ -51,7 +51,8 @@ final class AvroFromJson {
         if (!AvroUnions.hasShape(type, value))
             throw AvroMismatch.expected(describe(type), value);
         switch (type.getType()) {
-            case NULL -> {}
+            case NULL -> {
+            }
             case BOOLEAN -> out.writeBoolean(value.booleanValue());
             case INT, LONG -> out.writeLong(integer(type, value));
             case FLOAT -> out.writeFloat((float) inRange(type, value, Float.parseFloat(value.asText())));
@@ -121,7 +122,8 @@ final class AvroFromJson {
         budget.spend(record.size());
         for (Map.Entry<String, JsonNode> given : record.properties()) {
             if (!inDefault && type.getField(given.getKey()) == null)
-                throw new AvroMismatch("the record " + describe(type) + " has no such field").within(given.getKey());
+                throw new AvroMismatch("the record " + describe(type) + " has no such field")
+                        .within(given.getKey());
         }
         for (Schema.Field field : type.getFields()) {
             if (record.has(field.name()))
@@ -140,7 +142,8 @@ final class AvroFromJson {
             // Field.defaultVal() would turn an invalid default into null, or into another value.
             value(field.schema(), Accessor.defaultValue(field), depth);
         } catch (AvroMismatch e) {
-            throw new AvroMismatch("it is missing, and its default does not match its type").within(field.name());
+            throw new AvroMismatch("it is missing, and its default does not match its type")
+                    .within(field.name());
         } finally {
             inDefault = outer;
         }
@@ -174,7 +177,8 @@ final class AvroFromJson {
         Stream<String> choices = switch (type.getType()) {
             case ENUM -> type.getEnumSymbols().stream();
             case UNION -> type.getTypes().stream().map(AvroFromJson::describe);
-            default -> Stream.of(type.getLogicalType() == null ? type.getFullName() : type.getLogicalType().getName());
+            default -> Stream
+                    .of(type.getLogicalType() == null ? type.getFullName() : type.getLogicalType().getName());
         };
         return choices.limit(MAX_LISTED_CHOICES).map(JsonTrees::excerpt).collect(Collectors.joining(" or "));
     }

@@ -42,6 +42,7 @@ final class AvroMismatch extends RuntimeException {
     }
 
     InvalidPayloadException toPayloadException() {
-        return new InvalidPayloadException(FieldPaths.describe(FieldPaths.join(path), String.valueOf(getMessage())));
+        return new InvalidPayloadException(
+                FieldPaths.describe(FieldPaths.join(path), String.valueOf(getMessage())));
     }
 }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.apache.avro.AvroRuntimeException;
-import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -34,31 +33,17 @@ public final class AvroSchema implements ParsedSchema {
     @SuppressWarnings("deprecation") // No other method prints referenced types by their names.
     public static AvroSchema parse(SchemaSource source) {
         AvroTexts.check(source);
-        Schema.Parser parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
-        // parse() would resolve all earlier types again for each text.
+        AvroNames names = new AvroNames();
+        Schema.Parser parser = new Schema.Parser(names).setValidateDefaults(false);
+        // parse() would take quadratic time to resolve forward references, even if there are none.
         source.dependencies().values().stream().distinct().forEach(parser::parseInternal);
         List<Schema> referenced = List.copyOf(parser.getTypes().values());
-        Schema schema = parser.parse(source.text());
-        parser.getTypes().values().forEach(AvroSchema::checkNames);
+        Schema schema = names.link(parser.parseInternal(source.text()), source);
         String canonicalText = schema.toString(referenced, false);
         // Printing moves each definition to its first use, which may be deeper.
         if (!canonicalText.equals(source.text()))
             AvroTexts.check(new SchemaSource(SchemaType.AVRO, canonicalText, source.dependencies()));
         return new AvroSchema(schema, canonicalText, source.dependencies());
-    }
-
-    private static void checkNames(Schema named) {
-        checkName(named.getName());
-        if (named.getType() == Schema.Type.RECORD)
-            named.getFields().forEach(field -> checkName(field.name()));
-        if (named.getType() == Schema.Type.ENUM)
-            named.getEnumSymbols().forEach(AvroSchema::checkName);
-    }
-
-    private static void checkName(@Nullable String name) {
-        if (!NameValidator.UTF_VALIDATOR.validate(name).isOK())
-            throw new InvalidSchemaException("Invalid Avro name '" + JsonTrees.excerpt(String.valueOf(name))
-                    + "': use letters, digits and underscores, and do not begin with a digit");
     }
 
     @Override
@@ -68,7 +53,8 @@ public final class AvroSchema implements ParsedSchema {
 
     @Override
     public String normalizedText() {
-        return parse(new SchemaSource(SchemaType.AVRO, AvroTexts.sorted(canonicalText), dependencies)).canonicalText;
+        return parse(new SchemaSource(SchemaType.AVRO, AvroTexts.sorted(canonicalText),
+                dependencies)).canonicalText;
     }
 
     @Override
@@ -76,7 +62,8 @@ public final class AvroSchema implements ParsedSchema {
         try {
             return format.equalsIgnoreCase("resolved") ? Optional.of(schema.toString()) : Optional.empty();
         } catch (AvroRuntimeException e) {
-            throw new InvalidSchemaException("The schema's references are nested too deeply to print as one text", e);
+            throw new InvalidSchemaException(
+                    "The schema's references are nested too deeply to print as one text", e);
         }
     }
 
@@ -106,7 +93,8 @@ public final class AvroSchema implements ParsedSchema {
         byte[] bytes = new byte[payload.remaining()];
         payload.duplicate().get(bytes);
         try {
-            return (isBareBytes() ? AvroBinaries.toJson(schema, bytes) : AvroToJson.decode(schema, bytes)).toString();
+            return (isBareBytes() ? AvroBinaries.toJson(schema, bytes) : AvroToJson.decode(schema, bytes))
+                    .toString();
         } catch (AvroMismatch e) {
             throw e.toPayloadException();
         }

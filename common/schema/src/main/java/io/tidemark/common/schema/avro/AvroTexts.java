@@ -22,7 +22,8 @@ final class AvroTexts {
     /** Refuses texts that are not JSON, or that would exhaust the stack or the heap in the library. */
     static void check(SchemaSource source) {
         long chars = Stream.concat(Stream.of(source.text()), source.dependencies().values().stream())
-                .mapToLong(text -> namespaceChars(JsonTrees.readSchema(text, JsonParser.Feature.ALLOW_COMMENTS), 0))
+                .mapToLong(text -> namespaceChars(
+                        JsonTrees.readSchema(text, JsonParser.Feature.ALLOW_COMMENTS), 0))
                 .sum();
         if (chars > MAX_QUALIFIED_NAME_CHARS)
             throw new InvalidSchemaException("The schema's full names exceed " + MAX_QUALIFIED_NAME_CHARS
@@ -37,7 +38,8 @@ final class AvroTexts {
     }
 
     private static long namespaceChars(JsonNode node, int inherited) {
-        int own = Math.max(node.path("namespace").asText().length(), node.path("name").asText().lastIndexOf('.'));
+        int own = Math.max(node.path("namespace").asText().length(),
+                node.path("name").asText().lastIndexOf('.'));
         long chars = node.isTextual() ? inherited : 0;
         for (JsonNode child : children(node))
             chars += namespaceChars(child, Math.max(own, inherited));
@@ -46,7 +48,8 @@ final class AvroTexts {
 
     private static void sortAliases(JsonNode node) {
         if (node.get("aliases") instanceof ArrayNode aliases) {
-            List<JsonNode> sorted = aliases.valueStream().sorted(Comparator.comparing(JsonNode::asText)).toList();
+            List<JsonNode> sorted = aliases.valueStream().sorted(Comparator.comparing(JsonNode::asText))
+                    .toList();
             aliases.removeAll().addAll(sorted);
         }
         children(node).forEach(AvroTexts::sortAliases);

@@ -48,8 +48,10 @@ final class AvroTimes {
     private static Instant parse(String name, String text) {
         return switch (name) {
             case "date" -> LocalDate.parse(text).atStartOfDay().toInstant(ZoneOffset.UTC);
-            case "time-millis", "time-micros" -> LocalTime.parse(text).atDate(LocalDate.EPOCH).toInstant(ZoneOffset.UTC);
-            case "timestamp-millis", "timestamp-micros", "timestamp-nanos" -> OffsetDateTime.parse(text).toInstant();
+            case "time-millis", "time-micros" ->
+                LocalTime.parse(text).atDate(LocalDate.EPOCH).toInstant(ZoneOffset.UTC);
+            case "timestamp-millis", "timestamp-micros", "timestamp-nanos" ->
+                OffsetDateTime.parse(text).toInstant();
             default -> LocalDateTime.parse(text).toInstant(ZoneOffset.UTC);
         };
     }

@@ -48,7 +48,8 @@ final class AvroUnions {
         return switch (type.getType()) {
             case NULL -> value.isNull();
             case BOOLEAN -> value.isBoolean();
-            case INT, LONG -> value.isIntegralNumber() || (value.isTextual() && type.getLogicalType() != null);
+            case INT, LONG ->
+                value.isIntegralNumber() || (value.isTextual() && type.getLogicalType() != null);
             case FLOAT, DOUBLE -> value.isNumber() || NON_FINITE.contains(value.asText());
             case STRING -> value.isTextual();
             case ENUM -> value.isTextual() && type.hasEnumSymbol(value.asText());
@@ -60,7 +61,8 @@ final class AvroUnions {
     }
 
     private static List<BranchValue> branches(Schema union, JsonNode value, Predicate<Schema> filter) {
-        return IntStream.range(0, union.getTypes().size()).filter(index -> filter.test(union.getTypes().get(index)))
+        return IntStream.range(0, union.getTypes().size())
+                .filter(index -> filter.test(union.getTypes().get(index)))
                 .mapToObj(index -> new BranchValue(index, value)).toList();
     }
 }

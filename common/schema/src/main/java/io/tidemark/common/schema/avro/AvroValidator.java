@@ -26,7 +26,8 @@ final class AvroValidator {
         in = payload.slice();
         long limit = MAX_EXTRA_VALUES + (long) MAX_VALUES_PER_BYTE * in.remaining();
         values = new StepBudget(limit,
-                () -> new AvroMismatch("the payload has more than " + limit + " values, the limit for its size"));
+                () -> new AvroMismatch(
+                        "the payload has more than " + limit + " values, the limit for its size"));
     }
 
     static void validate(Schema schema, ByteBuffer payload) {
@@ -37,7 +38,8 @@ final class AvroValidator {
             throw e.toPayloadException();
         }
         if (validator.in.hasRemaining())
-            throw new InvalidPayloadException("The payload has " + validator.in.remaining() + " bytes after its value");
+            throw new InvalidPayloadException(
+                    "The payload has " + validator.in.remaining() + " bytes after its value");
     }
 
     /** Returns the branch of a union that a payload begins with. */
@@ -52,7 +54,8 @@ final class AvroValidator {
     private void value(Schema type, int depth) {
         values.spend(1);
         switch (type.getType()) {
-            case NULL -> {}
+            case NULL -> {
+            }
             case BOOLEAN -> {
                 if ((in.get(skip(1)) & ~1) != 0)
                     throw new AvroMismatch("a boolean is neither 0 nor 1");
@@ -119,7 +122,8 @@ final class AvroValidator {
     private <T> T choice(List<T> choices) {
         long index = varint(Integer.SIZE);
         if (index < 0 || index >= choices.size())
-            throw new AvroMismatch("the index " + index + " is outside the type's " + choices.size() + " choices");
+            throw new AvroMismatch(
+                    "the index " + index + " is outside the type's " + choices.size() + " choices");
         return choices.get((int) index);
     }
 

@@ -28,7 +28,8 @@ public final class JsonTrees {
     private static final int MAX_EXCERPT_CHARS = 200;
     private static final Pattern LIBRARY_DETAILS = Pattern.compile(", from `[^`]*`|Source: REDACTED[^;]*; ");
     private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder()
-            .maxNestingDepth(SchemaLimits.MAX_DEPTH).maxTokenCount(MAX_TOKENS).maxNumberLength(MAX_DIGITS).build();
+            .maxNestingDepth(SchemaLimits.MAX_DEPTH).maxTokenCount(MAX_TOKENS).maxNumberLength(MAX_DIGITS)
+            .build();
     private static final JsonMapper MAPPER = JsonMapper
             .builder(JsonFactory.builder().streamReadConstraints(LIMITS)
                     .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build())

@@ -20,7 +20,8 @@ record JsonArrayRules(PairComparison<JsonNode> pairs, Subschemas schemas) {
         }
         compareRest(rest(reader), rest(writer));
         if (reader.path("uniqueItems").asBoolean() && !writer.path("uniqueItems").asBoolean())
-            pairs.report("UNIQUE_ITEMS_ADDED", "", "the reader requires unique items, and the writer does not");
+            pairs.report("UNIQUE_ITEMS_ADDED", "",
+                    "the reader requires unique items, and the writer does not");
         if (reader.has("contains") && !containsEnough(reader, writer))
             pairs.report("CONTAINS_NARROWED", "", "the reader's 'contains' demands more than the writer's");
     }
@@ -35,9 +36,11 @@ record JsonArrayRules(PairComparison<JsonNode> pairs, Subschemas schemas) {
     }
 
     private boolean containsEnough(JsonNode reader, JsonNode writer) {
-        return writer.has("contains") && reader.path("minContains").asInt(1) <= writer.path("minContains").asInt(1)
+        return writer.has("contains")
+                && reader.path("minContains").asInt(1) <= writer.path("minContains").asInt(1)
                 && pairs.reads(reader.path("contains"), writer.path("contains"))
-                && (!reader.has("maxContains") || pairs.reads(writer.path("contains"), reader.path("contains")));
+                && (!reader.has("maxContains")
+                        || pairs.reads(writer.path("contains"), reader.path("contains")));
     }
 
     private String addedKind(JsonNode writer) {

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 final class JsonBundler {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-    private static final Set<String> TYPES = Set.of("null", "boolean", "integer", "number", "string", "array", "object");
+    private static final Set<String> TYPES = Set.of("null", "boolean", "integer", "number", "string", "array",
+            "object");
 
     private final RefResolver resolver;
     private final IdentityHashMap<JsonNode, JsonNode> translations = new IdentityHashMap<>();
@@ -105,14 +106,16 @@ final class JsonBundler {
 
     private void copy(String keyword, JsonNode value, ObjectNode out) {
         JsonNode checked = switch (keyword) {
-            case "not", "if", "then", "else", "items", "contains", "unevaluatedItems" -> schema(keyword, value);
+            case "not", "if", "then", "else", "items", "contains", "unevaluatedItems" ->
+                schema(keyword, value);
             case "additionalProperties", "unevaluatedProperties", "propertyNames" -> schema(keyword, value);
             case "anyOf", "oneOf", "prefixItems" -> schemas(keyword, value);
             case "properties", "patternProperties" -> properties(keyword, value);
             case "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum" -> number(keyword, value);
             case "minLength", "maxLength", "minItems", "maxItems" -> count(keyword, value);
             case "minProperties", "maxProperties", "minContains", "maxContains" -> count(keyword, value);
-            case "multipleOf" -> require(keyword, value, value.decimalValue().signum() > 0, "a positive number");
+            case "multipleOf" ->
+                require(keyword, value, value.decimalValue().signum() > 0, "a positive number");
             case "uniqueItems" -> require(keyword, value, value.isBoolean(), "a boolean");
             case "pattern" -> require(keyword, value, value.isTextual(), "a string");
             case "enum" -> require(keyword, value, value.isArray(), "an array");
@@ -121,7 +124,8 @@ final class JsonBundler {
             case "const", "default" -> value;
             default -> null;
         };
-        if (checked != null)
+        // The library refuses an empty tuple.
+        if (checked != null && !(keyword.equals("prefixItems") && checked.isEmpty()))
             out.set(keyword, checked);
         if (keyword.equals("pattern"))
             patterns.computeIfAbsent(value.asText(), MeteredPattern::new);

@@ -36,7 +36,8 @@ record JsonCombinationRules(PairComparison<JsonNode> pairs, Subschemas schemas) 
     }
 
     void reportForms(String kind, JsonNode reader, JsonNode writer) {
-        pairs.report(kind, "", "the reader expects " + describe(reader) + ", but the writer allows " + describe(writer));
+        pairs.report(kind, "",
+                "the reader expects " + describe(reader) + ", but the writer allows " + describe(writer));
     }
 
     /** Each constraint of the reader must follow from one of the writer. */
@@ -51,7 +52,8 @@ record JsonCombinationRules(PairComparison<JsonNode> pairs, Subschemas schemas) 
 
     /** Each alternative of the writer needs one of the reader, unless a single one reads the whole union. */
     private void compareUnions(List<JsonNode> readers, List<JsonNode> writers, JsonNode union) {
-        if (readers.stream().anyMatch(reader -> isUnion(Subschemas.form(reader)) && pairs.reads(reader, union)))
+        if (readers.stream()
+                .anyMatch(reader -> isUnion(Subschemas.form(reader)) && pairs.reads(reader, union)))
             return;
         if (readers.size() < writers.size()) {
             pairs.report("SUM_TYPE_NARROWED", "",
@@ -78,7 +80,8 @@ record JsonCombinationRules(PairComparison<JsonNode> pairs, Subschemas schemas) 
         if (matches > 1 && isCombination(written) && reader.has("oneOf"))
             reportForms(kind, reader, writer);
         else if (matches == 0)
-            alternatives.stream().filter(alternative -> Subschemas.form(alternative).equals(written)).findFirst()
+            alternatives.stream().filter(alternative -> Subschemas.form(alternative).equals(written))
+                    .findFirst()
                     .ifPresentOrElse(closest -> pairs.checkAs(kind, "", closest, writer),
                             () -> reportForms(kind, reader, writer));
     }
@@ -123,7 +126,8 @@ record JsonCombinationRules(PairComparison<JsonNode> pairs, Subschemas schemas) 
         String form = Subschemas.form(schema);
         if (schema.isBoolean())
             return schema.booleanValue() ? "any value" : "no value";
-        return isCombination(form) ? form + " " + members(schema).stream().map(Subschemas::form).toList() : form;
+        return isCombination(form) ? form + " " + members(schema).stream().map(Subschemas::form).toList()
+                : form;
     }
 
     private static boolean isUnion(String form) {

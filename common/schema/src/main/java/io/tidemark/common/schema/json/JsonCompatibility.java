@@ -27,7 +27,8 @@ final class JsonCompatibility {
     }
 
     static List<Incompatibility> check(JsonBundle reader, JsonBundle writer, CompatibilityPolicy policy) {
-        return new JsonCompatibility(new Subschemas(reader, writer), policy).pairs.run(reader.root(), writer.root());
+        return new JsonCompatibility(new Subschemas(reader, writer), policy).pairs.run(reader.root(),
+                writer.root());
     }
 
     private void compare(JsonNode reader, JsonNode writer) {
@@ -54,9 +55,11 @@ final class JsonCompatibility {
             case "if" -> compareConditions(reader, writer);
             case "not" -> {
                 if (!includes(writer.path("not"), reader.path("not")))
-                    pairs.report("NOT_TYPE_EXTENDED", "", "the reader's 'not' excludes more than the writer's");
+                    pairs.report("NOT_TYPE_EXTENDED", "",
+                            "the reader's 'not' excludes more than the writer's");
             }
-            default -> {}
+            default -> {
+            }
         }
     }
 

@@ -24,8 +24,10 @@ final class JsonEquality {
         String key = switch (value.getNodeType()) {
             case NUMBER -> value.decimalValue().stripTrailingZeros().toPlainString();
             case STRING -> quoted(value.asText());
-            case ARRAY -> value.valueStream().map(item -> key(item, budget)).collect(Collectors.joining(",", "[", "]"));
-            case OBJECT -> value.propertyStream().map(entry -> quoted(entry.getKey()) + ":" + key(entry.getValue(), budget))
+            case ARRAY ->
+                value.valueStream().map(item -> key(item, budget)).collect(Collectors.joining(",", "[", "]"));
+            case OBJECT -> value.propertyStream()
+                    .map(entry -> quoted(entry.getKey()) + ":" + key(entry.getValue(), budget))
                     .sorted().collect(Collectors.joining(",", "{", "}"));
             default -> value.asText();
         };

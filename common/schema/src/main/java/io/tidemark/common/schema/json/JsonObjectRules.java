@@ -54,15 +54,17 @@ record JsonObjectRules(PairComparison<JsonNode> pairs, Subschemas schemas, Compa
             String kind = required
                     ? "REQUIRED_PROPERTY_WITH_DEFAULT_ADDED_TO_OPEN_CONTENT_MODEL"
                     : "OPTIONAL_PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL";
-            pairs.report(kind, name, "only the reader declares it, and the writer's open object allows any value "
-                    + "for it; the compatibilityPolicy LENIENT permits this");
+            pairs.report(kind, name,
+                    "only the reader declares it, and the writer's open object allows any value "
+                            + "for it; the compatibilityPolicy LENIENT permits this");
         }
     }
 
     private void checkRemoved(String name, JsonNode property, JsonNode reader) {
         for (JsonNode schema : undeclared(reader, name)) {
             if (!schemas.acceptsNothing(schema))
-                pairs.checkAs("PROPERTY_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL", name, schema, property);
+                pairs.checkAs("PROPERTY_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL", name, schema,
+                        property);
             else if (!schemas.acceptsNothing(property))
                 pairs.report("PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL", name,
                         "the writer declares it, and the reader's closed object does not");
@@ -79,8 +81,10 @@ record JsonObjectRules(PairComparison<JsonNode> pairs, Subschemas schemas, Compa
             pairs.checkAs("ADDITIONAL_PROPERTIES_NARROWED", "*", read, written);
         else
             pairs.check("*", read, written);
-        if (reader.has("propertyNames") && !pairs.reads(reader.path("propertyNames"), writer.path("propertyNames")))
-            pairs.report("PROPERTY_NAMES_NARROWED", "", "the reader's propertyNames allows less than the writer's");
+        if (writer.has("propertyNames")
+                && !pairs.reads(reader.path("propertyNames"), writer.path("propertyNames")))
+            pairs.report("PROPERTY_NAMES_NARROWED", "",
+                    "the reader's propertyNames allows less than the writer's");
     }
 
     /** Different patterns are not compared: a new one is assumed to replace those that the reader lacks. */
@@ -101,7 +105,8 @@ record JsonObjectRules(PairComparison<JsonNode> pairs, Subschemas schemas, Compa
         reader.path("dependentRequired").forEachEntry((name, list) -> {
             Set<String> read = names(list);
             Set<String> written = names(writer.path("dependentRequired").path(name));
-            String change = read.containsAll(written) ? "DEPENDENCY_ARRAY_EXTENDED" : "DEPENDENCY_ARRAY_CHANGED";
+            String change = read.containsAll(written) ? "DEPENDENCY_ARRAY_EXTENDED"
+                    : "DEPENDENCY_ARRAY_CHANGED";
             if (!written.containsAll(read))
                 pairs.report(written.isEmpty() ? "DEPENDENCY_ARRAY_ADDED" : change, name,
                         "with it the reader requires " + read + ", the writer " + written);
@@ -110,7 +115,8 @@ record JsonObjectRules(PairComparison<JsonNode> pairs, Subschemas schemas, Compa
             if (writer.path("dependentSchemas").has(name))
                 pairs.check("", schema, writer.path("dependentSchemas").path(name));
             else
-                pairs.report("DEPENDENCY_SCHEMA_ADDED", name, "only the reader has a schema that depends on it");
+                pairs.report("DEPENDENCY_SCHEMA_ADDED", name,
+                        "only the reader has a schema that depends on it");
         });
     }
 
@@ -132,6 +138,7 @@ record JsonObjectRules(PairComparison<JsonNode> pairs, Subschemas schemas, Compa
     }
 
     private static JsonNode additional(JsonNode object) {
-        return object.path(object.has("additionalProperties") ? "additionalProperties" : "unevaluatedProperties");
+        return object
+                .path(object.has("additionalProperties") ? "additionalProperties" : "unevaluatedProperties");
     }
 }

@@ -54,7 +54,8 @@ public final class JsonSchema implements ParsedSchema {
     @Override
     public List<Incompatibility> checkReads(ParsedSchema writer, CompatibilityPolicy policy) {
         JsonBundle written = ((JsonSchema) writer).bundle;
-        return bundle.root().equals(written.root()) ? List.of() : JsonCompatibility.check(bundle, written, policy);
+        return bundle.root().equals(written.root()) ? List.of()
+                : JsonCompatibility.check(bundle, written, policy);
     }
 
     @Override

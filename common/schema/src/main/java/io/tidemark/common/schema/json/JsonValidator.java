@@ -16,10 +16,8 @@ import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.bounded.FieldPaths;
 import io.tidemark.common.schema.bounded.JsonTrees;
 import io.tidemark.common.schema.bounded.StepBudget;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,17 +29,21 @@ final class JsonValidator {
     private static final int MAX_STEPS = 200_000_000;
     private static final Dialect DIALECT = Dialect.builder(Dialects.getDraft202012())
             .keywords(Dialects.getDraft202012().getKeywords().values().stream()
-                    .filter(keyword -> !keyword.getValue().equals("format")).map(MeteredKeyword::new).toList())
+                    .filter(keyword -> !keyword.getValue().equals("format")).map(MeteredKeyword::new)
+                    .toList())
             .build();
 
     private final Schema schema;
 
     JsonValidator(JsonBundle bundle) {
-        SchemaRegistryConfig config = SchemaRegistryConfig.builder().preloadSchema(false).locale(Locale.ENGLISH)
-                .regularExpressionFactory(source -> expression(requireNonNull(bundle.patterns().get(source)))).build();
+        SchemaRegistryConfig config = SchemaRegistryConfig.builder().preloadSchema(false)
+                .locale(Locale.ENGLISH)
+                .regularExpressionFactory(source -> expression(requireNonNull(bundle.patterns().get(source))))
+                .build();
         schema = SchemaRegistry
                 .withDialect(DIALECT,
-                        registry -> registry.schemaRegistryConfig(config).schemaLoader(loader -> loader.allow(_ -> false)))
+                        registry -> registry.schemaRegistryConfig(config)
+                                .schemaLoader(loader -> loader.allow(_ -> false)))
                 .getSchema(bundle.root());
     }
 
@@ -49,22 +51,28 @@ final class JsonValidator {
     JsonNode read(String text) {
         JsonNode value = JsonTrees.readValue(text);
         long steps = Math.min(MAX_STEPS, MIN_STEPS + (long) STEPS_PER_CHAR * text.length());
-        StepBudget budget = new StepBudget(steps, () -> new InvalidPayloadException("The validation exceeds " + steps
+        StepBudget budget = new StepBudget(steps, () -> new InvalidPayloadException("The validation exceeds "
+                + steps
                 + " steps, the limit for the value's size. Simplify the schema's patterns and combinations."));
-        ExecutionContext context = schema.createExecutionContext();
+        ExecutionContext context = new ExecutionContext(
+                schema.createExecutionContext().getExecutionConfig()) {
+            @Override
+            public void addError(Error error) {
+                if (getErrors().isEmpty())
+                    super.addError(error);
+            }
+        };
         try {
             ScopedValue.where(MeteredKeyword.BUDGET, budget).run(() -> schema.validate(context, value));
         } catch (StackOverflowError e) {
             throw new InvalidPayloadException("The validation exceeds the thread's stack. "
                     + "In patterns, repeat a class such as [ab]* instead of a group such as (a|b)*.");
         }
-        // Among the failed alternatives of a union, the one that got furthest is most likely the intended one.
-        Optional<Error> deepest = context.getErrors().stream()
-                .max(Comparator.comparingInt(error -> segments(error).size()));
-        if (deepest.isPresent())
-            throw new InvalidPayloadException(FieldPaths.describe(FieldPaths.join(segments(deepest.get())),
-                    JsonTrees.excerpt(deepest.get().getMessage())));
-        return value;
+        if (context.getErrors().isEmpty())
+            return value;
+        Error error = context.getErrors().getFirst();
+        throw new InvalidPayloadException(
+                FieldPaths.describe(FieldPaths.join(segments(error)), JsonTrees.excerpt(error.getMessage())));
     }
 
     private static RegularExpression expression(MeteredPattern pattern) {

@@ -12,9 +12,11 @@ import java.util.regex.Pattern;
 /** Compares the keywords that hold no schema: bounds, patterns, multiples and enums. */
 record JsonValueRules(PairComparison<JsonNode> pairs) {
 
-    private static final List<String> LOWER_BOUNDS = List.of("minimum", "exclusiveMinimum", "minLength", "minItems",
+    private static final List<String> LOWER_BOUNDS = List.of("minimum", "exclusiveMinimum", "minLength",
+            "minItems",
             "minProperties");
-    private static final List<String> UPPER_BOUNDS = List.of("maximum", "exclusiveMaximum", "maxLength", "maxItems",
+    private static final List<String> UPPER_BOUNDS = List.of("maximum", "exclusiveMaximum", "maxLength",
+            "maxItems",
             "maxProperties", "maxContains");
     private static final Pattern WORD_START = Pattern.compile("(?=[A-Z])");
 

@@ -1,6 +1,7 @@
 package io.tidemark.common.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.networknt.schema.Error;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.Schema;
@@ -13,6 +14,9 @@ import com.networknt.schema.path.NodePath;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.schema.bounded.StepBudget;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 
 /** A keyword of the validating library, with bounds on its time, its depth and the errors that it collects. */
@@ -25,7 +29,6 @@ record MeteredKeyword(Keyword keyword) implements Keyword {
     /** Below the {@code unevaluated} keywords, the library keeps annotations until the validation ends. */
     private static final int STEPS_PER_ANNOTATION = 256;
     private static final int MAX_NESTED_SCHEMAS = 4 * SchemaLimits.MAX_DEPTH;
-    private static final int MAX_ERRORS = 16;
 
     @Override
     public String getValue() {
@@ -40,17 +43,19 @@ record MeteredKeyword(Keyword keyword) implements Keyword {
         return new AbstractKeywordValidator(keyword, argument, location) {
             @Override
             public void validate(ExecutionContext execution, JsonNode value, JsonNode root, NodePath path) {
+                // The enclosing schema has failed already. Alternatives and conditions have lists of their own.
+                if (!execution.getErrors().isEmpty())
+                    return;
                 if (execution.getEvaluationSchema().size() > MAX_NESTED_SCHEMAS)
                     throw new InvalidPayloadException("The validation exceeds " + MAX_NESTED_SCHEMAS
                             + " nested schemas. Check the schema for a $ref that leads to itself.");
                 BUDGET.get().spend(steps + valueSteps(value) + annotationSteps(execution, value, path));
-                if (!getValue().equals("uniqueItems"))
-                    validator.validate(execution, value, root, path);
-                else if (argument.booleanValue() && hasDuplicates(value))
-                    execution.addError(Error.builder().instanceLocation(path).message("must have unique items").build());
-                List<Error> errors = execution.getErrors();
-                if (errors.size() > MAX_ERRORS)
-                    errors.subList(MAX_ERRORS, errors.size()).clear();
+                switch (getValue()) {
+                    case "uniqueItems" -> checkUnique(argument.booleanValue(), execution, value, path);
+                    case "propertyNames" -> checkNames(validator, execution, value, path);
+                    default -> validator.validate(execution, value, root, path);
+                }
+                keepDeepest(execution.getErrors());
             }
         };
     }
@@ -80,7 +85,32 @@ record MeteredKeyword(Keyword keyword) implements Keyword {
     }
 
     /** The library's own check takes quadratic time on items whose hashes collide. */
-    private static boolean hasDuplicates(JsonNode value) {
-        return value.isArray() && JsonEquality.distinct(value, BUDGET.get()).size() < value.size();
+    private static void checkUnique(boolean required, ExecutionContext execution, JsonNode value,
+            NodePath path) {
+        if (required && value.isArray() && JsonEquality.distinct(value, BUDGET.get()).size() < value.size())
+            execution.addError(
+                    Error.builder().instanceLocation(path).message("must have unique items").build());
+    }
+
+    /** Stops at the first invalid name. The library would keep a message for each, which may quote a whole enum. */
+    private static void checkNames(KeywordValidator validator, ExecutionContext execution, JsonNode value,
+            NodePath path) {
+        for (Iterator<String> names = value.fieldNames(); names.hasNext()
+                && execution.getErrors().isEmpty();) {
+            JsonNode single = JsonNodeFactory.instance.objectNode().putNull(names.next());
+            validator.validate(execution, single, single, path);
+            execution.getErrors().forEach(error -> BUDGET.get().spend(error.getMessage().length()));
+        }
+    }
+
+    /** Among the failed alternatives of a union, the one that got furthest is most likely the intended one. */
+    private static void keepDeepest(List<Error> errors) {
+        if (errors.size() > 1) {
+            Error deepest = Collections.max(errors, Comparator.comparingInt(
+                    error -> error.getInstanceLocation().getNameCount()
+                            + (error.getProperty() == null ? 0 : 1)));
+            errors.clear();
+            errors.add(deepest);
+        }
     }
 }

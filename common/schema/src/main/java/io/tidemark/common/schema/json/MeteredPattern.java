@@ -45,7 +45,8 @@ final class MeteredPattern {
     }
 
     boolean isFoundIn(String text, StepBudget budget) {
-        return pattern.matcher(new MeteredText(text, budget, stepsPerAccess)).useTransparentBounds(true).find();
+        return pattern.matcher(new MeteredText(text, budget, stepsPerAccess)).useTransparentBounds(true)
+                .find();
     }
 
     private static String translate(String source) {
@@ -54,7 +55,8 @@ final class MeteredPattern {
         for (int at = 0; at < source.length(); at = token.end()) {
             if (!token.region(at, source.length()).lookingAt())
                 throw invalid(source, "unsupported syntax at index " + at);
-            out.append(token.group("opening") != null ? token.group() + PROBE : term(token) + token.group("quantifier"));
+            out.append(token.group("opening") != null ? token.group() + PROBE
+                    : term(token) + token.group("quantifier"));
         }
         return out.toString();
     }

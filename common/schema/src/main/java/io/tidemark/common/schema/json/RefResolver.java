@@ -22,7 +22,8 @@ final class RefResolver {
     /** Each relative URI grows by its base, so the texts' limit does not bound their sum. */
     private static final int MAX_URI_CHARS = 32_000_000;
     private static final Set<String> DATA_KEYWORDS = Set.of("enum", "const", "default", "examples");
-    private static final Set<String> MAP_KEYWORDS = Set.of("properties", "patternProperties", "definitions", "$defs",
+    private static final Set<String> MAP_KEYWORDS = Set.of("properties", "patternProperties", "definitions",
+            "$defs",
             "dependencies", "dependentSchemas");
 
     private final Map<String, JsonNode> byUri = new HashMap<>();
@@ -66,7 +67,8 @@ final class RefResolver {
             throw new InvalidSchemaException("Cannot resolve the " + keyword + " '" + JsonTrees.excerpt(ref)
                     + "'. Nothing is fetched: define its target in the schema, or list it among the references.");
         JsonNode override = find(outermost.root(), fragment);
-        return !keyword.equals("$ref") && isDynamic(target) && isDynamic(override) ? override : target;
+        return !keyword.equals("$ref") && isDynamic(target, fragment) && isDynamic(override, fragment)
+                ? override : target;
     }
 
     private JsonNode find(JsonNode document, String fragment) {
@@ -120,8 +122,9 @@ final class RefResolver {
         }
     }
 
-    private static boolean isDynamic(JsonNode schema) {
-        return schema.has("$dynamicAnchor") || schema.path("$recursiveAnchor").asBoolean();
+    private static boolean isDynamic(JsonNode schema, String anchor) {
+        return anchor.equals(schema.path("$dynamicAnchor").textValue())
+                || schema.path("$recursiveAnchor").asBoolean();
     }
 
     private static String id(JsonNode schema, JsonDraft draft) {

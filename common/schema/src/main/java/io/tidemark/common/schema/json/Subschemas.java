@@ -80,16 +80,19 @@ final class Subschemas {
 
     private static JsonNode split(JsonNode schema) {
         ObjectNode forms = NODES.objectNode();
-        schema.forEachEntry((keyword, value) -> forms.withObjectProperty(formOf(keyword)).set(keyword, value));
+        schema.forEachEntry(
+                (keyword, value) -> forms.withObjectProperty(formOf(keyword)).set(keyword, value));
         forms.remove(schema.has("if") ? List.of("") : List.of("", "if"));
         ArrayNode parts = NODES.arrayNode();
         JsonNode type = schema.path("type");
         if (type.isTextual())
             parts.add(typed(type.asText(), forms));
         else if (type.isArray())
-            parts.addObject().putArray("anyOf").addAll(type.valueStream().map(one -> typed(one.asText(), forms)).toList());
+            parts.addObject().putArray("anyOf")
+                    .addAll(type.valueStream().map(one -> typed(one.asText(), forms)).toList());
         else
-            TYPES_WITH_KEYWORDS.stream().filter(forms::has).forEach(implied -> parts.add(typed(implied, forms)));
+            TYPES_WITH_KEYWORDS.stream().filter(forms::has)
+                    .forEach(implied -> parts.add(typed(implied, forms)));
         forms.remove(TYPES_WITH_KEYWORDS).forEach(parts::add);
         return switch (parts.size()) {
             case 0 -> BooleanNode.TRUE;
@@ -106,7 +109,8 @@ final class Subschemas {
 
     private static String formOf(String keyword) {
         return switch (keyword) {
-            case "properties", "patternProperties", "additionalProperties", "unevaluatedProperties" -> "object";
+            case "properties", "patternProperties", "additionalProperties", "unevaluatedProperties" ->
+                "object";
             case "required", "dependentRequired", "dependentSchemas" -> "object";
             case "propertyNames", "minProperties", "maxProperties" -> "object";
             case "items", "prefixItems", "unevaluatedItems", "minItems", "maxItems", "uniqueItems" -> "array";

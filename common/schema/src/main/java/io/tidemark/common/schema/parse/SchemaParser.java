@@ -52,6 +52,7 @@ public final class SchemaParser {
 
     private static void checkLimit(long actual, int limit, String unit) {
         if (actual > limit)
-            throw new InvalidSchemaException("The schema has " + actual + " " + unit + "; the limit is " + limit);
+            throw new InvalidSchemaException(
+                    "The schema has " + actual + " " + unit + "; the limit is " + limit);
     }
 }

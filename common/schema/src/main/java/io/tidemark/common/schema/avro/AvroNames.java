@@ -1,0 +1,75 @@
+package io.tidemark.common.schema.avro;
+
+import io.tidemark.common.schema.InvalidSchemaException;
+import io.tidemark.common.schema.SchemaSource;
+import io.tidemark.common.schema.bounded.JsonTrees;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.apache.avro.NameValidator;
+import org.apache.avro.ParseContext;
+import org.apache.avro.Schema;
+import org.apache.avro.util.SchemaResolver;
+import org.jspecify.annotations.Nullable;
+
+/** The named types of the texts parsed so far, and the names that were used before their definitions. */
+final class AvroNames extends ParseContext {
+
+    /** The library resolves forward references by a walk from each named type over all that it reaches. */
+    private static final long MAX_TYPES_TIMES_CHARS = 200_000_000;
+
+    private final Set<String> usedEarly = new LinkedHashSet<>();
+
+    AvroNames() {
+        super(NameValidator.NO_VALIDATION);
+    }
+
+    @Override
+    public Schema find(String name, @Nullable String namespace) {
+        Schema found = super.find(name, namespace);
+        if (SchemaResolver.isUnresolvedSchema(found))
+            usedEarly.add(SchemaResolver.getUnresolvedSchemaName(found));
+        return found;
+    }
+
+    /** Checks all names, and returns the schema of a source with its forward references resolved. */
+    Schema link(Schema schema, SchemaSource source) {
+        typesByName().values().forEach(AvroNames::checkNames);
+        if (usedEarly.isEmpty())
+            return schema;
+        usedEarly.forEach(this::checkDefined);
+        long chars = source.text().length()
+                + source.dependencies().values().stream().mapToLong(String::length).sum();
+        if (chars * typesByName().size() > MAX_TYPES_TIMES_CHARS)
+            throw new InvalidSchemaException(
+                    "A schema of this size must define each type before its first use, but '"
+                            + JsonTrees.excerpt(usedEarly.iterator().next()) + "' is defined later");
+        commit();
+        boolean validatedDefaults = Schema.getValidateDefaults();
+        Schema.setValidateDefaults(false);
+        try {
+            return resolve(schema);
+        } finally {
+            Schema.setValidateDefaults(validatedDefaults);
+        }
+    }
+
+    private void checkDefined(String name) {
+        if (!contains(name))
+            throw new InvalidSchemaException("Unknown Avro type '" + JsonTrees.excerpt(name)
+                    + "': define it in the schema, or list it among the references");
+    }
+
+    private static void checkNames(Schema named) {
+        checkName(named.getName());
+        if (named.getType() == Schema.Type.RECORD)
+            named.getFields().forEach(field -> checkName(field.name()));
+        if (named.getType() == Schema.Type.ENUM)
+            named.getEnumSymbols().forEach(AvroNames::checkName);
+    }
+
+    private static void checkName(@Nullable String name) {
+        if (!NameValidator.UTF_VALIDATOR.validate(name).isOK())
+            throw new InvalidSchemaException("Invalid Avro name '" + JsonTrees.excerpt(String.valueOf(name))
+                    + "': use letters, digits and underscores, and do not begin with a digit");
+    }
+}

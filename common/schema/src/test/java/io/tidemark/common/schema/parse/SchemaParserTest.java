@@ -1,0 +1,98 @@
+package io.tidemark.common.schema.parse;
+
+import static io.tidemark.common.schema.parse.SchemaLiterals.avro;
+import static io.tidemark.common.schema.parse.SchemaLiterals.json;
+import static io.tidemark.common.schema.parse.SchemaLiterals.quoted;
+import static io.tidemark.common.schema.parse.SchemaLiterals.reasons;
+import static io.tidemark.common.schema.parse.SchemaLiterals.record;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tidemark.common.schema.InvalidSchemaException;
+import io.tidemark.common.schema.ParsedSchema;
+import io.tidemark.common.schema.SchemaLimits;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SchemaParserTest {
+
+    @Test
+    void avroIsReprintedWithReferencesByName() {
+        String[] reference = {"shop.Item", record("shop.Item", record("Price", "'int'"))};
+        ParsedSchema schema = avro("/* note */ " + record("shop.Cart", "'shop.Item'", "'Price'"), reference);
+
+        assertThat(schema.canonicalText())
+                .isEqualTo(quoted("{'type':'record','name':'Cart','namespace':'shop',"
+                        + "'fields':[{'name':'a','type':'Item'},{'name':'b','type':'Price'}]}"));
+        assertThat(avro(schema.canonicalText(), reference).canonicalText()).isEqualTo(schema.canonicalText());
+        assertThat(reasons(avro(schema.formatted("resolved").orElseThrow()), schema)).isEmpty();
+        assertThat(avro("['null','shop.Item']", reference).recordName(ByteBuffer.wrap(new byte[] {2, 0})))
+                .contains("shop.Item");
+    }
+
+    @Test
+    void avroWithAnInvalidDefaultOrNamespaceCanBeImported() {
+        ParsedSchema schema = avro(record("my-db.Row", "'int','default':'none'"));
+
+        assertThat(schema.normalizedText()).contains("my-db", "none");
+        assertThatThrownBy(() -> schema.fromJson("{}", null)).hasMessageContainingAll("'a'", "default");
+    }
+
+    @Test
+    void anAvroTypeIsStoredAtItsFirstUse() {
+        assertThat(avro(record("R", "'S','default':1", record("S"))).canonicalText())
+                .isEqualTo(quoted(record("R", record("S") + ",'default':1", "'S'")));
+    }
+
+    @Test
+    void normalizationSortsKeysAndAliases() {
+        assertThat(avro(record("R", "'int','y':1,'x':2,'aliases':['q','p']")).normalizedText())
+                .isEqualTo(quoted(record("R", "'int','aliases':['p','q'],'x':2,'y':1")));
+        ParsedSchema schema = json("{ 'type': 'number', 'minimum': 1.50 }");
+        assertThat(schema.canonicalText()).isEqualTo(quoted("{'type':'number','minimum':1.50}"));
+        assertThat(schema.normalizedText()).isEqualTo(quoted("{'minimum':1.50,'type':'number'}"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{", "5", "'int' 'int'", "'Unknown'", "['Unknown']", "['int','int']",
+        "{'type':'fixed','name':'a b','size':1}",
+        "{'type':'record','name':'R','fields':[{'name':'a','type':'X'}]}"})
+    void malformedAvroIsRefusedWithItsCause(String text) {
+        assertThatThrownBy(() -> avro(text)).isInstanceOf(InvalidSchemaException.class)
+                .hasMessageNotContaining("org.apache");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[]", "{'type':'record'}", "{'required':true}", "{'pattern':'('}",
+        "{'minimum':1e9999999}",
+        "{'properties':{'a':1}}", "{'multipleOf':0}", "{'$ref':'#/absent'}",
+        "{'$ref':'classpath:draft-07/schema'}"})
+    void malformedJsonSchemasAreRefused(String text) {
+        assertThatThrownBy(() -> json(text)).isInstanceOf(InvalidSchemaException.class);
+    }
+
+    @Test
+    void addressesAreNotFetched(@TempDir Path directory) throws IOException {
+        URI address = Files.writeString(directory.resolve("schema.json"), "false").toUri();
+
+        assertThatThrownBy(() -> json("{'$ref':'" + address + "'}"))
+                .hasMessageContaining("Nothing is fetched");
+        assertThat(json("{'$schema':'" + address + "'}").fromJson("1", null)).containsExactly('1');
+    }
+
+    @Test
+    void refusalsStateTheLimit() {
+        assertThatThrownBy(() -> avro(" ".repeat(SchemaLimits.MAX_TEXT_CHARS) + "'int'"))
+                .hasMessageContaining("1000000");
+        assertThatThrownBy(() -> json("{'not':".repeat(10_000))).hasMessageContaining("200");
+        String manyNames = record("n".repeat(400_000) + ".R", "[" + "'R',".repeat(100_000) + "'R']");
+        assertThatThrownBy(() -> avro(manyNames)).hasMessageContaining("full names exceed");
+    }
+}

@@ -11,11 +11,11 @@ import org.apache.avro.Schema;
 import org.apache.avro.util.SchemaResolver;
 import org.jspecify.annotations.Nullable;
 
-/** The named types of the texts parsed so far, and the names that were used before their definitions. */
+/** The named types of the texts parsed so far, and the names used before or within their definitions. */
 final class AvroNames extends ParseContext {
 
     /** The library resolves forward references by a walk from each named type over all that it reaches. */
-    private static final long MAX_TYPES_TIMES_CHARS = 200_000_000;
+    private static final long MAX_TYPES_TIMES_CHARS = 1_000_000_000;
 
     private final Set<String> usedEarly = new LinkedHashSet<>();
 
@@ -32,6 +32,7 @@ final class AvroNames extends ParseContext {
     }
 
     /** Checks all names, and returns the schema of a source with its forward references resolved. */
+    @SuppressWarnings("deprecation") // Only this flag of the thread lets the resolution copy invalid defaults.
     Schema link(Schema schema, SchemaSource source) {
         typesByName().values().forEach(AvroNames::checkNames);
         if (usedEarly.isEmpty())
@@ -41,8 +42,8 @@ final class AvroNames extends ParseContext {
                 + source.dependencies().values().stream().mapToLong(String::length).sum();
         if (chars * typesByName().size() > MAX_TYPES_TIMES_CHARS)
             throw new InvalidSchemaException(
-                    "A schema of this size must define each type before its first use, but '"
-                            + JsonTrees.excerpt(usedEarly.iterator().next()) + "' is defined later");
+                    "The schema has recursive or forward references, so its number of named "
+                            + "types times its characters must not exceed " + MAX_TYPES_TIMES_CHARS);
         commit();
         boolean validatedDefaults = Schema.getValidateDefaults();
         Schema.setValidateDefaults(false);

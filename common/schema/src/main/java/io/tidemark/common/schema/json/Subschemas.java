@@ -32,7 +32,7 @@ final class Subschemas {
 
     Subschemas(JsonBundle reader, JsonBundle writer) {
         for (JsonBundle bundle : List.of(reader, writer)) {
-            targets.putAll(bundle.targets());
+            bundle.targets().forEach(targets::put);
             patterns.putAll(bundle.patterns());
         }
     }

@@ -16,6 +16,7 @@ import io.tidemark.cli.quorum.QuorumCommand;
 import io.tidemark.cli.quotas.QuotasCommand;
 import io.tidemark.cli.reassign.ReassignCommand;
 import io.tidemark.cli.records.RecordsCommand;
+import io.tidemark.cli.schemas.SchemasCommand;
 import io.tidemark.cli.status.ClusterCommand;
 import io.tidemark.cli.status.ExplainCommand;
 import io.tidemark.cli.topics.TopicsCommand;
@@ -54,6 +55,7 @@ final class Commands {
         commands.put("tier", TierCommand.class);
         commands.put("produce", ProduceCommand.class);
         commands.put("consume", ConsumeCommand.class);
+        commands.put("schemas", SchemasCommand.class);
         commands.put("groups", GroupsCommand.class);
         commands.put("configs", ConfigsCommand.class);
         commands.put("quotas", QuotasCommand.class);

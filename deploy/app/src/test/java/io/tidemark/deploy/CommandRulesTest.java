@@ -20,7 +20,7 @@ class CommandRulesTest {
     private static final Set<String> CHANGES = Set.of("create", "alter", "delete", "delete-offsets", "reset",
             "set", "unset",
             "add", "append", "remove", "replace", "drain", "unregister", "elect", "run", "cancel", "upgrade",
-            "downgrade", "init", "renew", "set-password");
+            "downgrade", "init", "renew", "set-password", "register", "import", "config");
 
     /** Commands that change something and have no {@code --dry-run}, each with the reason. */
     private static final Map<String, String> WITHOUT_DRY_RUN = Map.of( //
@@ -32,6 +32,7 @@ class CommandRulesTest {
             "tidemark node", "runs until it is stopped, and has a log", //
             "tidemark quickstart", "a demonstration for people", //
             "tidemark groups export", "its output is always JSON", //
+            "tidemark schemas export", "its output is always JSON", //
             "tidemark completion", "prints a script", //
             "tidemark names", "prints words for that script", //
             "tidemark verify client", "runs until it is stopped, and writes a history", //

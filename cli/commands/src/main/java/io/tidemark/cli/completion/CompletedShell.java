@@ -51,7 +51,7 @@ enum CompletedShell {
             }
             _tidemark_complete() {
               [ -z "${ZSH_VERSION-}" ] || emulate -L sh
-              local program="$1" called='' option='' value='' servers='' config='' word kind name rest
+              local program="$1" called='' option='' value='' servers='' config='' registry='' word kind name rest
               shift
               while [ $# -gt 1 ]; do
                 word=$1
@@ -60,6 +60,7 @@ enum CompletedShell {
                   case $option in
                     -b | --bootstrap-server) servers=$word ;;
                     --command-config) config=$word ;;
+                    --registry) registry=$word ;;
                   esac
                   option=''
                   continue
@@ -67,6 +68,7 @@ enum CompletedShell {
                 case $word in
                   --bootstrap-server=*) servers=${word#*=} ;;
                   --command-config=*) config=${word#*=} ;;
+                  --registry=*) registry=${word#*=} ;;
                   -*=*) ;;
                   -*)
                     value=$(_tidemark_lookup "$called" opt also "$word")
@@ -113,10 +115,11 @@ enum CompletedShell {
                   ;;
                 =*) printf '%s' "${1#=}" | tr , '\\n' ;;
                 files) printf ':files\\n' ;;
-                topics | groups | brokers)
+                topics | groups | brokers | subjects)
                   set -- names "$1"
                   [ -z "$servers" ] || set -- "$@" --bootstrap-server "$servers"
                   [ -z "$config" ] || set -- "$@" --command-config "$config"
+                  [ -z "$registry" ] || set -- "$@" --registry "$registry"
                   { timeout -s KILL 1 "$program" "$@" < /dev/null; } 2> /dev/null
                   ;;
               esac

@@ -26,7 +26,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  * </pre>
  *
  * VALUE is {@code flag} for an option without a value, {@code text}, {@code files}, {@code topics}, {@code groups},
- * {@code brokers}, or {@code =} with the accepted values and a comma after each.
+ * {@code brokers}, {@code subjects}, or {@code =} with the accepted values and a comma after each.
  */
 final class CompletionModel {
     /** What the labels and options of commands call the names of a cluster. */
@@ -81,7 +81,9 @@ final class CompletionModel {
             return "files";
         if (argument.completionCandidates() != null)
             return "=" + values(argument.completionCandidates(), type.isEnum());
-        String names = NAMES.get(singleWord(name));
+        if (argument.paramLabel().equals("SUBJECT"))
+return "subjects";
+String names = NAMES.get(singleWord(name));
         if (names == null && argument.isPositional() && command.parent() != null
                 && !command.name().equals(CREATE))
             names = NAMES.get(command.parent().name());

@@ -11,6 +11,8 @@ import io.tidemark.cli.cluster.Position;
 import io.tidemark.cli.cluster.Position.End;
 import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.cluster.TopicSynonym;
+import io.tidemark.cli.registry.RegistryClient;
+import io.tidemark.cli.show.Terminal;
 import io.tidemark.common.port.SystemClock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -47,7 +49,10 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
     @Mixin
     ConsumeSynonyms synonyms;
 
-    @Parameters(paramLabel = "TOPIC")
+    @Mixin
+DecodingOptions decoding;
+
+@Parameters(paramLabel = "TOPIC")
     private String topic;
 
     @Option(names = "--group", paramLabel = "G", description = "Read as a member of this group.")
@@ -87,16 +92,15 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
     @Override
     public Integer call() throws CommandException {
         checkOptions();
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = options.connect();
+RegistryClient registry = decoding.open(options)) {
             List<TopicPartition> partitions = TopicPartitions.read(clusterClient, topic,
                     partition == null ? List.of() : List.of(partition), AclOperation.READ);
             LogOffsets offsets = new LogOffsets(clusterClient, isolation);
             Map<TopicPartition, Long> ends = untilEnd || last != null ? offsets.latest(partitions) : Map.of();
             ConsumeLimits limits = new ConsumeLimits(max, timeout, untilEnd ? ends : Map.of());
             Consumer<byte[], byte[]> consumer = clusterClient.consumer(requiredConfig(), DEFAULTS);
-            ConsumeLoop loop = new ConsumeLoop(consumer,
-                    json ? RecordPrinter.json(out()) : RecordPrinter.text(out(), keys), out(), limits,
-                    SystemClock.INSTANCE);
+            ConsumeLoop loop = new ConsumeLoop(consumer, printer(registry), out(), limits, SystemClock.INSTANCE);
             try {
                 Map<TopicPartition, Long> positions = group != null ? Map.of()
                         : positions(offsets, partitions, ends, consumer);
@@ -113,15 +117,26 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
         return 0;
     }
 
-    /** Hints for options of kcat, rpk and Kafka's console consumer. */
+    private RecordPrinter printer(@Nullable RegistryClient registry) {
+if (registry != null) {
+DecodingPrinters printers = decoding.printers(registry, topic, err());
+return json ? printers.json(out()) : printers.text(out(), keys);
+}
+RecordPrinter plain = json ? RecordPrinter.json(out()) : RecordPrinter.text(out(), keys);
+return Terminal.isOut() ? new DecodingHint(plain, err()) : plain;
+}
+
+/** Hints for options of kcat, rpk and Kafka's console consumer. */
     @Override
     public Map<String, String> optionHints() {
         String format = "use --keys or --json, and jq for other formats";
         String client = "put it in a file for --command-config";
-        return Map.of("-f", format, "--format", format, "--formatter", format, "--property", format,
+        Map<String, String> hints = new HashMap<>(Map.of("-f", format, "--format", format, "--formatter", format, "--property", format,
                 "--formatter-property", format, "-K", "--keys prints the key and a tab before the value",
                 "--consumer-property", client, "-X", client, "-G", "use --group", "--include",
-                "one topic at a time");
+                "one topic at a time"));
+hints.putAll(Map.of("-r", "use --registry", "-s", "use --decode", "--use-schema-registry", "use --decode"));
+return hints;
     }
 
     private void checkOptions() {

@@ -1,5 +1,6 @@
 package io.tidemark.cli.consume;
 
+import io.tidemark.cli.CommandException;
 import io.tidemark.common.port.Clock;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /** Polls and prints records until a limit is reached, the output is closed, or {@link #stop} is called. */
 public final class ConsumeLoop {
@@ -28,7 +30,8 @@ public final class ConsumeLoop {
     private final Clock clock;
     private long printed;
     private long lastRecordNanos;
-    private volatile boolean isStopped;
+    private @Nullable CommandException failure;
+private volatile boolean isStopped;
 
     /** Creates the loop; its first run closes the consumer. */
     public ConsumeLoop(Consumer<byte[], byte[]> consumer, RecordPrinter printer, PrintWriter out,
@@ -55,7 +58,7 @@ public final class ConsumeLoop {
      *
      * @param positions the offsets to begin with; where there is none, the consumer's {@code auto.offset.reset} decides
      */
-    public void readAlone(Collection<TopicPartition> partitions, Map<TopicPartition, Long> positions) {
+    public void readAlone(Collection<TopicPartition> partitions, Map<TopicPartition, Long> positions) throws CommandException {
         read(() -> {
             consumer.assign(partitions);
             positions.forEach(consumer::seek);
@@ -70,7 +73,7 @@ public final class ConsumeLoop {
      * @param isCommitting whether what was printed is committed; not for a group that only this consumer uses
      */
     public void readInGroup(java.util.function.Consumer<ConsumerRebalanceListener> subscribe,
-            boolean isCommitting) {
+            boolean isCommitting) throws CommandException {
         read(() -> {
             PeriodicCommits commits = new PeriodicCommits(consumer, clock);
             subscribe.accept(commits);
@@ -79,12 +82,15 @@ public final class ConsumeLoop {
         });
     }
 
-    private void read(Runnable reading) {
+    /** A record that cannot be printed ends the loop like a limit, so that those before it are committed. */
+private void read(Runnable reading) throws CommandException {
         try {
             reading.run();
         } finally {
             consumer.close(CloseOptions.timeout(CLOSE_TIMEOUT));
-        }
+}
+if (failure != null)
+throw failure;
     }
 
     /**
@@ -97,8 +103,13 @@ public final class ConsumeLoop {
         while (!isOver()) {
             ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
             Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
-            for (TopicPartition partition : records.nextOffsets().keySet())
-                print(partition, records, next);
+            try {
+for (TopicPartition partition : records.nextOffsets().keySet())
+print(partition, records, next);
+} catch (CommandException e) {
+failure = e;
+stop();
+}
             if (out.checkError())
                 return; // The reader closed the pipe.
             onPrinted.accept(next);
@@ -108,7 +119,7 @@ public final class ConsumeLoop {
     }
 
     private void print(TopicPartition partition, ConsumerRecords<byte[], byte[]> records,
-            Map<TopicPartition, OffsetAndMetadata> next) {
+            Map<TopicPartition, OffsetAndMetadata> next) throws CommandException {
         long end = limits.end(partition);
         for (ConsumerRecord<byte[], byte[]> record : records.records(partition)) {
             if (record.offset() >= end)

@@ -1,5 +1,6 @@
 package io.tidemark.cli.consume;
 
+import io.tidemark.cli.CommandException;
 import io.tidemark.cli.record.RecordJson;
 import io.tidemark.cli.show.JsonLines;
 import java.io.PrintWriter;
@@ -9,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints records to stdout. */
 public interface RecordPrinter {
-    void print(ConsumerRecord<byte[], byte[]> record);
+    /** Prints a record, or nothing of it if it fails. */
+void print(ConsumerRecord<byte[], byte[]> record) throws CommandException;
 
     /** Prints each value on a line, optionally after the key and a tab. */
     static RecordPrinter text(PrintWriter out, boolean withKeys) {
@@ -29,7 +31,8 @@ public interface RecordPrinter {
         return record -> lines.write(RecordJson.of(record));
     }
 
-    private static String text(byte @Nullable [] bytes) {
+    /** Returns a key or value as text. */
+static String text(byte @Nullable [] bytes) {
         return bytes == null ? "null" : new String(bytes, StandardCharsets.UTF_8);
     }
 }

@@ -53,7 +53,10 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
     @Mixin
     ProduceSynonyms synonyms;
 
-    @Parameters(index = "0", paramLabel = "TOPIC")
+    @Mixin
+EncodingOptions encoding;
+
+@Parameters(index = "0", paramLabel = "TOPIC")
     private String topic;
 
     @Parameters(index = "1..*", paramLabel = "FILE", description = "What to read instead of stdin, in this order; - is stdin.")
@@ -79,7 +82,7 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
 
     @Override
     public Integer call() throws CommandException {
-        LineFormat format = format();
+        LineFormat format = encoding.applyTo(format(), options);
         InputLines lines = new InputLines(files, System.in, MAX_LINE_BYTES);
         lines.check();
         try (ClusterClient clusterClient = options.connect()) {
@@ -106,10 +109,13 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
         String acks = "records are always written with acks=all";
         return Map.of("--property", format, "--reader-property", format, "-f", format, "--format", format,
                 "-k", format, "--producer-property", client, "-X", client, "--acks", acks,
-                "--request-required-acks", acks);
+                "--request-required-acks", acks, "--schema-id", "use --schema SUBJECT");
     }
 
     private LineFormat format() {
+String problem = encoding.problem(json || keySeparator != null);
+if (problem != null)
+throw usageError(problem);
         if (json && keySeparator != null)
             throw usageError("--key-separator cannot be used with --json, where the key is a field");
         if (partition != null && partition < 0)

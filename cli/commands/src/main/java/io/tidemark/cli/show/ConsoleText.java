@@ -1,5 +1,6 @@
 package io.tidemark.cli.show;
 
+import java.util.HexFormat;
 import java.util.Locale;
 
 /** Formats values for a terminal. */
@@ -24,7 +25,20 @@ public final class ConsoleText {
         return Character.isISOControl(codePoint) || Character.getType(codePoint) == Character.FORMAT;
     }
 
-    /** Replaces unsafe characters. */
+    /** Writes unsafe characters other than tabs as the escapes of JSON, which a parser restores. */
+public static String escape(String line) {
+StringBuilder escaped = new StringBuilder(line.length());
+for (int at = 0; at < line.length(); at++) {
+char each = line.charAt(at);
+if (each != '\t' && isUnsafe(each))
+escaped.append("\\u").append(HexFormat.of().toHexDigits(each));
+else
+escaped.append(each);
+}
+return escaped.toString();
+}
+
+/** Replaces unsafe characters. */
     public static String sanitize(String text) {
         return text.codePoints().map(each -> isUnsafe(each) ? '?' : each)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)

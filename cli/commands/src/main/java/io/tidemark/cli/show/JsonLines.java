@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * Writes records as JSON objects, one per line, without characters that a terminal would interpret.
  *
  * <p>A record's components are the fields, in their order, so renaming or reordering them changes the output. A value
- * is a string, a path, a number, a boolean, a collection, a stream of longs, a map, another record, or null, which an
- * empty optional stands for as well.
+ * is a string, a path, a number, a boolean, a collection, a stream of longs, a map, {@link RawJson}, another record, or null,
+ * which an empty optional stands for as well.
  *
  * <p>A {@link ByteBuffer} is a string if it is valid UTF-8, and otherwise base64 under a key that ends
  * in {@value #BASE64}.
@@ -144,7 +144,9 @@ public final class JsonLines {
             generator.writeNumber(decimal);
         else if (value instanceof Long || value instanceof Integer || value instanceof Short)
             generator.writeNumber(((Number) value).longValue());
-        else if (value instanceof Collection<?> elements)
+        else if (value instanceof RawJson json)
+generator.writeRawValue(json.escaped());
+else if (value instanceof Collection<?> elements)
             writeArray(elements.iterator());
         else if (value instanceof LongStream numbers)
             writeArray(numbers.iterator());

@@ -1,0 +1,74 @@
+package io.tidemark.cli.registry;
+
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.record.RecordPart;
+import io.tidemark.cli.show.RawJson;
+import io.tidemark.common.schema.InvalidPayloadException;
+import io.tidemark.common.schema.InvalidSchemaException;
+import io.tidemark.common.schema.ParsedSchema;
+import io.tidemark.common.schema.SchemaLimits;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Decodes the keys or the values of a topic, and caches their schemas. */
+public final class PayloadDecoder {
+
+    /** A key or value as JSON, with the id of its schema. */
+    public record DecodedPayload(int schemaId, RawJson json) {}
+
+    private record WriterSchema(int id, ParsedSchema parsed) {}
+
+    /** The cache is emptied beyond this many characters of schemas, of which an entry counts at least a thousand. */
+    private static final int MAX_CACHED_CHARS = 2 * SchemaLimits.MAX_RESOLVED_CHARS;
+    private static final int ENTRY_CHARS = 1_000;
+
+    private final RegistryClient registry;
+    private final String subject;
+    private final Map<String, Optional<WriterSchema>> cache = new HashMap<>();
+    private long cachedChars;
+
+    public PayloadDecoder(RegistryClient registry, String topic, RecordPart part) {
+        this.registry = registry;
+        subject = topic + "-" + part.label();
+    }
+
+    /**
+     * Decodes a payload.
+     *
+     * @throws InvalidPayloadException if the fault is in the record or its schema
+     * @throws CommandException if the registry is unavailable or refuses the request
+     */
+    public DecodedPayload decode(TaggedPayload tagged) throws CommandException {
+        String name = tagged.schemaName();
+        try {
+            if (!cache.containsKey(name))
+                cache.put(name, load(tagged));
+            WriterSchema schema = Objects.requireNonNull(cache.get(name))
+                    .orElseThrow(() -> new InvalidSchemaException("the registry has no such schema"));
+            return new DecodedPayload(schema.id(), new RawJson(schema.parsed().toJson(tagged.payload())));
+        } catch (InvalidSchemaException | InvalidPayloadException e) {
+            throw new InvalidPayloadException(name + ": " + e.getMessage(), e);
+        }
+    }
+
+    private Optional<WriterSchema> load(TaggedPayload tagged) throws CommandException {
+        if (cachedChars > MAX_CACHED_CHARS) {
+            cache.clear();
+            cachedChars = 0;
+        }
+        Optional<RegisteredVersion> found = counted(
+                tagged.guid() == null ? registry.findById(tagged.id(), subject) : registry.findByGuid(tagged.guid()));
+        if (found.isEmpty())
+            return Optional.empty();
+        RegisteredVersion version = found.get();
+        return Optional.of(new WriterSchema(version.id(),
+                SchemaLinker.parse(version.subject(), version.definition(), name -> counted(registry.find(name)))));
+    }
+
+    private Optional<RegisteredVersion> counted(Optional<RegisteredVersion> version) {
+        cachedChars += ENTRY_CHARS + version.map(each -> each.definition().schema().length()).orElse(0);
+        return version;
+    }
+}

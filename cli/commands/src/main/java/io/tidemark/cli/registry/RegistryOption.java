@@ -1,0 +1,28 @@
+package io.tidemark.cli.registry;
+
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.ConnectionOptions;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The option that names the schema registry. */
+public final class RegistryOption {
+
+    private static final String VARIABLE = "TIDEMARK_REGISTRY";
+
+    @Option(names = "--registry", paramLabel = "URL[,..]", description = "The schema registry (default: schema.registry.url of --command-config, else $"
+            + VARIABLE + ", else port 8081 of the bootstrap servers).")
+    private @Nullable String urls;
+
+    public boolean isGiven() {
+        return urls != null;
+    }
+
+    /** Creates a client with the settings of the cluster's clients; it connects at its first request. */
+    public RegistryClient open(ConnectionOptions cluster) throws CommandException {
+        RegistryProperties properties = RegistryProperties.of(cluster.settings(Map.of()));
+        return new RegistryClient(new RegistryTransport(properties.addresses(urls, System.getenv(VARIABLE)),
+                properties, "--registry", "--command-config"));
+    }
+}

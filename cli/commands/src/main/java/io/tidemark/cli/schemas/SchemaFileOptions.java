@@ -1,0 +1,101 @@
+package io.tidemark.cli.schemas;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.registry.RegistryClient;
+import io.tidemark.cli.registry.RestJson;
+import io.tidemark.cli.registry.SchemaDefinition;
+import io.tidemark.cli.registry.SchemaDefinition.NamedReference;
+import io.tidemark.cli.registry.VersionName;
+import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.schema.SchemaLimits;
+import io.tidemark.common.schema.SchemaType;
+import io.tidemark.common.text.TextEncoding;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that say how to read the file of a schema. */
+final class SchemaFileOptions {
+
+    private static final int MAX_FILE_BYTES = 4 * SchemaLimits.MAX_TEXT_CHARS;
+    private static final Pattern WITH_VERSION = Pattern.compile("(.+):(?:(\\d{1,9})|latest)");
+
+    @Option(names = "--type", paramLabel = "TYPE", description = "avro, protobuf or json (default: by the file's name and content, else the subject's).")
+    private @Nullable SchemaType type;
+
+    @Option(names = "--reference", paramLabel = "NAME=SUBJECT[:VERSION]", description = "The schema that a type name, an import or a $ref stands for; may be repeated.")
+    private Map<String, String> references = Map.of();
+
+    @Option(names = "--normalize", description = "Ignore differences in order and spelling that have no meaning.")
+    boolean normalize;
+
+    /** Reads a schema for a subject; the file {@code -} is stdin. */
+    SchemaDefinition read(Path file, String subject, RegistryClient registry) throws CommandException {
+        String text = text(file);
+        Optional<String> typeName = Optional.ofNullable(type).or(() -> detect(file.toString(), text)).map(SchemaType::name);
+        if (typeName.isEmpty())
+            typeName = registry.find(new VersionName(subject, VersionName.LATEST)).map(each -> each.definition().schemaType());
+        List<NamedReference> resolved = new ArrayList<>();
+        for (Map.Entry<String, String> each : references.entrySet()) {
+            NamedReference given = reference(each.getKey(), each.getValue());
+            resolved.add(new NamedReference(given.name(), given.subject(), registry.require(given.target(subject)).version()));
+        }
+        return new SchemaDefinition(typeName.orElseThrow(() -> new CommandException(
+                "The type of the schema in '" + file + "' is unclear; add --type avro, protobuf or json")), resolved, null, null, text);
+    }
+
+    private static NamedReference reference(String name, String target) {
+        Matcher parts = WITH_VERSION.matcher(target);
+        if (!parts.matches())
+            return new NamedReference(name, target, VersionName.LATEST);
+        return new NamedReference(name, parts.group(1), parts.group(2) == null ? VersionName.LATEST : Integer.parseInt(parts.group(2)));
+    }
+
+    private static String text(Path file) throws CommandException {
+        try (InputStream in = file.toString().equals("-") ? System.in : new FileInputStream(file.toFile())) {
+            byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
+            if (bytes.length > MAX_FILE_BYTES)
+                throw new CommandException("'" + file + "' is too large: a schema may have "
+                        + ConsoleText.count(SchemaLimits.MAX_TEXT_CHARS, "character"));
+            String text = TextEncoding.decode(ByteBuffer.wrap(bytes));
+            if (text.indexOf(TextEncoding.MALFORMED) >= 0 && !TextEncoding.isUtf8(bytes))
+                throw new CommandException("'" + file + "' is not in UTF-8; 'iconv -f WINDOWS-1252 -t UTF-8' changes a text of Windows");
+            if (text.isBlank())
+                throw new CommandException("'" + file + "' is empty");
+            return text;
+        } catch (IOException e) {
+            throw new CommandException("Failed to read the schema: " + e.getMessage(), e);
+        }
+    }
+
+    /** Files named {@code .json} hold Avro too, and a text such as {@code {"type":"string"}} is valid in both. */
+    static Optional<SchemaType> detect(String fileName, String text) {
+        String name = fileName.toLowerCase(Locale.ROOT);
+        if (name.endsWith(".avsc"))
+            return Optional.of(SchemaType.AVRO);
+        if (name.endsWith(".proto") || text.stripLeading().startsWith("syntax"))
+            return Optional.of(SchemaType.PROTOBUF);
+        try {
+            JsonNode json = RestJson.parse(text.getBytes(StandardCharsets.UTF_8));
+            String kind = json.path("type").asText();
+            if (json.isTextual() || json.isArray() || kind.matches("record|enum|fixed"))
+                return Optional.of(SchemaType.AVRO);
+            return json.has("$schema") || kind.equals("object") ? Optional.of(SchemaType.JSON) : Optional.empty();
+        } catch (IOException notJson) {
+            return Optional.empty();
+        }
+    }
+}

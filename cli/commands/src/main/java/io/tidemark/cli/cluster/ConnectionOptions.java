@@ -29,11 +29,11 @@ public class ConnectionOptions {
     /** Connects with more settings for Kafka's clients, which take precedence over those of the file. */
     public ClusterClient connect(Map<String, String> moreSettings) throws CommandException {
         return ClusterClient.connect(settings(moreSettings));
-}
+    }
 
-/** Returns the settings that {@link #connect(Map)} uses, {@code bootstrap.servers} included. */
-public Map<String, Object> settings(Map<String, String> moreSettings) throws CommandException {
-Map<String, Object> settings = new HashMap<>(
+    /** Returns the settings that {@link #connect(Map)} uses, {@code bootstrap.servers} included. */
+    public Map<String, Object> settings(Map<String, String> moreSettings) throws CommandException {
+        Map<String, Object> settings = new HashMap<>(
                 commandConfig == null ? Map.of() : PropertiesFile.read(commandConfig));
         settings.putAll(moreSettings);
         if (bootstrapServers != null)

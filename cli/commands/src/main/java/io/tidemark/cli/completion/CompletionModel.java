@@ -82,8 +82,8 @@ final class CompletionModel {
         if (argument.completionCandidates() != null)
             return "=" + values(argument.completionCandidates(), type.isEnum());
         if (argument.paramLabel().equals("SUBJECT"))
-return "subjects";
-String names = NAMES.get(singleWord(name));
+            return "subjects";
+        String names = NAMES.get(singleWord(name));
         if (names == null && argument.isPositional() && command.parent() != null
                 && !command.name().equals(CREATE))
             names = NAMES.get(command.parent().name());

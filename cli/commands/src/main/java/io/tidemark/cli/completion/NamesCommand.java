@@ -32,8 +32,8 @@ public final class NamesCommand extends ConnectingCommand {
     @Parameters(paramLabel = "KIND", description = "topics, groups, brokers or subjects.")
     private Kind kind;
 
-@Mixin
-RegistryOption registry;
+    @Mixin
+    RegistryOption registry;
 
     @Override
     public Integer call() throws CommandException {
@@ -43,19 +43,20 @@ RegistryOption registry;
 
     private Stream<String> names() throws CommandException {
         return switch (kind) {
-            case TOPICS -> options.query(client -> client.await(client.admin().listTopics().names())).stream();
+            case TOPICS ->
+                options.query(client -> client.await(client.admin().listTopics().names())).stream();
             case GROUPS -> options.query(client -> client.await(client.admin().listGroups().all())).stream()
                     .map(GroupListing::groupId);
             case BROKERS -> options.query(ClusterClient::brokers).stream().map(Node::idString);
-case SUBJECTS -> subjects().stream();
-};
-}
+            case SUBJECTS -> subjects().stream();
+        };
+    }
 
-private List<String> subjects() throws CommandException {
-try (RegistryClient client = registry.open(options)) {
-return client.subjects();
-}
-}
+    private List<String> subjects() throws CommandException {
+        try (RegistryClient client = registry.open(options)) {
+            return client.subjects();
+        }
+    }
 
     static List<String> plainWords(Stream<String> names) {
         return names.filter(PLAIN_WORD.asMatchPredicate()).sorted().limit(MAX_NAMES).toList();

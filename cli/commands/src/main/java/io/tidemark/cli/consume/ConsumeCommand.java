@@ -50,9 +50,9 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
     ConsumeSynonyms synonyms;
 
     @Mixin
-DecodingOptions decoding;
+    DecodingOptions decoding;
 
-@Parameters(paramLabel = "TOPIC")
+    @Parameters(paramLabel = "TOPIC")
     private String topic;
 
     @Option(names = "--group", paramLabel = "G", description = "Read as a member of this group.")
@@ -93,14 +93,15 @@ DecodingOptions decoding;
     public Integer call() throws CommandException {
         checkOptions();
         try (ClusterClient clusterClient = options.connect();
-RegistryClient registry = decoding.open(options)) {
+                RegistryClient registry = decoding.open(options)) {
             List<TopicPartition> partitions = TopicPartitions.read(clusterClient, topic,
                     partition == null ? List.of() : List.of(partition), AclOperation.READ);
             LogOffsets offsets = new LogOffsets(clusterClient, isolation);
             Map<TopicPartition, Long> ends = untilEnd || last != null ? offsets.latest(partitions) : Map.of();
             ConsumeLimits limits = new ConsumeLimits(max, timeout, untilEnd ? ends : Map.of());
             Consumer<byte[], byte[]> consumer = clusterClient.consumer(requiredConfig(), DEFAULTS);
-            ConsumeLoop loop = new ConsumeLoop(consumer, printer(registry), out(), limits, SystemClock.INSTANCE);
+            ConsumeLoop loop = new ConsumeLoop(consumer, printer(registry), out(), limits,
+                    SystemClock.INSTANCE);
             try {
                 Map<TopicPartition, Long> positions = group != null ? Map.of()
                         : positions(offsets, partitions, ends, consumer);
@@ -118,25 +119,27 @@ RegistryClient registry = decoding.open(options)) {
     }
 
     private RecordPrinter printer(@Nullable RegistryClient registry) {
-if (registry != null) {
-DecodingPrinters printers = decoding.printers(registry, topic, err());
-return json ? printers.json(out()) : printers.text(out(), keys);
-}
-RecordPrinter plain = json ? RecordPrinter.json(out()) : RecordPrinter.text(out(), keys);
-return Terminal.isOut() ? new DecodingHint(plain, err()) : plain;
-}
+        if (registry != null) {
+            DecodingPrinters printers = decoding.printers(registry, topic, err());
+            return json ? printers.json(out()) : printers.text(out(), keys);
+        }
+        RecordPrinter plain = json ? RecordPrinter.json(out()) : RecordPrinter.text(out(), keys);
+        return Terminal.isOut() ? new DecodingHint(plain, err()) : plain;
+    }
 
-/** Hints for options of kcat, rpk and Kafka's console consumer. */
+    /** Hints for options of kcat, rpk and Kafka's console consumer. */
     @Override
     public Map<String, String> optionHints() {
         String format = "use --keys or --json, and jq for other formats";
         String client = "put it in a file for --command-config";
-        Map<String, String> hints = new HashMap<>(Map.of("-f", format, "--format", format, "--formatter", format, "--property", format,
+        Map<String, String> hints = new HashMap<>(Map.of("-f", format, "--format", format, "--formatter",
+                format, "--property", format,
                 "--formatter-property", format, "-K", "--keys prints the key and a tab before the value",
                 "--consumer-property", client, "-X", client, "-G", "use --group", "--include",
                 "one topic at a time"));
-hints.putAll(Map.of("-r", "use --registry", "-s", "use --decode", "--use-schema-registry", "use --decode"));
-return hints;
+        hints.putAll(Map.of("-r", "use --registry", "-s", "use --decode", "--use-schema-registry",
+                "use --decode"));
+        return hints;
     }
 
     private void checkOptions() {

@@ -31,7 +31,7 @@ public final class ConsumeLoop {
     private long printed;
     private long lastRecordNanos;
     private @Nullable CommandException failure;
-private volatile boolean isStopped;
+    private volatile boolean isStopped;
 
     /** Creates the loop; its first run closes the consumer. */
     public ConsumeLoop(Consumer<byte[], byte[]> consumer, RecordPrinter printer, PrintWriter out,
@@ -58,7 +58,8 @@ private volatile boolean isStopped;
      *
      * @param positions the offsets to begin with; where there is none, the consumer's {@code auto.offset.reset} decides
      */
-    public void readAlone(Collection<TopicPartition> partitions, Map<TopicPartition, Long> positions) throws CommandException {
+    public void readAlone(Collection<TopicPartition> partitions, Map<TopicPartition, Long> positions)
+            throws CommandException {
         read(() -> {
             consumer.assign(partitions);
             positions.forEach(consumer::seek);
@@ -83,14 +84,14 @@ private volatile boolean isStopped;
     }
 
     /** A record that cannot be printed ends the loop like a limit, so that those before it are committed. */
-private void read(Runnable reading) throws CommandException {
+    private void read(Runnable reading) throws CommandException {
         try {
             reading.run();
         } finally {
             consumer.close(CloseOptions.timeout(CLOSE_TIMEOUT));
-}
-if (failure != null)
-throw failure;
+        }
+        if (failure != null)
+            throw failure;
     }
 
     /**
@@ -104,12 +105,12 @@ throw failure;
             ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
             Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
             try {
-for (TopicPartition partition : records.nextOffsets().keySet())
-print(partition, records, next);
-} catch (CommandException e) {
-failure = e;
-stop();
-}
+                for (TopicPartition partition : records.nextOffsets().keySet())
+                    print(partition, records, next);
+            } catch (CommandException e) {
+                failure = e;
+                stop();
+            }
             if (out.checkError())
                 return; // The reader closed the pipe.
             onPrinted.accept(next);

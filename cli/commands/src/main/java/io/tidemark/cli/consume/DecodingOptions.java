@@ -32,7 +32,8 @@ final class DecodingOptions {
     /** Returns a client of the registry; null if nothing is to be decoded. */
     @Nullable
     RegistryClient open(ConnectionOptions cluster) throws CommandException {
-        return decode || only != null || keepsUndecodable || registry.isGiven() ? registry.open(cluster) : null;
+        return decode || only != null || keepsUndecodable || registry.isGiven() ? registry.open(cluster)
+                : null;
     }
 
     DecodingPrinters printers(RegistryClient client, String topic, PrintWriter err) {

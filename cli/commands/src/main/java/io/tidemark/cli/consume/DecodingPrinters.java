@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class DecodingPrinters {
 
     /** As {@link RecordJson}, but a part with the id of a schema is JSON instead of bytes. */
-    private record DecodedRecordJson(int partition, long offset, @Nullable Long timestamp, @Nullable Object key,
+    private record DecodedRecordJson(int partition, long offset, @Nullable Long timestamp,
+            @Nullable Object key,
             @Nullable Object value, List<HeaderJson> headers, @OmitNull @Nullable Integer keySchemaId,
             @OmitNull @Nullable Integer valueSchemaId) {}
 
@@ -37,7 +38,8 @@ final class DecodingPrinters {
     }
 
     RecordPrinter text(PrintWriter out, boolean withKeys) {
-        return record -> out.print((withKeys ? textOf(record, RecordPart.KEY) + '\t' : "") + textOf(record, RecordPart.VALUE) + '\n');
+        return record -> out.print((withKeys ? textOf(record, RecordPart.KEY) + '\t' : "")
+                + textOf(record, RecordPart.VALUE) + '\n');
     }
 
     RecordPrinter json(PrintWriter out) {
@@ -48,7 +50,8 @@ final class DecodingPrinters {
             DecodedPayload value = decode(record, RecordPart.VALUE);
             lines.write(new DecodedRecordJson(plain.partition(), plain.offset(), plain.timestamp(),
                     key == null ? plain.key() : key.json(), value == null ? plain.value() : value.json(),
-                    plain.headers(), key == null ? null : key.schemaId(), value == null ? null : value.schemaId()));
+                    plain.headers(), key == null ? null : key.schemaId(),
+                    value == null ? null : value.schemaId()));
         };
     }
 
@@ -58,13 +61,15 @@ final class DecodingPrinters {
     }
 
     /** Returns null for a part that is printed as it is. */
-    private @Nullable DecodedPayload decode(ConsumerRecord<byte[], byte[]> record, RecordPart part) throws CommandException {
+    private @Nullable DecodedPayload decode(ConsumerRecord<byte[], byte[]> record, RecordPart part)
+            throws CommandException {
         PayloadDecoder decoder = decoders.get(part);
         Optional<TaggedPayload> tagged = TaggedPayload.of(record, part);
         try {
             return decoder == null || tagged.isEmpty() ? null : decoder.decode(tagged.get());
         } catch (InvalidPayloadException e) {
-            String problem = "Failed to decode the %s at offset %d of partition %d with %s".formatted(part.label(),
+            String problem = "Failed to decode the %s at offset %d of partition %d with %s".formatted(
+                    part.label(),
                     record.offset(), record.partition(), e.getMessage());
             if (!keepsUndecodable)
                 throw new CommandException(problem + "; --keep-undecodable prints it as it is"

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Prints records to stdout. */
 public interface RecordPrinter {
     /** Prints a record, or nothing of it if it fails. */
-void print(ConsumerRecord<byte[], byte[]> record) throws CommandException;
+    void print(ConsumerRecord<byte[], byte[]> record) throws CommandException;
 
     /** Prints each value on a line, optionally after the key and a tab. */
     static RecordPrinter text(PrintWriter out, boolean withKeys) {
@@ -32,7 +32,7 @@ void print(ConsumerRecord<byte[], byte[]> record) throws CommandException;
     }
 
     /** Returns a key or value as text. */
-static String text(byte @Nullable [] bytes) {
+    static String text(byte @Nullable [] bytes) {
         return bytes == null ? "null" : new String(bytes, StandardCharsets.UTF_8);
     }
 }

@@ -46,7 +46,8 @@ final class EncodingOptions {
             return "--key-schema-version and --key-message need --key-schema";
         if (keySubject != null && !hasKeys)
             return "--key-schema needs --key-separator or --json";
-        return registry.isGiven() && subject == null && keySubject == null ? "--registry needs --schema or --key-schema" : null;
+        return registry.isGiven() && subject == null && keySubject == null
+                ? "--registry needs --schema or --key-schema" : null;
     }
 
     /** Returns a format that encodes the records of another one; that one itself if no schema is named. */
@@ -56,10 +57,14 @@ final class EncodingOptions {
         Map<RecordPart, PayloadEncoder> encoders = new EnumMap<>(RecordPart.class);
         try (RegistryClient client = registry.open(cluster)) {
             if (keySubject != null)
-                encoders.put(RecordPart.KEY, new PayloadEncoder(client, new VersionName(keySubject, keyVersion), keyMessage));
+                encoders.put(RecordPart.KEY,
+                        new PayloadEncoder(client, new VersionName(keySubject, keyVersion), keyMessage));
             if (subject != null)
-                encoders.put(RecordPart.VALUE, new PayloadEncoder(client, new VersionName(subject, version), message));
+                encoders.put(RecordPart.VALUE,
+                        new PayloadEncoder(client, new VersionName(subject, version), message));
         }
-        return new LineFormat.WithSchemas(format instanceof LineFormat.Json ? new LineFormat.Json(encoders.keySet()) : format, encoders);
+        return new LineFormat.WithSchemas(
+                format instanceof LineFormat.Json ? new LineFormat.Json(encoders.keySet()) : format,
+                encoders);
     }
 }

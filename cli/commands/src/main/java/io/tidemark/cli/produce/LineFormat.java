@@ -53,29 +53,32 @@ sealed interface LineFormat {
     }
 
     /** Encodes the keys or values of another format, which are JSON, with schemas. */
-record WithSchemas(LineFormat plain, Map<RecordPart, PayloadEncoder> encoders) implements LineFormat {
-@Override
-public @Nullable ProducerRecord<byte[], byte[]> record(String topic, @Nullable Integer partition, byte[] line) throws MalformedLine {
-ProducerRecord<byte[], byte[]> parsed = LineReader.isBlank(line) ? null : plain.record(topic, partition, line);
-if (parsed == null)
-return null;
-// Readers would prefer the header of a copied record to the new id.
-encoders.keySet().forEach(part -> parsed.headers().remove(part.schemaHeader()));
-return new ProducerRecord<>(topic, parsed.partition(), parsed.timestamp(), encode(RecordPart.KEY, parsed.key()),
-encode(RecordPart.VALUE, parsed.value()), parsed.headers());
-}
+    record WithSchemas(LineFormat plain, Map<RecordPart, PayloadEncoder> encoders) implements LineFormat {
+        @Override
+        public @Nullable ProducerRecord<byte[], byte[]> record(String topic, @Nullable Integer partition,
+                byte[] line) throws MalformedLine {
+            ProducerRecord<byte[], byte[]> parsed = LineReader.isBlank(line) ? null
+                    : plain.record(topic, partition, line);
+            if (parsed == null)
+                return null;
+            // Readers would prefer the header of a copied record to the new id.
+            encoders.keySet().forEach(part -> parsed.headers().remove(part.schemaHeader()));
+            return new ProducerRecord<>(topic, parsed.partition(), parsed.timestamp(),
+                    encode(RecordPart.KEY, parsed.key()),
+                    encode(RecordPart.VALUE, parsed.value()), parsed.headers());
+        }
 
-private byte @Nullable [] encode(RecordPart part, byte @Nullable [] json) throws MalformedLine {
-PayloadEncoder encoder = encoders.get(part);
-return encoder == null || json == null ? json : encoder.encode(part, json);
-}
-}
+        private byte @Nullable [] encode(RecordPart part, byte @Nullable [] json) throws MalformedLine {
+            PayloadEncoder encoder = encoders.get(part);
+            return encoder == null || json == null ? json : encoder.encode(part, json);
+        }
+    }
 
-/** Each line is a JSON object. The parts that have a schema stay JSON. */
-record Json(Set<RecordPart> withSchema) implements LineFormat {
-Json() {
-this(Set.of());
-}
+    /** Each line is a JSON object. The parts that have a schema stay JSON. */
+    record Json(Set<RecordPart> withSchema) implements LineFormat {
+        Json() {
+            this(Set.of());
+        }
 
         @Override
         public @Nullable ProducerRecord<byte[], byte[]> record(String topic, @Nullable Integer partition,

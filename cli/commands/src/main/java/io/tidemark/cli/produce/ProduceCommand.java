@@ -54,9 +54,9 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
     ProduceSynonyms synonyms;
 
     @Mixin
-EncodingOptions encoding;
+    EncodingOptions encoding;
 
-@Parameters(index = "0", paramLabel = "TOPIC")
+    @Parameters(index = "0", paramLabel = "TOPIC")
     private String topic;
 
     @Parameters(index = "1..*", paramLabel = "FILE", description = "What to read instead of stdin, in this order; - is stdin.")
@@ -113,9 +113,9 @@ EncodingOptions encoding;
     }
 
     private LineFormat format() {
-String problem = encoding.problem(json || keySeparator != null);
-if (problem != null)
-throw usageError(problem);
+        String problem = encoding.problem(json || keySeparator != null);
+        if (problem != null)
+            throw usageError(problem);
         if (json && keySeparator != null)
             throw usageError("--key-separator cannot be used with --json, where the key is a field");
         if (partition != null && partition < 0)

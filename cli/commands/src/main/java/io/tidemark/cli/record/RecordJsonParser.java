@@ -27,8 +27,8 @@ public final class RecordJsonParser {
     private static final JsonFactory FACTORY = JsonFactory.builder().build();
 
     private final JsonParser json;
-private final Set<RecordPart> withSchema;
-private final Set<RecordPart> decoded = EnumSet.noneOf(RecordPart.class);
+    private final Set<RecordPart> withSchema;
+    private final Set<RecordPart> decoded = EnumSet.noneOf(RecordPart.class);
     private final List<Header> headers = new ArrayList<>();
     private byte @Nullable [] key;
     private byte @Nullable [] value;
@@ -36,22 +36,24 @@ private final Set<RecordPart> decoded = EnumSet.noneOf(RecordPart.class);
     private @Nullable Long timestamp;
 
     private RecordJsonParser(JsonParser json, Set<RecordPart> withSchema) {
-this.json = json;
-this.withSchema = withSchema;
+        this.json = json;
+        this.withSchema = withSchema;
     }
 
     /** Parses a line as a record for a topic. */
     public static ProducerRecord<byte[], byte[]> parse(String topic, byte[] line) throws MalformedLine {
         return parse(topic, line, Set.of());
-}
+    }
 
-/** Parses a line of which some parts are to be encoded with a schema: these stay JSON, even if they are strings. */
-public static ProducerRecord<byte[], byte[]> parse(String topic, byte[] line, Set<RecordPart> withSchema) throws MalformedLine {
-try (JsonParser json = FACTORY.createParser(line)) {
+    /** Parses a line of which some parts are to be encoded with a schema: these stay JSON, even if they are strings. */
+    public static ProducerRecord<byte[], byte[]> parse(String topic, byte[] line, Set<RecordPart> withSchema)
+            throws MalformedLine {
+        try (JsonParser json = FACTORY.createParser(line)) {
             RecordJsonParser parsed = new RecordJsonParser(json, withSchema);
             parsed.readObject();
-            return new ProducerRecord<>(topic, parsed.partition, parsed.timestamp, 
-parsed.orJsonNull(RecordPart.KEY, parsed.key), parsed.orJsonNull(RecordPart.VALUE, parsed.value),
+            return new ProducerRecord<>(topic, parsed.partition, parsed.timestamp,
+                    parsed.orJsonNull(RecordPart.KEY, parsed.key),
+                    parsed.orJsonNull(RecordPart.VALUE, parsed.value),
                     parsed.headers);
         } catch (JsonEOFException e) {
             throw new MalformedLine("ends within its JSON object: write each object on a line of its own, "
@@ -83,8 +85,8 @@ parsed.orJsonNull(RecordPart.KEY, parsed.key), parsed.orJsonNull(RecordPart.VALU
         switch (name) {
             case "key", "key" + JsonLines.BASE64 -> key = part(RecordPart.KEY, name);
             case "value", "value" + JsonLines.BASE64 -> value = part(RecordPart.VALUE, name);
-case "keySchemaId" -> readSchemaId(RecordPart.KEY, "--key-schema");
-case "valueSchemaId" -> readSchemaId(RecordPart.VALUE, "--schema");
+            case "keySchemaId" -> readSchemaId(RecordPart.KEY, "--key-schema");
+            case "valueSchemaId" -> readSchemaId(RecordPart.VALUE, "--schema");
             case "partition" ->
                 partition = token == JsonToken.VALUE_NULL ? null : (Integer) json.getIntValue();
             case "timestamp" -> timestamp = token == JsonToken.VALUE_NULL ? null : (Long) json.getLongValue();
@@ -96,27 +98,29 @@ case "valueSchemaId" -> readSchemaId(RecordPart.VALUE, "--schema");
     }
 
     private byte @Nullable [] part(RecordPart part, String name) throws IOException, MalformedLine {
-if (!withSchema.contains(part) || json.currentToken() == JsonToken.VALUE_NULL)
-return bytes(name);
-if (name.endsWith(JsonLines.BASE64))
-throw new MalformedLine("has " + name + ", but a schema needs JSON, as 'consume --decode' prints it");
-return jsonText();
-}
+        if (!withSchema.contains(part) || json.currentToken() == JsonToken.VALUE_NULL)
+            return bytes(name);
+        if (name.endsWith(JsonLines.BASE64))
+            throw new MalformedLine(
+                    "has " + name + ", but a schema needs JSON, as 'consume --decode' prints it");
+        return jsonText();
+    }
 
-/** The id itself is ignored, since the command line chooses the schema. */
-private void readSchemaId(RecordPart part, String option) throws IOException, MalformedLine {
-if (!withSchema.contains(part))
-throw new MalformedLine("has a decoded " + part.label() + ": add " + option + " SUBJECT to encode it, or remove " + json.currentName());
-decoded.add(part);
-json.skipChildren();
-}
+    /** The id itself is ignored, since the command line chooses the schema. */
+    private void readSchemaId(RecordPart part, String option) throws IOException, MalformedLine {
+        if (!withSchema.contains(part))
+            throw new MalformedLine("has a decoded " + part.label() + ": add " + option
+                    + " SUBJECT to encode it, or remove " + json.currentName());
+        decoded.add(part);
+        json.skipChildren();
+    }
 
-/** A null that was decoded is a value of its schema, and must not become a tombstone. */
-private byte @Nullable [] orJsonNull(RecordPart part, byte @Nullable [] content) {
-return content == null && decoded.contains(part) ? "null".getBytes(StandardCharsets.UTF_8) : content;
-}
+    /** A null that was decoded is a value of its schema, and must not become a tombstone. */
+    private byte @Nullable [] orJsonNull(RecordPart part, byte @Nullable [] content) {
+        return content == null && decoded.contains(part) ? "null".getBytes(StandardCharsets.UTF_8) : content;
+    }
 
-private void readHeaders(JsonToken token) throws IOException, MalformedLine {
+    private void readHeaders(JsonToken token) throws IOException, MalformedLine {
         switch (token) {
             case VALUE_NULL -> {
             }

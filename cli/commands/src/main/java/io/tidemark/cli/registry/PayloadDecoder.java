@@ -7,6 +7,7 @@ import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.ParsedSchema;
 import io.tidemark.common.schema.SchemaLimits;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +19,24 @@ public final class PayloadDecoder {
     /** A key or value as JSON, with the id of its schema. */
     public record DecodedPayload(int schemaId, RawJson json) {}
 
-    private record WriterSchema(int id, ParsedSchema parsed) {}
+    private record WriterSchema(int id, boolean isProtobuf, ParsedSchema parsed) {
+
+        /** The serializer of kafkajs writes Protobuf without message indexes, and by default the first message. */
+        String toJson(ByteBuffer payload) {
+            try {
+                return parsed.toJson(payload);
+            } catch (InvalidPayloadException e) {
+                if (!isProtobuf
+                        || (payload.hasRemaining() && Byte.toUnsignedInt(payload.get(0)) < MIN_PROTOBUF_TAG))
+                    throw e;
+                return parsed.toJson(
+                        ByteBuffer.allocate(1 + payload.remaining()).put(1, payload, 0, payload.remaining()));
+            }
+        }
+    }
+
+    /** A message begins with at least this byte, and the indexes of up to three levels with a smaller one. */
+    private static final int MIN_PROTOBUF_TAG = 8;
 
     /** The cache is emptied beyond this many characters of schemas, of which an entry counts at least a thousand. */
     private static final int MAX_CACHED_CHARS = 2 * SchemaLimits.MAX_RESOLVED_CHARS;
@@ -47,7 +65,7 @@ public final class PayloadDecoder {
                 cache.put(name, load(tagged));
             WriterSchema schema = Objects.requireNonNull(cache.get(name))
                     .orElseThrow(() -> new InvalidSchemaException("the registry has no such schema"));
-            return new DecodedPayload(schema.id(), new RawJson(schema.parsed().toJson(tagged.payload())));
+            return new DecodedPayload(schema.id(), new RawJson(schema.toJson(tagged.payload())));
         } catch (InvalidSchemaException | InvalidPayloadException e) {
             throw new InvalidPayloadException(name + ": " + e.getMessage(), e);
         }
@@ -59,12 +77,14 @@ public final class PayloadDecoder {
             cachedChars = 0;
         }
         Optional<RegisteredVersion> found = counted(
-                tagged.guid() == null ? registry.findById(tagged.id(), subject) : registry.findByGuid(tagged.guid()));
+                tagged.guid() == null ? registry.findById(tagged.id(), subject)
+                        : registry.findByGuid(tagged.guid()));
         if (found.isEmpty())
             return Optional.empty();
         RegisteredVersion version = found.get();
-        return Optional.of(new WriterSchema(version.id(),
-                SchemaLinker.parse(version.subject(), version.definition(), name -> counted(registry.find(name)))));
+        return Optional.of(new WriterSchema(version.id(), version.definition().isProtobuf(),
+                SchemaLinker.parse(version.subject(), version.definition(),
+                        name -> counted(registry.find(name)))));
     }
 
     private Optional<RegisteredVersion> counted(Optional<RegisteredVersion> version) {

@@ -6,7 +6,6 @@ import io.tidemark.cli.record.RecordPart;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.ParsedSchema;
 import io.tidemark.common.schema.SchemaIdFormat;
-import io.tidemark.common.schema.SchemaType;
 import io.tidemark.common.text.TextEncoding;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -24,26 +23,31 @@ public final class PayloadEncoder {
      *
      * @param message the name of a Protobuf message; null for the first one
      */
-    public PayloadEncoder(RegistryClient registry, VersionName name, @Nullable String message) throws CommandException {
+    public PayloadEncoder(RegistryClient registry, VersionName name, @Nullable String message)
+            throws CommandException {
         this.message = message;
         version = registry.require(name);
         if (version.deleted())
-            throw new CommandException("The " + name + " is deleted; 'tidemark schemas list' lists the others");
-        String type = version.definition().schemaType();
-        if (message != null && !type.equals(SchemaType.PROTOBUF.name()))
-            throw new CommandException("Only Protobuf has messages, and the " + name + " is " + type);
+            throw new CommandException(
+                    "The " + name + " is deleted; 'tidemark schemas list' lists the others");
+        if (message != null && !version.definition().isProtobuf())
+            throw new CommandException("Only Protobuf has messages, and the " + name + " is "
+                    + version.definition().schemaType());
         schema = SchemaLinker.parse(version.subject(), version.definition(), registry::find);
     }
 
     public byte[] encode(RecordPart part, byte[] json) throws MalformedLine {
         if (!TextEncoding.isUtf8(json))
-            throw new MalformedLine("is not in UTF-8; 'iconv -f WINDOWS-1252 -t UTF-8' changes a text of Windows");
+            throw new MalformedLine(
+                    "is not in UTF-8; 'iconv -f WINDOWS-1252 -t UTF-8' changes a text of Windows");
         try {
             byte[] payload = schema.fromJson(new String(json, StandardCharsets.UTF_8), message);
-            return ByteBuffer.allocate(SchemaIdFormat.ID_PREFIX_BYTES + payload.length).put(SchemaIdFormat.ID_MAGIC)
+            return ByteBuffer.allocate(SchemaIdFormat.ID_PREFIX_BYTES + payload.length)
+                    .put(SchemaIdFormat.ID_MAGIC)
                     .putInt(version.id()).put(payload).array();
         } catch (InvalidPayloadException e) {
-            throw new MalformedLine("has a %s that does not match %s: %s".formatted(part.label(), version.name(), e.getMessage()));
+            throw new MalformedLine("has a %s that does not match %s: %s".formatted(part.label(),
+                    version.name(), e.getMessage()));
         }
     }
 }

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param guid null if the registry is too old to have one
  * @param deleted whether it is soft-deleted
  */
-public record RegisteredVersion(String subject, int version, int id, @OmitNull @Nullable String guid, boolean deleted,
+public record RegisteredVersion(String subject, int version, int id, @OmitNull @Nullable String guid,
+        boolean deleted,
         @Inline SchemaDefinition definition) {
 
     /** Whether an object has the fields that every version has. */

@@ -25,7 +25,8 @@ public final class RegistryClient implements AutoCloseable {
     /** Creates a client for the source of an import. It has only the settings of its own file. */
     public static RegistryClient ofSource(String urls, @Nullable Path file) throws CommandException {
         return new RegistryClient(new RegistryTransport(RegistryAddress.parseAll(urls, false),
-                RegistryProperties.of(file == null ? Map.of() : PropertiesFile.read(file)), "--from", "--from-config"));
+                RegistryProperties.of(file == null ? Map.of() : PropertiesFile.read(file)), "--from",
+                "--from-config"));
     }
 
     public SettingsClient settings() {
@@ -52,22 +53,26 @@ public final class RegistryClient implements AutoCloseable {
 
     /** Returns the numbers of a subject's versions in ascending order; none if there is no such subject. */
     public List<Integer> versions(String subject, boolean withDeleted) throws CommandException {
-        return get(path(subject) + "/versions?deleted=" + withDeleted).find().map(RegistryClient::numbers).orElse(List.of());
+        return get(path(subject) + "/versions?deleted=" + withDeleted).find().map(RegistryClient::numbers)
+                .orElse(List.of());
     }
 
     /** Returns a version. One that is named by its number may be soft-deleted. */
     public Optional<RegisteredVersion> find(VersionName name) throws CommandException {
-        return get(path(name) + "?deleted=" + (name.version() != VersionName.LATEST)).find().map(RegisteredVersion::from);
+        return get(path(name) + "?deleted=" + (name.version() != VersionName.LATEST)).find()
+                .map(RegisteredVersion::from);
     }
 
     /** As {@link #find}, but a missing version is a failure. */
     public RegisteredVersion require(VersionName name) throws CommandException {
         return find(name).orElseThrow(() -> name.version() == VersionName.LATEST ? noSubject(name.subject())
-                : new CommandException("There is no " + name + "; 'tidemark schemas list' lists the versions"));
+                : new CommandException(
+                        "There is no " + name + "; 'tidemark schemas list' lists the versions"));
     }
 
     public static CommandException noSubject(String subject) {
-        return new CommandException("There is no subject '" + subject + "'; 'tidemark schemas list' lists them");
+        return new CommandException(
+                "There is no subject '" + subject + "'; 'tidemark schemas list' lists them");
     }
 
     /**
@@ -95,17 +100,22 @@ public final class RegistryClient implements AutoCloseable {
     }
 
     /** Returns why a schema cannot be the next version of a subject; empty if it can. */
-    public List<String> check(String subject, SchemaDefinition schema, boolean normalize) throws CommandException {
+    public List<String> check(String subject, SchemaDefinition schema, boolean normalize)
+            throws CommandException {
         JsonNode verdict = transport.send("POST",
-                "/compatibility" + path(subject) + "/versions?verbose=true&normalize=" + normalize, schema.toJson())
+                "/compatibility" + path(subject) + "/versions?verbose=true&normalize=" + normalize,
+                schema.toJson())
                 .require(json -> json.path("is_compatible").isBoolean());
         if (verdict.path("is_compatible").asBoolean())
             return List.of();
-        return verdict.path("messages").isEmpty() ? List.of("The registry gives no reason.") : texts(verdict.path("messages"));
+        return verdict.path("messages").isEmpty() ? List.of("The registry gives no reason.")
+                : texts(verdict.path("messages"));
     }
 
-    public RegisteredVersion register(String subject, SchemaDefinition schema, boolean normalize) throws CommandException {
-        JsonNode added = transport.send("POST", path(subject) + "/versions?normalize=" + normalize, schema.toJson())
+    public RegisteredVersion register(String subject, SchemaDefinition schema, boolean normalize)
+            throws CommandException {
+        JsonNode added = transport
+                .send("POST", path(subject) + "/versions?normalize=" + normalize, schema.toJson())
                 .require(json -> json.has("id"));
         // Old registries answer with the id alone.
         return added.has("version") ? RegisteredVersion.from(added.withObject("").put("subject", subject))
@@ -114,10 +124,15 @@ public final class RegistryClient implements AutoCloseable {
 
     /** Adds a version with its id and number, to a subject in IMPORT mode. */
     public void importVersion(RegisteredVersion version) throws CommandException {
-        JsonNode added = transport.send("POST", path(version.subject()) + "/versions", version.definition().toJson()
-                .put("id", version.id()).put("version", version.version()).put("guid", version.guid())).require();
-        if (added.path("id").asInt(-1) != version.id() || added.path("version").asInt(version.version()) != version.version())
-            throw new CommandException("The registry did not keep the id and the number of " + version.name());
+        JsonNode added = transport.send("POST", path(version.subject()) + "/versions",
+                version.definition().toJson()
+                        .put("id", version.id()).put("version", version.version())
+                        .put("guid", version.guid()))
+                .require();
+        if (added.path("id").asInt(-1) != version.id()
+                || added.path("version").asInt(version.version()) != version.version())
+            throw new CommandException(
+                    "The registry did not keep the id and the number of " + version.name());
     }
 
     public void delete(VersionName name, boolean isPermanent) throws CommandException {

@@ -31,8 +31,11 @@ public abstract class RegistryCommand extends ConnectingCommand implements Optio
     /** Hints for options of rpk and Confluent's CLI. */
     @Override
     public Map<String, String> optionHints() {
-        return Map.of("--subject", "the subject is the first argument", "--schema", "the file follows the subject",
-                "--references", "use --reference NAME=SUBJECT[:VERSION] for each", "--schema-registry-endpoint",
-                "use --registry", "--url", "use --registry", "--level", "use 'schemas config --compatibility'");
+        return Map.of("--subject", "the subject is the first argument", "--schema",
+                "the file follows the subject",
+                "--references", "use --reference NAME=SUBJECT[:VERSION] for each",
+                "--schema-registry-endpoint",
+                "use --registry", "--url", "use --registry", "--level",
+                "use 'schemas config --compatibility'");
     }
 }

@@ -41,12 +41,14 @@ final class RegistryLogin implements AutoCloseable {
 
     /** Records that a server has answered 401, and returns whether there is another login to try. */
     boolean onChallenge(RegistryAddress address) throws CommandException {
-        return forRegistry(address).isEmpty() && challengers.add(address) && authorization(address).isPresent();
+        return forRegistry(address).isEmpty() && challengers.add(address)
+                && authorization(address).isPresent();
     }
 
     private Optional<String> forRegistry(RegistryAddress address) {
         return Optional.ofNullable(address.userInfo()).or(() -> properties.get("basic.auth.user.info"))
-                .map(RegistryLogin::basic).or(() -> properties.get("bearer.auth.token").map(RegistryLogin::bearer));
+                .map(RegistryLogin::basic)
+                .or(() -> properties.get("bearer.auth.token").map(RegistryLogin::bearer));
     }
 
     private Optional<String> forCluster() throws CommandException {
@@ -57,18 +59,21 @@ final class RegistryLogin implements AutoCloseable {
         if (OAUTH.equals(config.get(SaslConfigs.SASL_MECHANISM)))
             return token(jaas, config).map(RegistryLogin::bearer);
         Map<String, ?> options = jaas.configurationEntries().getFirst().getOptions();
-        return Optional.ofNullable(options.get("password")).map(each -> basic(options.get("username") + ":" + each));
+        return Optional.ofNullable(options.get("password"))
+                .map(each -> basic(options.get("username") + ":" + each));
     }
 
     /** Kafka's login replaces the token before it expires. */
     private Optional<String> token(JaasContext jaas, Map<String, ?> config) throws CommandException {
         try {
             if (tokens == null)
-                tokens = LoginManager.acquireLoginManager(jaas, OAUTH, OAuthBearerRefreshingLogin.class, config);
+                tokens = LoginManager.acquireLoginManager(jaas, OAUTH, OAuthBearerRefreshingLogin.class,
+                        config);
             return tokens.subject().getPrivateCredentials(OAuthBearerToken.class).stream()
                     .max(Comparator.comparingLong(OAuthBearerToken::lifetimeMs)).map(OAuthBearerToken::value);
         } catch (LoginException e) {
-            throw new CommandException("Failed to get an access token for the registry: " + e.getMessage(), e);
+            throw new CommandException("Failed to get an access token for the registry: " + e.getMessage(),
+                    e);
         }
     }
 

@@ -33,7 +33,8 @@ final class RegistryProperties {
     }
 
     /** Returns the addresses of the option, the file, the variable or the bootstrap servers, in that order. */
-    List<RegistryAddress> addresses(@Nullable String option, @Nullable String variable) throws CommandException {
+    List<RegistryAddress> addresses(@Nullable String option, @Nullable String variable)
+            throws CommandException {
         Optional<String> named = Optional.ofNullable(option).or(() -> text(settings.get(PREFIX + "url")))
                 .or(() -> text(variable));
         return named.isPresent() ? RegistryAddress.parseAll(named.get(), false)
@@ -46,7 +47,8 @@ final class RegistryProperties {
     }
 
     private static Optional<String> text(@Nullable Object value) {
-        return Optional.ofNullable(value).map(each -> each.toString().strip()).filter(each -> !each.isEmpty());
+        return Optional.ofNullable(value).map(each -> each.toString().strip())
+                .filter(each -> !each.isEmpty());
     }
 
     String securityProtocol() {
@@ -60,7 +62,8 @@ final class RegistryProperties {
 
     /** Loads the stores. One for the registry replaces all settings of the cluster's, whose type may differ. */
     SSLContext sslContext() {
-        Map<String, Object> own = new AbstractConfig(new ConfigDef(), settings, false).originalsWithPrefix(PREFIX);
+        Map<String, Object> own = new AbstractConfig(new ConfigDef(), settings, false)
+                .originalsWithPrefix(PREFIX);
         Map<String, Object> merged = new HashMap<>(settings);
         for (String store : List.of("ssl.trust", "ssl.key")) {
             if (own.keySet().stream().anyMatch(key -> key.startsWith(store)))

@@ -38,7 +38,8 @@ record RegistryResponse(RegistryAddress address, int status, JsonNode body) {
         if (!body.has("error_code"))
             throw unexpected();
         throw new CommandException("%s (error %d of %s)".formatted(
-                body.path("message").asText().replaceFirst("\\.$", ""), body.path("error_code").asInt(), address));
+                body.path("message").asText().replaceFirst("\\.$", ""), body.path("error_code").asInt(),
+                address));
     }
 
     /** Returns a body of the expected form. */
@@ -50,6 +51,7 @@ record RegistryResponse(RegistryAddress address, int status, JsonNode body) {
 
     private CommandException unexpected() {
         return new CommandException(
-                "The server at " + address + " does not answer as a schema registry (HTTP status " + status + ")");
+                "The server at " + address + " does not answer as a schema registry (HTTP status " + status
+                        + ")");
     }
 }

@@ -84,7 +84,8 @@ final class RegistryTransport implements AutoCloseable {
                 .header("Accept", MEDIA_TYPE).header("Content-Type", MEDIA_TYPE)
                 // Without it, Confluent's registry leaves out newer fields such as the GUID.
                 .header("Confluent-Accept-Unknown-Properties", "true")
-                .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString()));
+                .method(method,
+                        body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString()));
         do {
             login.authorization(address).ifPresent(value -> request.setHeader("Authorization", value));
             HttpResponse<byte[]> response = exchange(request.build());
@@ -112,9 +113,11 @@ final class RegistryTransport implements AutoCloseable {
 
     private String refusedLogin(RegistryAddress address) throws CommandException {
         if (!address.mayReceiveCredentials())
-            return "requires a login, which would be sent unencrypted; confirm the address with " + addressOption
+            return "requires a login, which would be sent unencrypted; confirm the address with "
+                    + addressOption
                     + " " + address;
-        return login.authorization(address).isPresent() ? "refused the login; check the credentials of " + fileOption
+        return login.authorization(address).isPresent()
+                ? "refused the login; check the credentials of " + fileOption
                 : "requires a login; pass the credentials with " + fileOption + " FILE";
     }
 

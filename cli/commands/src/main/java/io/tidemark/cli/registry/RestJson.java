@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class RestJson {
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
+                    DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).build();
 
     private RestJson() {}
@@ -32,20 +33,22 @@ public final class RestJson {
     }
 
     /** Returns an object with sorted keys and without null fields, so that equal ones have equal texts; else null. */
-static @Nullable RawJson sorted(JsonNode json) {
-try {
-return json.isObject() ? new RawJson(MAPPER.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
-.without(JsonNodeFeature.WRITE_NULL_PROPERTIES).writeValueAsString(json)) : null;
-} catch (JsonProcessingException e) {
-throw new UncheckedIOException(e);
-}
-}
-
-/** Returns JSON with a line for each value, and any other text unchanged. */
-    public static String indent(String text) {
-        Separators separators = Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER);
+    static @Nullable RawJson sorted(JsonNode json) {
         try {
-            return MAPPER.writer(new DefaultPrettyPrinter(separators).withArrayIndenter(new DefaultIndenter()))
+            return json.isObject() ? new RawJson(MAPPER.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+                    .without(JsonNodeFeature.WRITE_NULL_PROPERTIES).writeValueAsString(json)) : null;
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns JSON with a line for each value, and any other text unchanged. */
+    public static String indent(String text) {
+        Separators separators = Separators.createDefaultInstance()
+                .withObjectFieldValueSpacing(Separators.Spacing.AFTER);
+        try {
+            return MAPPER
+                    .writer(new DefaultPrettyPrinter(separators).withArrayIndenter(new DefaultIndenter()))
                     .writeValueAsString(MAPPER.readTree(text));
         } catch (JsonProcessingException notJson) {
             return text;

@@ -10,7 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What an id stands for, with the fields of the registry's API. */
-public record SchemaDefinition(String schemaType, List<NamedReference> references, @OmitNull @Nullable RawJson metadata,
+public record SchemaDefinition(String schemaType, List<NamedReference> references,
+        @OmitNull @Nullable RawJson metadata,
         @OmitNull @Nullable RawJson ruleSet, String schema) {
 
     /** The version that a name in the schema stands for. */
@@ -29,19 +30,25 @@ public record SchemaDefinition(String schemaType, List<NamedReference> reference
                         each.path("version").asInt()))
                 .toList();
         return new SchemaDefinition(json.path("schemaType").asText(SchemaType.AVRO.name()), references,
-                RestJson.sorted(json.path("metadata")), RestJson.sorted(json.path("ruleSet")), json.path("schema").asText());
+                RestJson.sorted(json.path("metadata")), RestJson.sorted(json.path("ruleSet")),
+                json.path("schema").asText());
     }
 
     ObjectNode toJson() {
         ObjectNode json = RestJson.object().put("schemaType", schemaType).put("schema", schema);
         for (NamedReference each : references)
-            json.withArrayProperty("references").addObject().put("name", each.name()).put("subject", each.subject())
+            json.withArrayProperty("references").addObject().put("name", each.name())
+                    .put("subject", each.subject())
                     .put("version", each.version());
         if (metadata != null)
             json.putRawValue("metadata", new RawValue(metadata.text()));
         if (ruleSet != null)
             json.putRawValue("ruleSet", new RawValue(ruleSet.text()));
         return json;
+    }
+
+    boolean isProtobuf() {
+        return schemaType.equals(SchemaType.PROTOBUF.name());
     }
 
     public SchemaDefinition withText(String text) {

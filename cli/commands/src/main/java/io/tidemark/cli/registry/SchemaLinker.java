@@ -44,8 +44,10 @@ public final class SchemaLinker {
      */
     public static ParsedSchema parse(String subject, SchemaDefinition schema, VersionLookup versions)
             throws CommandException {
-        SchemaType type = Stream.of(SchemaType.values()).filter(each -> each.name().equals(schema.schemaType())).findAny()
-                .orElseThrow(() -> new InvalidSchemaException("The type " + schema.schemaType() + " is unknown"));
+        SchemaType type = Stream.of(SchemaType.values())
+                .filter(each -> each.name().equals(schema.schemaType())).findAny()
+                .orElseThrow(
+                        () -> new InvalidSchemaException("The type " + schema.schemaType() + " is unknown"));
         SchemaLinker linker = new SchemaLinker(versions);
         linker.addReferences(subject, schema, 0);
         return SchemaParser.parse(new SchemaSource(type, schema.schema(), linker.texts));
@@ -56,8 +58,10 @@ public final class SchemaLinker {
         chars += schema.schema().length();
         if (depth > SchemaLimits.MAX_DEPTH || targets.size() > SchemaLimits.MAX_REFERENCES
                 || chars > SchemaLimits.MAX_RESOLVED_CHARS)
-            throw new InvalidSchemaException("A schema may have %d references, in chains of %d, with %d characters in all"
-                    .formatted(SchemaLimits.MAX_REFERENCES, SchemaLimits.MAX_DEPTH, SchemaLimits.MAX_RESOLVED_CHARS));
+            throw new InvalidSchemaException(
+                    "A schema may have %d references, in chains of %d, with %d characters in all"
+                            .formatted(SchemaLimits.MAX_REFERENCES, SchemaLimits.MAX_DEPTH,
+                                    SchemaLimits.MAX_RESOLVED_CHARS));
         for (NamedReference each : schema.references()) {
             if (texts.containsKey(each.name()))
                 continue;

@@ -47,7 +47,8 @@ public final class SettingsClient {
         ObjectNode settings = RestJson.object();
         for (String route : List.of("/config", "/mode"))
             transport.send("GET", path(route, scope) + query, null).find().ifPresent(json -> json
-                    .forEachEntry((key, value) -> settings.set(key.equals(LEVEL) ? COMPATIBILITY : key, value)));
+                    .forEachEntry(
+                            (key, value) -> settings.set(key.equals(LEVEL) ? COMPATIBILITY : key, value)));
         return settings.removeNulls();
     }
 
@@ -71,7 +72,8 @@ public final class SettingsClient {
     }
 
     public void setMode(String scope, String mode, boolean force) throws CommandException {
-        transport.send("PUT", path("/mode", scope) + "?force=" + force, RestJson.object().put(MODE, mode)).require();
+        transport.send("PUT", path("/mode", scope) + "?force=" + force, RestJson.object().put(MODE, mode))
+                .require();
     }
 
     /** Lets a scope inherit its mode. */

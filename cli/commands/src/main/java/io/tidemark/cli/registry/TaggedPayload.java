@@ -23,9 +23,11 @@ public record TaggedPayload(int id, @Nullable UUID guid, ByteBuffer payload) {
             return Optional.empty();
         Header header = record.headers().lastHeader(part.schemaHeader());
         byte[] tag = header == null ? null : header.value();
-        if (tag != null && tag.length >= SchemaIdFormat.GUID_PREFIX_BYTES && tag[0] == SchemaIdFormat.GUID_MAGIC) {
+        if (tag != null && tag.length >= SchemaIdFormat.GUID_PREFIX_BYTES
+                && tag[0] == SchemaIdFormat.GUID_MAGIC) {
             ByteBuffer joined = ByteBuffer.allocate(tag.length + data.length).put(tag).put(data).position(1);
-            return Optional.of(new TaggedPayload(0, new UUID(joined.getLong(), joined.getLong()), joined.slice()));
+            return Optional
+                    .of(new TaggedPayload(0, new UUID(joined.getLong(), joined.getLong()), joined.slice()));
         }
         if (data.length < SchemaIdFormat.ID_PREFIX_BYTES || data[0] != SchemaIdFormat.ID_MAGIC)
             return Optional.empty();

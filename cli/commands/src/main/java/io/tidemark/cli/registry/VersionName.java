@@ -26,7 +26,8 @@ public record VersionName(String subject, int version) {
             if (text.equalsIgnoreCase("latest"))
                 return LATEST;
             if (!text.matches("[1-9]\\d{0,8}"))
-                throw new CommandLine.TypeConversionException("'" + text + "' is neither a number from 1 on nor 'latest'");
+                throw new CommandLine.TypeConversionException(
+                        "'" + text + "' is neither a number from 1 on nor 'latest'");
             return Integer.valueOf(text);
         }
     }

@@ -35,20 +35,25 @@ final class VersionPages {
             }
             offset += page.size();
             if (offset - seen.size() > PAGE_VERSIONS)
-                throw new CommandException("The registry keeps listing the same versions; try again when it changes less");
+                throw new CommandException(
+                        "The registry keeps listing the same versions; try again when it changes less");
         }
     }
 
     private JsonNode page(String prefix, int offset) throws CommandException {
-        return registry.get("/schemas?subjectPrefix=" + RegistryClient.encode(prefix) + (withDeleted ? "&deleted=true" : "&latestOnly=true")
-                + "&offset=" + offset + "&limit=" + PAGE_VERSIONS)
-                .require(json -> json.isArray() && json.valueStream().allMatch(RegisteredVersion::isComplete));
+        return registry
+                .get("/schemas?subjectPrefix=" + RegistryClient.encode(prefix)
+                        + (withDeleted ? "&deleted=true" : "&latestOnly=true")
+                        + "&offset=" + offset + "&limit=" + PAGE_VERSIONS)
+                .require(
+                        json -> json.isArray() && json.valueStream().allMatch(RegisteredVersion::isComplete));
     }
 
     /** Old registries do not mark the versions that are soft-deleted. */
     private RegisteredVersion read(ObjectNode json) throws CommandException {
         if (withDeleted && !json.has("deleted"))
-            json.put("deleted", !liveVersions(json.path("subject").asText()).contains(json.path("version").asInt()));
+            json.put("deleted",
+                    !liveVersions(json.path("subject").asText()).contains(json.path("version").asInt()));
         return RegisteredVersion.from(json);
     }
 

@@ -15,10 +15,12 @@ import picocli.CommandLine.Parameters;
 
 /** Checks the compatibility of a schema. Only a verdict has exit code 1, so that a script can tell it from a failure. */
 @Command(name = "check", exitCodeOnExecutionException = 2, description = "Checks whether a schema can be the next version of a subject. The exit code is 1 if it is "
-        + "incompatible, and 2 if it is invalid or the check failed.", footer = {"", "Example:", "  tidemark schemas check orders-value order.avsc"})
+        + "incompatible, and 2 if it is invalid or the check failed.", footer = {"", "Example:",
+            "  tidemark schemas check orders-value order.avsc"})
 final class CheckSchemaCommand extends RegistryCommand {
 
-    private record CompatibilityJson(String subject, boolean compatible, String compatibility, int versions, List<String> messages) {}
+    private record CompatibilityJson(String subject, boolean compatible, String compatibility, int versions,
+            List<String> messages) {}
 
     @Parameters(index = "0", paramLabel = "SUBJECT")
     private String subject;
@@ -38,7 +40,8 @@ final class CheckSchemaCommand extends RegistryCommand {
         int versions = registry.versions(subject, false).size();
         String level = registry.settings().effective(subject).path(SettingsClient.COMPATIBILITY).asText();
         List<String> reasons = registry.check(subject, schema, fileOptions.normalize);
-        CompatibilityJson result = new CompatibilityJson(subject, reasons.isEmpty(), level, versions, reasons);
+        CompatibilityJson result = new CompatibilityJson(subject, reasons.isEmpty(), level, versions,
+                reasons);
         if (json)
             new JsonLines(out()).write(result);
         else

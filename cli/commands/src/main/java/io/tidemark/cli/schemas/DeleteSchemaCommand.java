@@ -16,10 +16,12 @@ import picocli.CommandLine.Parameters;
 
 /** Deletes a subject or a version. As in the API, only what is soft-deleted can be deleted permanently. */
 @Command(name = "delete", aliases = "rm", description = "Soft-deletes a subject, or one version: it is hidden, but its records can still be decoded.", footer = {
-    "", "Examples:", "  tidemark schemas delete orders-value --version 2 --yes", "  tidemark schemas delete orders-value --permanent --dry-run"})
+    "", "Examples:", "  tidemark schemas delete orders-value --version 2 --yes",
+    "  tidemark schemas delete orders-value --permanent --dry-run"})
 final class DeleteSchemaCommand extends RegistryCommand {
 
-    private record DeletedVersionsJson(String subject, List<Integer> versions, boolean permanent, boolean dryRun) {}
+    private record DeletedVersionsJson(String subject, List<Integer> versions, boolean permanent,
+            boolean dryRun) {}
 
     @Parameters(paramLabel = "SUBJECT")
     private String subject;
@@ -45,7 +47,8 @@ final class DeleteSchemaCommand extends RegistryCommand {
             throw usageError("With --permanent, --version must be a number");
         List<Integer> selected = select(registry);
         if (!isSure && !isDryRun)
-            throw new CommandException("Nothing was deleted: this would delete " + describe(selected) + "; add --yes to confirm");
+            throw new CommandException("Nothing was deleted: this would delete " + describe(selected)
+                    + "; add --yes to confirm");
         List<Integer> deleted = isDryRun ? selected : delete(registry, selected);
         if (json)
             new JsonLines(out()).write(new DeletedVersionsJson(subject, deleted, isPermanent, isDryRun));
@@ -59,11 +62,14 @@ final class DeleteSchemaCommand extends RegistryCommand {
                 : List.of(registry.require(version.orLatest(subject)).version());
         if (named.isEmpty())
             throw RegistryClient.noSubject(subject);
-        List<Integer> live = registry.versions(subject, false).stream().filter(Set.copyOf(named)::contains).toList();
+        List<Integer> live = registry.versions(subject, false).stream().filter(Set.copyOf(named)::contains)
+                .toList();
         if (isPermanent && !live.isEmpty())
-            throw new CommandException("Nothing was deleted: first delete " + name(live) + " without --permanent");
+            throw new CommandException(
+                    "Nothing was deleted: first delete " + name(live) + " without --permanent");
         if (!isPermanent && live.isEmpty())
-            throw new CommandException("Already soft-deleted: " + name(named) + "; --permanent removes what is left");
+            throw new CommandException(
+                    "Already soft-deleted: " + name(named) + "; --permanent removes what is left");
         return isPermanent ? named : live;
     }
 
@@ -75,10 +81,12 @@ final class DeleteSchemaCommand extends RegistryCommand {
     }
 
     private String describe(List<Integer> versions) {
-        return name(versions) + (isPermanent ? " permanently (records may become unreadable)" : " (records stay readable)");
+        return name(versions)
+                + (isPermanent ? " permanently (records may become unreadable)" : " (records stay readable)");
     }
 
     private String name(List<Integer> versions) {
-        return (versions.size() == 1 ? "version " + versions.getFirst() : ConsoleText.count(versions.size(), "version")) + " of '" + subject + "'";
+        return (versions.size() == 1 ? "version " + versions.getFirst()
+                : ConsoleText.count(versions.size(), "version")) + " of '" + subject + "'";
     }
 }

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
 
 /** Shows how two schemas differ, apart from their layout. */
 @Command(name = "diff", description = "Shows what the latest version of a subject changed, or another version, or what a file would change.", footer = {
-    "", "Examples:", "  tidemark schemas diff orders-value --from 1 --to 3", "  tidemark schemas diff orders-value order.avsc"})
+    "", "Examples:", "  tidemark schemas diff orders-value --from 1 --to 3",
+    "  tidemark schemas diff orders-value order.avsc"})
 final class DiffSchemasCommand extends RegistryCommand {
 
     /** For a file, {@code to} is null. */
@@ -69,8 +70,10 @@ final class DiffSchemasCommand extends RegistryCommand {
     }
 
     private int previous(RegistryClient registry, RegisteredVersion version) throws CommandException {
-        return registry.versions(subject, false).reversed().stream().filter(each -> each < version.version()).findFirst()
-                .orElseThrow(() -> new CommandException("There is no version before " + version.name() + "; name a file to compare it with"));
+        return registry.versions(subject, false).reversed().stream().filter(each -> each < version.version())
+                .findFirst()
+                .orElseThrow(() -> new CommandException(
+                        "There is no version before " + version.name() + "; name a file to compare it with"));
     }
 
     private SchemaDiffJson ofFile(RegistryClient registry, Path path) throws CommandException {
@@ -78,14 +81,17 @@ final class DiffSchemasCommand extends RegistryCommand {
         SchemaDefinition before = version.definition();
         SchemaDefinition read = fileOptions.read(path, subject, registry);
         // A new version inherits the metadata and the rules.
-        SchemaDefinition after = new SchemaDefinition(read.schemaType(), read.references(), before.metadata(), before.ruleSet(), read.schema());
-        return new SchemaDiffJson(subject, version.version(), null, LineDiff.of(lines(registry, before), lines(registry, after)));
+        SchemaDefinition after = new SchemaDefinition(read.schemaType(), read.references(), before.metadata(),
+                before.ruleSet(), read.schema());
+        return new SchemaDiffJson(subject, version.version(), null,
+                LineDiff.of(lines(registry, before), lines(registry, after)));
     }
 
     private List<String> lines(RegistryClient registry, SchemaDefinition schema) throws CommandException {
         ParsedSchema parsed = SchemaLinker.parse(subject, schema, registry::find);
         List<String> lines = new ArrayList<>(SchemaLines.attributes(schema));
-        lines.addAll(SchemaLines.text(schema.withText(fileOptions.normalize ? parsed.normalizedText() : parsed.canonicalText())));
+        lines.addAll(SchemaLines.text(
+                schema.withText(fileOptions.normalize ? parsed.normalizedText() : parsed.canonicalText())));
         return lines;
     }
 

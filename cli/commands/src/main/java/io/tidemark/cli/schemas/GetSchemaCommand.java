@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 
 /** Prints a schema. Only its text goes to stdout, so that it can be saved, edited and registered. */
 @Command(name = "get", aliases = "describe", description = "Prints the latest schema of a subject, another version, or the schema with an id.", footer = {
-    "", "Examples:", "  tidemark schemas get orders-value > order.avsc", "  tidemark schemas get --id 7 --json"})
+    "", "Examples:", "  tidemark schemas get orders-value > order.avsc",
+    "  tidemark schemas get --id 7 --json"})
 final class GetSchemaCommand extends RegistryCommand {
 
     @Parameters(paramLabel = "SUBJECT", arity = "0..1")
@@ -36,8 +37,9 @@ final class GetSchemaCommand extends RegistryCommand {
             new JsonLines(out()).write(found);
             return 0;
         }
-        err().println(ConsoleText.sanitize("Id " + found.id() + (found.subject().isEmpty() ? "" : ", " + found.name())
-                + (found.deleted() ? ", deleted" : "")));
+        err().println(ConsoleText
+                .sanitize("Id " + found.id() + (found.subject().isEmpty() ? "" : ", " + found.name())
+                        + (found.deleted() ? ", deleted" : "")));
         SchemaLines.attributes(found.definition()).forEach(err()::println);
         SchemaLines.text(found.definition()).forEach(out()::println);
         return 0;

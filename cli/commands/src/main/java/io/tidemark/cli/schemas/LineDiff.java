@@ -58,7 +58,8 @@ final class LineDiff {
         int[][] common = new int[left.size() + 1][right.size() + 1];
         for (int i = left.size() - 1; i >= 0; i--) {
             for (int j = right.size() - 1; j >= 0; j--)
-                common[i][j] = left.get(i).equals(right.get(j)) ? common[i + 1][j + 1] + 1 : Math.max(common[i + 1][j], common[i][j + 1]);
+                common[i][j] = left.get(i).equals(right.get(j)) ? common[i + 1][j + 1] + 1
+                        : Math.max(common[i + 1][j], common[i][j + 1]);
         }
         return common;
     }
@@ -66,7 +67,8 @@ final class LineDiff {
     private List<String> changesInContext() {
         BitSet shown = new BitSet();
         IntStream.range(0, marked.size()).filter(at -> !marked.get(at).startsWith(" "))
-                .forEach(at -> shown.set(Math.max(0, at - CONTEXT_LINES), Math.min(marked.size(), at + CONTEXT_LINES + 1)));
+                .forEach(at -> shown.set(Math.max(0, at - CONTEXT_LINES),
+                        Math.min(marked.size(), at + CONTEXT_LINES + 1)));
         List<String> lines = new ArrayList<>();
         shown.stream().forEach(at -> {
             if (!lines.isEmpty() && !shown.get(at - 1))

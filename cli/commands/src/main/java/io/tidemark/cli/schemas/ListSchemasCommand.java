@@ -28,12 +28,14 @@ final class ListSchemasCommand extends RegistryCommand {
     private record ListedVersion(String subject, int version, int id, String schemaType, boolean deleted) {
 
         static ListedVersion of(RegisteredVersion full) {
-            return new ListedVersion(full.subject(), full.version(), full.id(), full.definition().schemaType(), full.deleted());
+            return new ListedVersion(full.subject(), full.version(), full.id(),
+                    full.definition().schemaType(), full.deleted());
         }
     }
 
     /** Any live version is later than the deleted ones. */
-    private static final Comparator<ListedVersion> AGE = Comparator.comparing((ListedVersion each) -> !each.deleted())
+    private static final Comparator<ListedVersion> AGE = Comparator
+            .comparing((ListedVersion each) -> !each.deleted())
             .thenComparingInt(ListedVersion::version);
 
     @Parameters(paramLabel = "SUBJECT", arity = "0..1")
@@ -53,15 +55,18 @@ final class ListSchemasCommand extends RegistryCommand {
             return 0;
         }
         Table table = new Table("SUBJECT", "VERSION", "ID", "TYPE", "STATE");
-        listed.forEach(each -> table.row(each.subject(), each.version(), each.id(), each.schemaType(), each.deleted() ? "deleted" : null));
+        listed.forEach(each -> table.row(each.subject(), each.version(), each.id(), each.schemaType(),
+                each.deleted() ? "deleted" : null));
         table.print(out(), "");
-        println(listed.isEmpty() ? "No subjects" : ConsoleText.count(listed.size(), subject == null ? "subject" : "version"));
+        println(listed.isEmpty() ? "No subjects"
+                : ConsoleText.count(listed.size(), subject == null ? "subject" : "version"));
         return 0;
     }
 
     private List<ListedVersion> latest(RegistryClient registry) throws CommandException {
         Map<String, ListedVersion> latest = new TreeMap<>();
-        registry.forEachVersion(withDeleted ? VersionListing.ALL : VersionListing.LATEST, each -> latest.merge(each.subject(), ListedVersion.of(each), BinaryOperator.maxBy(AGE)));
+        registry.forEachVersion(withDeleted ? VersionListing.ALL : VersionListing.LATEST,
+                each -> latest.merge(each.subject(), ListedVersion.of(each), BinaryOperator.maxBy(AGE)));
         return List.copyOf(latest.values());
     }
 

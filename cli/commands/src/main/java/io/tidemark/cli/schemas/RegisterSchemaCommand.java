@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
 final class RegisterSchemaCommand extends RegistryCommand {
 
     /** A dry run has no number and no id for a new version. */
-    private record RegistrationJson(String subject, @Nullable Integer version, @Nullable Integer id, boolean existed) {}
+    private record RegistrationJson(String subject, @Nullable Integer version, @Nullable Integer id,
+            boolean existed) {}
 
     @Parameters(index = "0", paramLabel = "SUBJECT", description = "For the values of a topic, TOPIC-value.")
     private String subject;
@@ -44,29 +45,35 @@ final class RegisterSchemaCommand extends RegistryCommand {
     protected int run(RegistryClient registry) throws CommandException {
         SchemaDefinition schema = fileOptions.read(file, subject, registry);
         List<Integer> before = registry.versions(subject, false);
-        RegistrationJson result = (isDryRun ? check(registry, schema) : Optional.of(registry.register(subject, schema, fileOptions.normalize)))
-                .map(each -> new RegistrationJson(subject, each.version(), each.id(), before.contains(each.version())))
+        RegistrationJson result = (isDryRun ? check(registry, schema)
+                : Optional.of(registry.register(subject, schema, fileOptions.normalize)))
+                .map(each -> new RegistrationJson(subject, each.version(), each.id(),
+                        before.contains(each.version())))
                 .orElseGet(() -> new RegistrationJson(subject, null, null, false));
         if (json)
             new JsonLines(out()).write(result);
         else if (result.id() == null)
             println("This would register a new version of '" + subject + "'");
         else
-            println("%s version %d of '%s', with id %d".formatted(result.existed() ? "The schema is already" : "Registered",
+            println("%s version %d of '%s', with id %d".formatted(
+                    result.existed() ? "The schema is already" : "Registered",
                     result.version(), subject, result.id()));
         return 0;
     }
 
     /** Fails where a registration would, and returns the version that has the schema already. */
-    private Optional<RegisteredVersion> check(RegistryClient registry, SchemaDefinition schema) throws CommandException {
+    private Optional<RegisteredVersion> check(RegistryClient registry, SchemaDefinition schema)
+            throws CommandException {
         Optional<RegisteredVersion> existing = registry.lookUp(subject, schema, fileOptions.normalize);
         if (existing.isPresent())
             return existing;
         String mode = registry.settings().effective(subject).path(SettingsClient.MODE).asText();
-        List<String> reasons = mode.equals("READWRITE") ? registry.check(subject, schema, fileOptions.normalize)
+        List<String> reasons = mode.equals("READWRITE")
+                ? registry.check(subject, schema, fileOptions.normalize)
                 : List.of("its mode is " + mode);
         if (!reasons.isEmpty())
-            throw new CommandException("'" + subject + "' would refuse the schema: " + String.join("; ", reasons));
+            throw new CommandException(
+                    "'" + subject + "' would refuse the schema: " + String.join("; ", reasons));
         return Optional.empty();
     }
 }

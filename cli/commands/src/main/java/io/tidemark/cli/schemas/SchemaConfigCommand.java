@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
 
 /** Shows and changes the settings of a subject or a context. */
 @Command(name = "config", description = "Shows or sets the compatibility, the mode and the normalization of a subject, of a context (:.name:), "
-        + "or without a name those of the default context.", footer = {"", "Examples:", "  tidemark schemas config",
+        + "or without a name those of the default context.", footer = {"", "Examples:",
+            "  tidemark schemas config",
             "  tidemark schemas config orders-value --compatibility full_transitive"})
 final class SchemaConfigCommand extends RegistryCommand {
 
@@ -63,7 +64,8 @@ final class SchemaConfigCommand extends RegistryCommand {
     @Override
     protected int run(RegistryClient registry) throws CommandException {
         ObjectNode update = RestJson.object().put(SettingsClient.COMPATIBILITY, Objects.toString(level, null))
-                .put(SettingsClient.MODE, Objects.toString(mode, null)).put(SettingsClient.NORMALIZE, normalize).removeNulls();
+                .put(SettingsClient.MODE, Objects.toString(mode, null))
+                .put(SettingsClient.NORMALIZE, normalize).removeNulls();
         if (reset && !update.isEmpty())
             throw usageError("--reset cannot be used with new settings");
         if ("".equals(subject))
@@ -80,22 +82,27 @@ final class SchemaConfigCommand extends RegistryCommand {
 
     private void show(SettingsClient settings, String scope) throws CommandException {
         ObjectNode own = settings.own(scope);
-        List<SchemaSettingJson> shown = settings.effective(scope).propertyStream().map(each -> new SchemaSettingJson(each.getKey(),
-                new RawJson(each.getValue().toString()), !scope.isEmpty() && !own.has(each.getKey()))).toList();
+        List<SchemaSettingJson> shown = settings.effective(scope).propertyStream()
+                .map(each -> new SchemaSettingJson(each.getKey(),
+                        new RawJson(each.getValue().toString()), !scope.isEmpty() && !own.has(each.getKey())))
+                .toList();
         if (json) {
             shown.forEach(new JsonLines(out())::write);
             return;
         }
         Table table = new Table("SETTING", "VALUE", "SOURCE");
-        shown.forEach(each -> table.row(each.name(), cell(each.value()), each.inherited() ? "inherited" : null));
+        shown.forEach(
+                each -> table.row(each.name(), cell(each.value()), each.inherited() ? "inherited" : null));
         table.print(out(), "");
     }
 
     private void change(SettingsClient settings, String scope, ObjectNode update) throws CommandException {
         ObjectNode before = reset ? settings.own(scope) : settings.effective(scope);
         List<SchemaSettingChangeJson> changes = (reset ? before : update).propertyStream()
-                .map(each -> new SchemaSettingChangeJson(each.getKey(), new RawJson(before.path(each.getKey()).toString()),
-                        reset ? null : new RawJson(each.getValue().toString()))).toList();
+                .map(each -> new SchemaSettingChangeJson(each.getKey(),
+                        new RawJson(before.path(each.getKey()).toString()),
+                        reset ? null : new RawJson(each.getValue().toString())))
+                .toList();
         if (!isDryRun && reset) {
             settings.removeMode(scope);
             settings.removeConfig(scope);
@@ -109,7 +116,8 @@ final class SchemaConfigCommand extends RegistryCommand {
     }
 
     private void print(String scope, List<SchemaSettingChangeJson> changes) {
-        println(changes.isEmpty() ? scope + " has no settings of its own" : (isDryRun ? "This would change " : "Changed ") + scope + ":");
+        println(changes.isEmpty() ? scope + " has no settings of its own"
+                : (isDryRun ? "This would change " : "Changed ") + scope + ":");
         Table table = new Table("SETTING", "BEFORE", "AFTER");
         changes.forEach(each -> table.row(each.name(), cell(each.before()), cell(each.after())));
         table.print(out(), "  ");

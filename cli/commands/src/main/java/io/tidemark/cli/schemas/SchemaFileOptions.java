@@ -45,23 +45,28 @@ final class SchemaFileOptions {
     /** Reads a schema for a subject; the file {@code -} is stdin. */
     SchemaDefinition read(Path file, String subject, RegistryClient registry) throws CommandException {
         String text = text(file);
-        Optional<String> typeName = Optional.ofNullable(type).or(() -> detect(file.toString(), text)).map(SchemaType::name);
+        Optional<String> typeName = Optional.ofNullable(type).or(() -> detect(file.toString(), text))
+                .map(SchemaType::name);
         if (typeName.isEmpty())
-            typeName = registry.find(new VersionName(subject, VersionName.LATEST)).map(each -> each.definition().schemaType());
+            typeName = registry.find(new VersionName(subject, VersionName.LATEST))
+                    .map(each -> each.definition().schemaType());
         List<NamedReference> resolved = new ArrayList<>();
         for (Map.Entry<String, String> each : references.entrySet()) {
             NamedReference given = reference(each.getKey(), each.getValue());
-            resolved.add(new NamedReference(given.name(), given.subject(), registry.require(given.target(subject)).version()));
+            resolved.add(new NamedReference(given.name(), given.subject(),
+                    registry.require(given.target(subject)).version()));
         }
         return new SchemaDefinition(typeName.orElseThrow(() -> new CommandException(
-                "The type of the schema in '" + file + "' is unclear; add --type avro, protobuf or json")), resolved, null, null, text);
+                "The type of the schema in '" + file + "' is unclear; add --type avro, protobuf or json")),
+                resolved, null, null, text);
     }
 
     private static NamedReference reference(String name, String target) {
         Matcher parts = WITH_VERSION.matcher(target);
         if (!parts.matches())
             return new NamedReference(name, target, VersionName.LATEST);
-        return new NamedReference(name, parts.group(1), parts.group(2) == null ? VersionName.LATEST : Integer.parseInt(parts.group(2)));
+        return new NamedReference(name, parts.group(1),
+                parts.group(2) == null ? VersionName.LATEST : Integer.parseInt(parts.group(2)));
     }
 
     private static String text(Path file) throws CommandException {
@@ -72,7 +77,8 @@ final class SchemaFileOptions {
                         + ConsoleText.count(SchemaLimits.MAX_TEXT_CHARS, "character"));
             String text = TextEncoding.decode(ByteBuffer.wrap(bytes));
             if (text.indexOf(TextEncoding.MALFORMED) >= 0 && !TextEncoding.isUtf8(bytes))
-                throw new CommandException("'" + file + "' is not in UTF-8; 'iconv -f WINDOWS-1252 -t UTF-8' changes a text of Windows");
+                throw new CommandException("'" + file
+                        + "' is not in UTF-8; 'iconv -f WINDOWS-1252 -t UTF-8' changes a text of Windows");
             if (text.isBlank())
                 throw new CommandException("'" + file + "' is empty");
             return text;
@@ -93,7 +99,8 @@ final class SchemaFileOptions {
             String kind = json.path("type").asText();
             if (json.isTextual() || json.isArray() || kind.matches("record|enum|fixed"))
                 return Optional.of(SchemaType.AVRO);
-            return json.has("$schema") || kind.equals("object") ? Optional.of(SchemaType.JSON) : Optional.empty();
+            return json.has("$schema") || kind.equals("object") ? Optional.of(SchemaType.JSON)
+                    : Optional.empty();
         } catch (IOException notJson) {
             return Optional.empty();
         }

@@ -18,7 +18,8 @@ final class SchemaLines {
     /** Returns all but the text. */
     static List<String> attributes(SchemaDefinition schema) {
         List<String> lines = new ArrayList<>(List.of("Type: " + schema.schemaType()));
-        schema.references().forEach(each -> lines.add("Reference: " + each.name() + "=" + each.subject() + ":" + each.version()));
+        schema.references().forEach(
+                each -> lines.add("Reference: " + each.name() + "=" + each.subject() + ":" + each.version()));
         if (schema.metadata() != null)
             lines.add("Metadata: " + schema.metadata().text());
         if (schema.ruleSet() != null)

@@ -7,7 +7,8 @@ import picocli.CommandLine.Option;
 /** Selects a version of a subject. It replaces the program's {@code --version}, and picocli drops its help with that. */
 final class VersionOption {
 
-    @Option(names = {"--version", "--schema-version"}, paramLabel = "N", converter = VersionName.NumberConverter.class, description = "A version of the subject: its number, or latest.")
+    @Option(names = {"--version",
+        "--schema-version"}, paramLabel = "N", converter = VersionName.NumberConverter.class, description = "A version of the subject: its number, or latest.")
     @Nullable
     Integer number;
 

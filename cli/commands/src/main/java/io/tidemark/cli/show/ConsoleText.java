@@ -26,19 +26,19 @@ public final class ConsoleText {
     }
 
     /** Writes unsafe characters other than tabs as the escapes of JSON, which a parser restores. */
-public static String escape(String line) {
-StringBuilder escaped = new StringBuilder(line.length());
-for (int at = 0; at < line.length(); at++) {
-char each = line.charAt(at);
-if (each != '\t' && isUnsafe(each))
-escaped.append("\\u").append(HexFormat.of().toHexDigits(each));
-else
-escaped.append(each);
-}
-return escaped.toString();
-}
+    public static String escape(String line) {
+        StringBuilder escaped = new StringBuilder(line.length());
+        for (int at = 0; at < line.length(); at++) {
+            char each = line.charAt(at);
+            if (each != '\t' && isUnsafe(each))
+                escaped.append("\\u").append(HexFormat.of().toHexDigits(each));
+            else
+                escaped.append(each);
+        }
+        return escaped.toString();
+    }
 
-/** Replaces unsafe characters. */
+    /** Replaces unsafe characters. */
     public static String sanitize(String text) {
         return text.codePoints().map(each -> isUnsafe(each) ? '?' : each)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)

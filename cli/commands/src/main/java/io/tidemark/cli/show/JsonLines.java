@@ -145,8 +145,8 @@ public final class JsonLines {
         else if (value instanceof Long || value instanceof Integer || value instanceof Short)
             generator.writeNumber(((Number) value).longValue());
         else if (value instanceof RawJson json)
-generator.writeRawValue(json.escaped());
-else if (value instanceof Collection<?> elements)
+            generator.writeRawValue(json.escaped());
+        else if (value instanceof Collection<?> elements)
             writeArray(elements.iterator());
         else if (value instanceof LongStream numbers)
             writeArray(numbers.iterator());

@@ -40,10 +40,15 @@ public final class InProcessCommand {
         }
     }
 
-    private static Command.Ended execute(ServerCluster cluster, String... words) {
-        String[] arguments = Stream
+    /** Runs a command that may fail. */
+    public static Command.Ended execute(ServerCluster cluster, String... words) {
+        return execute(Stream
                 .concat(Arrays.stream(words), Stream.of("--bootstrap-server", cluster.bootstrapServers()))
-                .toArray(String[]::new);
+                .toArray(String[]::new));
+    }
+
+    /** Runs a command line that names its cluster itself. */
+    public static Command.Ended execute(String[] arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int exitCode = assertTimeoutPreemptively(PATIENCE,

@@ -46,7 +46,8 @@ final class DumpFile {
     static void write(RegistryDump dump, PrintWriter out) {
         JsonLines lines = new JsonLines(out);
         dump.versions().values().forEach(each -> lines.write(new VersionLine("version", each)));
-        dump.settings().forEach((scope, settings) -> lines.write(new SettingsLine("settings", scope, new RawJson(settings.toString()))));
+        dump.settings().forEach((scope, settings) -> lines
+                .write(new SettingsLine("settings", scope, new RawJson(settings.toString()))));
         lines.write(new EndLine("end"));
     }
 
@@ -63,7 +64,8 @@ final class DumpFile {
             throw new CommandException("Failed to read the export: " + e.getMessage(), e);
         }
         if (!parsed.isComplete)
-            throw new CommandException("'" + file + "' is incomplete: an export ends with the line {\"kind\":\"end\"}");
+            throw new CommandException(
+                    "'" + file + "' is incomplete: an export ends with the line {\"kind\":\"end\"}");
         return parsed.dump;
     }
 
@@ -72,17 +74,20 @@ final class DumpFile {
         try {
             json = RestJson.parse(line);
         } catch (JsonProcessingException e) {
-            throw new CommandException(place + " is not one complete JSON object in UTF-8, as 'schemas export' writes it", e);
+            throw new CommandException(
+                    place + " is not one complete JSON object in UTF-8, as 'schemas export' writes it", e);
         }
         String kind = json.path("kind").asText();
         isComplete = kind.equals("end");
         if (kind.equals("version") && RegisteredVersion.isComplete(json)) {
             RegisteredVersion version = RegisteredVersion.from(json);
             putOnce(dump.versions(), version.name(), version, place);
-        } else if (kind.equals("settings") && json.path("subject").isTextual() && json.get("settings") instanceof ObjectNode settings) {
+        } else if (kind.equals("settings") && json.path("subject").isTextual()
+                && json.get("settings") instanceof ObjectNode settings) {
             putOnce(dump.settings(), json.path("subject").asText(), settings, place);
         } else if (!isComplete) {
-            throw new CommandException(place + " is neither a version nor settings, as 'schemas export' writes them");
+            throw new CommandException(
+                    place + " is neither a version nor settings, as 'schemas export' writes them");
         }
     }
 

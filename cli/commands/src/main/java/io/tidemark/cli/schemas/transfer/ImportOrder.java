@@ -31,8 +31,10 @@ final class ImportOrder {
                 .collect(Collectors.toMap(RegisteredVersion::subject, RegisteredVersion::id, Math::max));
         ImportOrder order = new ImportOrder(source);
         source.versions().values().stream()
-                .sorted(Comparator.comparingInt((RegisteredVersion each) -> -highestIds.getOrDefault(each.subject(), 0))
-                        .thenComparing(RegisteredVersion::subject).thenComparingInt(RegisteredVersion::version))
+                .sorted(Comparator
+                        .comparingInt((RegisteredVersion each) -> -highestIds.getOrDefault(each.subject(), 0))
+                        .thenComparing(RegisteredVersion::subject)
+                        .thenComparingInt(RegisteredVersion::version))
                 .forEachOrdered(each -> order.visit(each, 0));
         return order.ordered;
     }

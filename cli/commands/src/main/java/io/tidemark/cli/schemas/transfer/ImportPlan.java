@@ -36,7 +36,8 @@ final class ImportPlan {
     final List<VersionName> deletions = new ArrayList<>();
     /** Subjects come before their contexts, since a read-only mode forbids changes below it. */
     final SortedMap<String, ObjectNode> settings = new TreeMap<>(Comparator
-.comparing((String scope) -> scope.equals(RegistryDump.GLOBAL)).thenComparing(Comparator.reverseOrder()));
+            .comparing((String scope) -> scope.equals(RegistryDump.GLOBAL))
+            .thenComparing(Comparator.reverseOrder()));
     /** Subjects of the source that an interrupted import has left in IMPORT mode. */
     final Set<String> unfinished = new TreeSet<>();
     final List<String> conflicts = new ArrayList<>();
@@ -47,12 +48,16 @@ final class ImportPlan {
     ImportPlan(RegistryDump source, RegistryDump target, SettingsChoice choice) throws CommandException {
         this.source = source;
         this.target = target;
-        source.subjects().stream().filter(each -> isImporting(target.settingsOf(each)) && !isImporting(source.settingsOf(each)))
+        source.subjects().stream()
+                .filter(each -> isImporting(target.settingsOf(each)) && !isImporting(source.settingsOf(each)))
                 .forEach(unfinished::add);
         planVersions();
-        Set<String> usedContexts = target.versions().keySet().stream().filter(each -> source.find(each).isEmpty())
-                .flatMap(each -> Stream.of(VersionName.contextOf(each.subject()), RegistryDump.GLOBAL)).collect(Collectors.toSet());
-        source.settings().keySet().forEach(scope -> planSettings(scope, usedContexts.contains(scope), choice));
+        Set<String> usedContexts = target.versions().keySet().stream()
+                .filter(each -> source.find(each).isEmpty())
+                .flatMap(each -> Stream.of(VersionName.contextOf(each.subject()), RegistryDump.GLOBAL))
+                .collect(Collectors.toSet());
+        source.settings().keySet()
+                .forEach(scope -> planSettings(scope, usedContexts.contains(scope), choice));
         checkModes();
     }
 
@@ -71,25 +76,30 @@ final class ImportPlan {
 
     /** The defaults of a context count as its settings if it is in use, by versions that the source lacks. */
     private void planSettings(String scope, boolean isInUse, SettingsChoice choice) {
-        ObjectNode present = (isInUse ? SettingsClient.defaults() : RestJson.object()).setAll(lastingSettings(scope));
+        ObjectNode present = (isInUse ? SettingsClient.defaults() : RestJson.object())
+                .setAll(lastingSettings(scope));
         source.settingsOf(scope).forEachEntry((key, value) -> {
             if (value.equals(lastingSettings(scope).get(key)))
                 return;
             if (!present.has(key) || value.equals(present.get(key)) || choice == SettingsChoice.REPLACE)
                 settings.computeIfAbsent(scope, _ -> RestJson.object()).set(key, value);
             else if (choice == SettingsChoice.REFUSE)
-                conflicts.add("%s: %s is %s in the source, and %s here; add '--settings keep' or '--settings replace'"
-                        .formatted(SettingsClient.describe(scope), key, value, present.get(key)));
+                conflicts.add(
+                        "%s: %s is %s in the source, and %s here; add '--settings keep' or '--settings replace'"
+                                .formatted(SettingsClient.describe(scope), key, value, present.get(key)));
         });
     }
 
     /** Setting IMPORT mode would bypass a read-only mode. */
     private void checkModes() {
-        Stream<String> configured = settings.entrySet().stream().filter(each -> !each.getValue().has(SettingsClient.MODE)).map(Map.Entry::getKey);
-        Stream.of(additions.stream().map(RegisteredVersion::subject), deletions.stream().map(VersionName::subject), configured)
+        Stream<String> configured = settings.entrySet().stream()
+                .filter(each -> !each.getValue().has(SettingsClient.MODE)).map(Map.Entry::getKey);
+        Stream.of(additions.stream().map(RegisteredVersion::subject),
+                deletions.stream().map(VersionName::subject), configured)
                 .flatMap(scopes -> scopes).distinct().map(this::modeScope).distinct()
                 .filter(scope -> SettingsClient.isReadOnly(target.settingsOf(scope)))
-                .forEach(scope -> conflicts.add(SettingsClient.describe(scope) + ": it is read-only here; 'tidemark schemas config' changes its mode"));
+                .forEach(scope -> conflicts.add(SettingsClient.describe(scope)
+                        + ": it is read-only here; 'tidemark schemas config' changes its mode"));
     }
 
     /** Returns the scope of the target whose mode applies to a scope. */
@@ -114,8 +124,10 @@ final class ImportPlan {
     /** Returns the scopes that refuse new schemas after the import, with their modes. */
     Map<String, String> closedScopes() {
         Map<String, String> modes = new TreeMap<>();
-        target.settings().keySet().forEach(scope -> modes.put(scope, Objects.toString(lastingMode(scope), "")));
-        settings.forEach((scope, update) -> modes.put(scope, update.path(SettingsClient.MODE).asText(modes.getOrDefault(scope, ""))));
+        target.settings().keySet()
+                .forEach(scope -> modes.put(scope, Objects.toString(lastingMode(scope), "")));
+        settings.forEach((scope, update) -> modes.put(scope,
+                update.path(SettingsClient.MODE).asText(modes.getOrDefault(scope, ""))));
         modes.values().removeAll(Set.of("", "READWRITE"));
         return modes;
     }

@@ -100,6 +100,7 @@ final class ImportRun {
     }
 
     private String count() {
-        return ConsoleText.number(added) + " of " + ConsoleText.count(plan.additions.size(), "version") + " imported";
+        return ConsoleText.number(added) + " of " + ConsoleText.count(plan.additions.size(), "version")
+                + " imported";
     }
 }

@@ -23,11 +23,14 @@ import picocli.CommandLine.Parameters;
 
 /** Copies an export or another registry into the registry. */
 @Command(name = "import", description = "Copies the versions and settings of an export, or of a running registry, and keeps their ids. "
-        + "Changes nothing if there is a conflict. Run again, it copies what is missing.", footer = {"", "Examples:",
-            "  tidemark schemas import schemas.jsonl", "  tidemark schemas import --from http://old-registry:8081 --dry-run"})
+        + "Changes nothing if there is a conflict. Run again, it copies what is missing.", footer = {"",
+            "Examples:",
+            "  tidemark schemas import schemas.jsonl",
+            "  tidemark schemas import --from http://old-registry:8081 --dry-run"})
 public final class ImportSchemasCommand extends RegistryCommand {
 
-    private record ImportJson(int added, int present, int softDeleted, int settings, List<String> conflicts, boolean dryRun) {}
+    private record ImportJson(int added, int present, int softDeleted, int settings, List<String> conflicts,
+            boolean dryRun) {}
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_SHOWN_CONFLICTS = 20;
@@ -56,8 +59,10 @@ public final class ImportSchemasCommand extends RegistryCommand {
         ImportPlan plan = new ImportPlan(source, RegistryDump.read(registry, source.scopes()), choice);
         if (plan.conflicts.isEmpty() && !isDryRun)
             execute(registry, plan);
-        ImportJson result = new ImportJson(plan.additions.size(), source.versions().size() - plan.additions.size(),
-                plan.deletions.size(), plan.settings.values().stream().mapToInt(ObjectNode::size).sum(), plan.conflicts,
+        ImportJson result = new ImportJson(plan.additions.size(),
+                source.versions().size() - plan.additions.size(),
+                plan.deletions.size(), plan.settings.values().stream().mapToInt(ObjectNode::size).sum(),
+                plan.conflicts,
                 isDryRun || !plan.conflicts.isEmpty());
         if (json)
             new JsonLines(out()).write(result);
@@ -65,7 +70,8 @@ public final class ImportSchemasCommand extends RegistryCommand {
             print(result);
         out().flush();
         if (!plan.conflicts.isEmpty())
-            throw new CommandException("Nothing was imported, because of " + ConsoleText.count(plan.conflicts.size(), "conflict"));
+            throw new CommandException("Nothing was imported, because of "
+                    + ConsoleText.count(plan.conflicts.size(), "conflict"));
         plan.closedScopes().forEach((scope, mode) -> err().println(ConsoleText.sanitize(
                 "The mode of %s %s %s, which refuses new schemas; 'tidemark schemas config' changes it"
                         .formatted(SettingsClient.describe(scope), isDryRun ? "would be" : "is", mode))));
@@ -106,7 +112,9 @@ public final class ImportSchemasCommand extends RegistryCommand {
             println("... --json lists all conflicts");
         if (result.conflicts().isEmpty())
             println("%s %s, %s and %s; %s already here".formatted(isDryRun ? "This would import" : "Imported",
-                    ConsoleText.count(result.added(), "version"), ConsoleText.count(result.softDeleted(), "deletion"),
-                    ConsoleText.count(result.settings(), "setting"), ConsoleText.count(result.present(), "version")));
+                    ConsoleText.count(result.added(), "version"),
+                    ConsoleText.count(result.softDeleted(), "deletion"),
+                    ConsoleText.count(result.settings(), "setting"),
+                    ConsoleText.count(result.present(), "version")));
     }
 }

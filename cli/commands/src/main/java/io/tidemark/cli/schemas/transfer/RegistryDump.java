@@ -40,7 +40,7 @@ record RegistryDump(Map<VersionName, RegisteredVersion> versions, Map<String, Ob
         Set<String> scopes = new TreeSet<>(List.of("", GLOBAL));
         scopes.addAll(registry.contexts());
         scopes.addAll(dump.subjects());
-scopes.addAll(moreScopes);
+        scopes.addAll(moreScopes);
         for (String scope : scopes)
             dump.settings.put(scope, registry.settings().own(scope));
         dump.removeInherited();
@@ -59,12 +59,12 @@ scopes.addAll(moreScopes);
     }
 
     /** Returns the scopes that have settings or versions, and their contexts. */
-Set<String> scopes() {
-return Stream.concat(subjects().stream(), settings.keySet().stream())
-.flatMap(each -> Stream.of(each, VersionName.contextOf(each))).collect(Collectors.toSet());
-}
+    Set<String> scopes() {
+        return Stream.concat(subjects().stream(), settings.keySet().stream())
+                .flatMap(each -> Stream.of(each, VersionName.contextOf(each))).collect(Collectors.toSet());
+    }
 
-ObjectNode settingsOf(String scope) {
+    ObjectNode settingsOf(String scope) {
         return settings.getOrDefault(scope, RestJson.object());
     }
 

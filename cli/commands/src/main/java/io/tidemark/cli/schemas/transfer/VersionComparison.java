@@ -29,15 +29,18 @@ final class VersionComparison {
     Optional<String> conflict(RegisteredVersion version) throws CommandException {
         RegisteredVersion present = target.versions().get(version.name());
         if (present != null && present.id() != version.id())
-            return Optional.of("it has the id " + version.id() + " in the source, and " + present.id() + " here");
+            return Optional
+                    .of("it has the id " + version.id() + " in the source, and " + present.id() + " here");
         if (present != null && present.deleted() && !version.deleted())
             return Optional.of("it is soft-deleted here, but not in the source");
         RegisteredVersion holder = holders.computeIfAbsent(qualifiedId(version), _ -> version);
         try {
             if (present == null)
                 parse(version);
-            return holder.definition().equals(version.definition()) || normalized(holder).equals(normalized(version)) ? Optional.empty()
-                    : Optional.of("its id " + version.id() + " belongs to another schema, in " + holder.name());
+            return holder.definition().equals(version.definition())
+                    || normalized(holder).equals(normalized(version)) ? Optional.empty()
+                            : Optional.of("its id " + version.id() + " belongs to another schema, in "
+                                    + holder.name());
         } catch (InvalidSchemaException e) {
             return Optional.of("it is invalid: " + e.getMessage());
         }
@@ -49,7 +52,8 @@ final class VersionComparison {
     }
 
     private ParsedSchema parse(RegisteredVersion version) throws CommandException {
-        return SchemaLinker.parse(version.subject(), version.definition(), name -> target.find(name).or(() -> source.find(name)));
+        return SchemaLinker.parse(version.subject(), version.definition(),
+                name -> target.find(name).or(() -> source.find(name)));
     }
 
     private static String qualifiedId(RegisteredVersion version) {

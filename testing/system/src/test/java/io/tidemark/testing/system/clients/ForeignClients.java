@@ -113,6 +113,12 @@ final class ForeignClients {
         return once("npm", target -> NpmPackages.install(sources.resolve("node"), target));
     }
 
+    /** Returns the program that uses npm's clients of the schema registry. */
+    Command serializers() throws IOException, InterruptedException, NotInstalled {
+        return Command.in(once("schemas", target -> NpmPackages.install(sources.resolve("schemas"), target)),
+                "node", "serializers.mjs");
+    }
+
     private Path once(String name, Installation installation)
             throws IOException, InterruptedException, NotInstalled {
         Path target = folder.resolve(name);

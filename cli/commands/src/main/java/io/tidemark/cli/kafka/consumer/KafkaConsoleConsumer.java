@@ -140,7 +140,12 @@ public final class KafkaConsoleConsumer extends ConnectingCommand implements Opt
         return 0;
     }
 
-    private void run(ClusterClient clusterClient, ConsumeLoop loop, Runnable reading)
+    @FunctionalInterface
+    private interface Reading {
+        void run() throws CommandException;
+    }
+
+    private void run(ClusterClient clusterClient, ConsumeLoop loop, Reading reading)
             throws CommandException {
         try (GracefulShutdown _ = new GracefulShutdown(loop::stop, STOP_TIMEOUT)) {
             reading.run();

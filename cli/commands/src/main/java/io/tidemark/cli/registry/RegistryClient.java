@@ -45,6 +45,11 @@ public final class RegistryClient implements AutoCloseable {
                         .map(each -> ":" + each + ":").toList();
     }
 
+    /** Returns the scopes that have settings. Other registries ignore the parameter, and return their subjects. */
+    public List<String> configuredScopes() throws CommandException {
+        return texts(get("/subjects?configured=true").require(JsonNode::isArray));
+    }
+
     /** Passes on the versions of all contexts, a page at a time. */
     public void forEachVersion(VersionListing listing, Consumer<RegisteredVersion> action)
             throws CommandException {

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 
 /** The routes below {@code /subjects}. */
@@ -49,6 +50,10 @@ final class SubjectRoutes {
     private SubjectRoutes() {}
 
     private static JsonNode subjects(RegistryRequest request) {
+        // Our own parameter: without it, an export could not find the settings of subjects without versions.
+        if (request.flag("configured"))
+            return RegistryReplies.texts(request.page(Stream.of(request.image().configs(), request.image().modes())
+                    .flatMap(each -> each.keySet().stream()).distinct().filter(request::maySee)));
         Predicate<Boolean> isListed = listed(request);
         return RegistryReplies.texts(request.page(request.listedSubjects(true)
                 .filter(each -> isListed

@@ -69,6 +69,7 @@ class RegistryAccessTest {
     void rightsOnOneTopicLeadToNoOtherSubject() {
         registry.register("hidden-value", avro("salary"));
         registry.register("hidden-key", "'int'");
+        registry.call("PUT /mode/hidden-key", "{'mode':'READONLY'}");
         grant("Describe topic own", "Write topic own", "AlterConfigs topic own");
 
         assertThat(registry.register("own-value", "['null','R']",
@@ -80,6 +81,7 @@ class RegistryAccessTest {
         assertThat(registry.register("own", "'long'", "'id':2147483647")).isEqualTo("40301");
         registry.call("PUT /config/own-value", "{'alias':'hidden-value'}");
         assertThat(registry.call("GET /subjects/own-value/versions/1")).isEqualTo("40301");
+        assertThat(registry.call("GET /subjects?configured=true")).isEqualTo("['own-value','own']");
     }
 
     @Test

@@ -31,7 +31,7 @@ record RegistryDump(Map<VersionName, RegisteredVersion> versions, Map<String, Ob
     /**
      * Reads a registry.
      *
-     * @param moreScopes further scopes whose settings are read; the API does not list those without versions
+     * @param moreScopes further scopes whose settings are read; other registries do not list those without versions
      */
     static RegistryDump read(RegistryClient registry, Set<String> moreScopes) throws CommandException {
         Map<VersionName, RegisteredVersion> versions = new LinkedHashMap<>();
@@ -40,6 +40,7 @@ record RegistryDump(Map<VersionName, RegisteredVersion> versions, Map<String, Ob
         Set<String> scopes = new TreeSet<>(List.of("", GLOBAL));
         scopes.addAll(registry.contexts());
         scopes.addAll(dump.subjects());
+        scopes.addAll(registry.configuredScopes());
         scopes.addAll(moreScopes);
         for (String scope : scopes)
             dump.settings.put(scope, registry.settings().own(scope));

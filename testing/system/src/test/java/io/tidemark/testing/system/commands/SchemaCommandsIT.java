@@ -193,6 +193,7 @@ class SchemaCommandsIT {
                         + "'references':[{'name':'Order','subject':'base','version':3}],'metadata':{'properties':{'owner':'ann'}},"
                         + "'ruleSet':{'domainRules':[{'kind':'CONDITION','name':'r'}]}", "['null','Order']")
                 + "{'kind':'settings','subject':':.old:','settings':{'compatibility':'NONE','mode':'READONLY'}}\n"
+                + "{'kind':'settings','subject':':.old:short','settings':{'alias':'user'}}\n"
                 + "{'kind':'settings','subject':':.old:user','settings':{'compatibility':'FULL'}}\n";
         ok("schemas import " + file(base + END));
         ok("schemas config :.old:base --mode import --force");

@@ -32,7 +32,7 @@ public record ImportSchema(ParsedSchemas schemas, VersionKey key, int id, Option
     @Override
     public Decided<SubjectVersion> decide(RegistryImage image) {
         SubjectName subject = key.subject();
-        SchemaContent canonical = SubmittedSchema.of(image, schemas, subject, sent, false).content();
+        SchemaContent canonical = SubmittedSchema.parse(image, schemas, subject, sent, false).content();
         Optional<SubjectVersion> holder = image.versions().withId(id, subject.wholeContext()).findFirst();
         boolean isIdUsable = holder.map(each -> isSame(image, each, canonical)).orElse(true);
         Optional<SubjectVersion> existing = image.versions().withId(id, subject)

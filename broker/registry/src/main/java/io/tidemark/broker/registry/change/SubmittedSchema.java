@@ -30,8 +30,14 @@ public record SubmittedSchema(SubjectName subject, SchemaContent content, Parsed
      */
     public static SubmittedSchema of(RegistryImage image, ParsedSchemas schemas, SubjectName subject,
             SchemaContent sent, boolean normalize) {
+        return parse(image, schemas, subject, sent, normalize || image.config(subject).isOn("normalize"));
+    }
+
+    /** As {@link #of}, whatever the subject's config says. */
+    static SubmittedSchema parse(RegistryImage image, ParsedSchemas schemas, SubjectName subject,
+            SchemaContent sent,
+            boolean isNormalized) {
         requireSize(sent.text());
-        boolean isNormalized = normalize || image.config(subject).isOn("normalize");
         Stream<VersionReference> references = sent.references().stream()
                 .map(each -> pinned(image, subject, each));
         if (isNormalized)

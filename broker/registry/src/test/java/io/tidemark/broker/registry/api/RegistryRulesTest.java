@@ -118,6 +118,17 @@ class RegistryRulesTest {
     }
 
     @Test
+    void anImportIsNotNormalized() {
+        String schema = "{'type':'int','z':1,'a':2}";
+        registry.call("PUT /config", "{'normalize':true}");
+        registry.call("PUT /mode", "{'mode':'IMPORT'}");
+
+        registry.register("s", schema, "'id':1");
+
+        assertThat(registry.call("GET /schemas/ids/1/schema")).isEqualTo(schema);
+    }
+
+    @Test
     void aReadOnlyRegistryStillAnswersKnownSchemas() {
         registry.register("s", "'int'");
         registry.call("PUT /mode/s", "{'mode':'READWRITE'}");

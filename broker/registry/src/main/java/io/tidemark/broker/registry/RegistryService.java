@@ -7,6 +7,7 @@ import io.tidemark.broker.registry.resolve.ParsedSchemas;
 import io.tidemark.broker.registry.store.ReplicatedSchemaLog;
 import io.tidemark.broker.registry.store.SchemaStore;
 import io.tidemark.broker.registry.store.StoreContext;
+import io.tidemark.broker.registry.store.StoreProblems;
 import io.tidemark.broker.registry.validation.RegistryValidation;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
@@ -16,6 +17,8 @@ import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.StateKind;
 import io.tidemark.common.schema.parse.SchemaParser;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
 import java.util.List;
 
 /**
@@ -68,6 +71,13 @@ public final class RegistryService implements BrokerService {
     @Override
     public List<MetricSource> metrics() {
         return List.of(store::addMetrics);
+    }
+
+    @Override
+    public void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
+        if (request.getIncludeCluster())
+            response.addAllRegistryProblems(StoreProblems.of(store, log));
+        done.run();
     }
 
     @Override

@@ -41,6 +41,7 @@ public final class ClusterDiagnosis {
         findings.addAll(new BrokerFindings(cluster, brokers).of(partitions));
         findings.addAll(DiskFindings.of(cluster));
         findings.addAll(MemoryFindings.of(cluster));
+        findings.addAll(RegistryFindings.of(cluster));
         findings.addAll(CertificateFindings.of(cluster));
         findings.addAll(RemoteStorageFindings.of(cluster));
         findings.addAll(DamageFindings.of(cluster));

@@ -52,8 +52,9 @@ final class SubjectRoutes {
     private static JsonNode subjects(RegistryRequest request) {
         // Our own parameter: without it, an export could not find the settings of subjects without versions.
         if (request.flag("configured"))
-            return RegistryReplies.texts(request.page(Stream.of(request.image().configs(), request.image().modes())
-                    .flatMap(each -> each.keySet().stream()).distinct().filter(request::maySee)));
+            return RegistryReplies
+                    .texts(request.page(Stream.of(request.image().configs(), request.image().modes())
+                            .flatMap(each -> each.keySet().stream()).distinct().filter(request::maySee)));
         Predicate<Boolean> isListed = listed(request);
         return RegistryReplies.texts(request.page(request.listedSubjects(true)
                 .filter(each -> isListed

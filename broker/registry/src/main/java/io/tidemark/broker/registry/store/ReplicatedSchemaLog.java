@@ -3,7 +3,6 @@ package io.tidemark.broker.registry.store;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.registry.state.RegistryError;
-import io.tidemark.broker.registry.state.RegistryException;
 import io.tidemark.broker.service.BrokerContext;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +45,7 @@ public final class ReplicatedSchemaLog implements SchemaLog {
     private final Peers appends;
     private @Nullable Cursor cursor;
     private CompletableFuture<Boolean> metadataChanged = CompletableFuture.completedFuture(true);
-    private @Nullable RegistryException readFailure;
+    private volatile Errors readError = Errors.NONE;
 
     public ReplicatedSchemaLog(BrokerContext context) {
         this.context = context;
@@ -54,6 +53,15 @@ public final class ReplicatedSchemaLog implements SchemaLog {
         fetches = context.peers().get();
         queries = context.peers().get();
         appends = context.peers().get();
+    }
+
+    SchemaTopic topic() {
+        return topic;
+    }
+
+    /** Returns the error of the last fetch that was answered. Safe on any thread. */
+    Errors readError() {
+        return readError;
     }
 
     public void onMetadataChange() {
@@ -96,7 +104,10 @@ public final class ReplicatedSchemaLog implements SchemaLog {
     }
 
     private CompletableFuture<Chunk> first(SchemaLeader leader) {
-        return leader.listOffset(fetches, ListOffsetsRequest.EARLIEST_TIMESTAMP).thenApply(this::startingAt)
+        // The log begins at 0 unless retention has deleted records. The fetch reports any error.
+        return leader.listOffset(fetches, ListOffsetsRequest.EARLIEST_TIMESTAMP)
+                .exceptionally(_ -> leader.at(0))
+                .thenApply(this::startingAt)
                 .thenCompose(start -> leader.fetch(fetches, start.place().offset(), start.lastEpoch(), 0)
                         .thenApplyAsync(fetched -> advance(leader, start, fetched, true),
                                 context.metadataShard()));
@@ -119,10 +130,8 @@ public final class ReplicatedSchemaLog implements SchemaLog {
     }
 
     private Chunk advance(SchemaLeader leader, Cursor from, PartitionData fetched, boolean isFirst) {
-        Errors error = Errors.forCode(fetched.errorCode());
-        readFailure = error == Errors.NONE ? null : leader.failure(error);
-        if (readFailure != null)
-            throw readFailure;
+        readError = Errors.forCode(fetched.errorCode());
+        leader.requireSuccess(fetched.errorCode());
         MemoryRecords records = (MemoryRecords) fetched.records();
         long offset = from.place().offset();
         int lastEpoch = from.lastEpoch();
@@ -142,7 +151,7 @@ public final class ReplicatedSchemaLog implements SchemaLog {
             return CompletableFuture.failedFuture(RegistryError.NO_LEADER.exception(doubt.get()));
         SchemaLeader leader = topic.leader();
         if (leader != null)
-            return readFailure != null ? CompletableFuture.failedFuture(readFailure)
+            return readError != Errors.NONE ? CompletableFuture.failedFuture(leader.failure(readError))
                     : leader.listOffset(queries, ListOffsetsRequest.LATEST_TIMESTAMP);
         return topic.isConfirmedMissing().thenApply(isMissing -> {
             if (!isMissing)

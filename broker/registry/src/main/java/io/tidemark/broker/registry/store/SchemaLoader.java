@@ -53,6 +53,7 @@ final class SchemaLoader {
         if (chunk.isFirst()) {
             loaded = null;
             image = RegistryImage.EMPTY;
+            replay.reset();
             loadStartMs = context.clock().monotonicMs();
         }
         if (chunk.records().sizeInBytes() == 0)

@@ -34,6 +34,11 @@ final class SchemaReplay {
         return invalidRecords.get();
     }
 
+    /** Called before the log is read from its start. */
+    void reset() {
+        invalidRecords.set(0);
+    }
+
     RegistryImage apply(RegistryImage before, MemoryRecords records) {
         RegistryImage image = before;
         for (RecordBatch batch : records.batches()) {

@@ -60,6 +60,14 @@ public final class SchemaStore implements RegistryImages {
         return CompletableFuture.completedFuture(work).thenComposeAsync(Supplier::get, context.shard());
     }
 
+    boolean isStarted() {
+        return isStarted.get();
+    }
+
+    long invalidRecords() {
+        return loader.invalidRecords();
+    }
+
     /** Adds its metrics, if it is in use. */
     public void addMetrics(MetricPage page) {
         if (!isStarted.get())

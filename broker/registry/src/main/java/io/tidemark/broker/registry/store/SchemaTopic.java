@@ -36,10 +36,20 @@ final class SchemaTopic {
         this.context = context;
     }
 
+    @Nullable
+    TopicImage image() {
+        return context.images().get().topics().topic(NAME);
+    }
+
+    int wantedReplicas() {
+        return Math.clamp(context.images().get().brokers().all().size(), 1,
+                context.config().get(InternalTopicKeys.OFFSETS_TOPIC_REPLICATION_FACTOR));
+    }
+
     /** Returns its leader according to this broker's metadata; null without the topic. */
     @Nullable
     SchemaLeader leader() {
-        TopicImage topic = context.images().get().topics().topic(NAME);
+        TopicImage topic = image();
         if (topic == null)
             return null;
         PartitionImage partition = topic.partitions().get(0);
@@ -49,7 +59,7 @@ final class SchemaTopic {
     /** Returns why the leader that this broker knows may not have all schemas. */
     Optional<String> doubt() {
         MetadataCache images = context.images();
-        TopicImage topic = images.get().topics().topic(NAME);
+        TopicImage topic = image();
         if (topic != null && topic.partitions().size() > 1)
             return Optional.of("The topic %s has %d partitions, and must have one."
                     .formatted(NAME, topic.partitions().size()));
@@ -96,9 +106,7 @@ final class SchemaTopic {
 
     /** Records cannot be read without their schema, and schemas are few, so each is flushed. */
     private CreatableTopic definition() {
-        int replicas = Math.clamp(context.images().get().brokers().all().size(), 1,
-                context.config().get(InternalTopicKeys.OFFSETS_TOPIC_REPLICATION_FACTOR));
-        return TopicCreator.topic(NAME, 1, (short) replicas, Map.of(
+        return TopicCreator.topic(NAME, 1, (short) wantedReplicas(), Map.of(
                 TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT,
                 TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false",
                 TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG, "1",

@@ -14,6 +14,7 @@ import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.MemoryBudget;
+import io.tidemark.common.status.RegistryProblem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,6 +126,18 @@ class ReplicatedSchemaLogTest {
                 .hasMessageContaining("must have one");
     }
 
+    @Test
+    void theStatusNamesWhatIsWrongWithTheTopicOnceTheRegistryUsesIt() throws Exception {
+        broker.topic(SchemaTopic.NAME, 2, Map.of());
+        SchemaStore store = newStore();
+        assertThat(StoreProblems.of(store, logs.getFirst())).isEmpty();
+
+        store.start();
+
+        assertThat(StoreProblems.of(store, logs.getFirst())).map(RegistryProblem::getCause).asString()
+                .contains("cleanup.policy=delete", "more than one partition", "fewer replicas");
+    }
+
     private SchemaStore newStore() {
         logs.add(new ReplicatedSchemaLog(context));
         return new SchemaStore(
@@ -133,8 +146,9 @@ class ReplicatedSchemaLogTest {
     }
 
     private Peers connect() {
+        Listener address = Listener.newBuilder().setHost("127.0.0.1").setPort(broker.port()).build();
         connections.add(new BrokerCalls((EventLoopShard) context.metadataShard(),
-                _ -> Optional.of(Listener.newBuilder().setHost("127.0.0.1").setPort(broker.port()).build()),
+                _ -> Optional.of(address),
                 context.io(),
                 LinkSecurity.NONE));
         return connections.getLast();

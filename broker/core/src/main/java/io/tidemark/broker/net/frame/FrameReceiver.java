@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Assembles frames from the bytes of one connection. A large frame is read directly into a buffer of its own, which
- * grows with the received bytes: the announced length alone does not allocate memory. Owned by the connection's
- * shard.
+ * grows with the received bytes: the length that a client announces does not allocate memory. Owned by the
+ * connection's shard.
  *
  * <pre>
  *   {@link #nextBuffer} -> the socket writes into it -> {@link #received} -> {@link #nextFrame} until null
@@ -27,6 +27,10 @@ public final class FrameReceiver {
     /** The largest first buffer, on a connection that sends much. */
     static final int MAX_FIRST_BUFFER_BYTES = 128 << 10;
 
+    /** Covers a full response to a follower, with the default of {@code replica.fetch.response.max.bytes}. */
+    static final int RESPONSE_UPFRONT_BYTES = 16 << 20;
+
+    private static final int REQUEST_UPFRONT_BYTES = 64 << 10;
     private static final short TLS_HANDSHAKE = 0x1603;
     private static final int WARN_EVERY_MS = 60_000;
     private static final Logger LOG = LoggerFactory.getLogger(FrameReceiver.class);
@@ -36,6 +40,9 @@ public final class FrameReceiver {
             1);
 
     private final ByteBufAllocator allocator;
+
+    /** How much of a frame's announced length is allocated before the bytes have arrived. */
+    private final int upfrontBytes;
     private WireLimits limits;
 
     /** Received bytes that are not yet returned as a frame; the socket appends to them. */
@@ -53,8 +60,21 @@ public final class FrameReceiver {
     private boolean isContinued;
 
     public FrameReceiver(ByteBufAllocator allocator, WireLimits limits) {
+        this(allocator, limits, REQUEST_UPFRONT_BYTES);
+    }
+
+    private FrameReceiver(ByteBufAllocator allocator, WireLimits limits, int upfrontBytes) {
         this.allocator = allocator;
         this.limits = limits;
+        this.upfrontBytes = upfrontBytes;
+    }
+
+    /**
+     * Returns a receiver for the responses of another broker. This node has requested them, so a buffer gets its
+     * frame's size in one step: doubling it would copy most replicated bytes once more.
+     */
+    public static FrameReceiver ofResponses(ByteBufAllocator allocator) {
+        return new FrameReceiver(allocator, WireLimits.RESPONSES, RESPONSE_UPFRONT_BYTES);
     }
 
     /** Changes the limits of all further frames. */
@@ -162,7 +182,7 @@ public final class FrameReceiver {
         adaptSize(full);
         // Bytes from TLS may hold several frames, of which the first one is complete and tells nothing of the rest.
         int wanted = whole > received ? whole : 2 * received;
-        int capacity = Math.max(firstBytes, Math.min(wanted, Math.max(8 * FIRST_BUFFER_BYTES, 2 * received)));
+        int capacity = Math.max(firstBytes, Math.min(wanted, Math.max(upfrontBytes, 2 * received)));
         if (!DirectMemory.hasRoomFor(capacity))
             throw refuse(whole);
         ByteBuf larger = allocator.directBuffer(capacity, capacity);

@@ -68,8 +68,7 @@ public final class BrokerLink implements RequestLink {
     private final LinkSecurity security;
     private final Listener listener;
     private final @Nullable LinkLogin login;
-    private final FrameReceiver receiver = new FrameReceiver(PooledByteBufAllocator.DEFAULT,
-            WireLimits.RESPONSES);
+    private final FrameReceiver receiver = FrameReceiver.ofResponses(PooledByteBufAllocator.DEFAULT);
     private final RequestEncoder encoder = new RequestEncoder(PooledByteBufAllocator.DEFAULT);
     private final Deque<Pending> pending = new ArrayDeque<>();
 

@@ -60,6 +60,36 @@ class FrameReceiverTest {
         assertThat(taken).isEqualTo(40);
     }
 
+    @Test
+    void announcedLengthOfRequestAllocatesLittle() {
+        assertThat(secondBufferBytes(receiver, 1 << 20)).isEqualTo(64 << 10);
+    }
+
+    @Test
+    void responseGetsItsSizeInOneStep() {
+        FrameReceiver responses = FrameReceiver.ofResponses(UnpooledByteBufAllocator.DEFAULT);
+        assertThat(secondBufferBytes(responses, 1 << 20)).isEqualTo(Integer.BYTES + (1 << 20));
+    }
+
+    @Test
+    void announcedLengthOfResponseAllocatesUpToLimit() {
+        FrameReceiver responses = FrameReceiver.ofResponses(UnpooledByteBufAllocator.DEFAULT);
+        assertThat(secondBufferBytes(responses, 64 << 20)).isEqualTo(FrameReceiver.RESPONSE_UPFRONT_BYTES);
+    }
+
+    /** Fills the first buffer with the beginning of a frame, and returns the size of the next one. */
+    private static int secondBufferBytes(FrameReceiver target, int announcedBytes) {
+        ByteBuf first = target.nextBuffer().writeInt(announcedBytes);
+        target.received(first.writeZero(first.writableBytes()));
+        ByteBuf second = target.nextBuffer();
+        try {
+            return second.capacity();
+        } finally {
+            second.release();
+            target.release();
+        }
+    }
+
     /** Receives frames that are all available in the socket, as many bytes per read as the buffer has space for. */
     private void receivePipelined(int frames, int bytes) {
         ByteBuf waiting = UnpooledByteBufAllocator.DEFAULT.buffer();

@@ -36,8 +36,18 @@ public final class LoadTopic implements AutoCloseable {
     /** Settings for nodes, with which {@link #close} does not wait a minute for the deletion of files. */
     public static final String QUICK_DELETION = "log.segment.delete.delay.ms=100\n";
 
-    /** The same for nodes that a load saturates: the generator fails if one is fenced and its partitions move. */
-    public static final String NODE_SETTINGS = QUICK_DELETION + TidemarkCluster.PATIENT;
+    /**
+     * Lets the kernel size Kafka's socket buffers, as it does Tidemark's. Loopback segments of 64 KiB overflow the
+     * default of 100 KiB; the kernel drops them, and the sender waits for TCP's timers while the cores are idle.
+     */
+    private static final String SYSTEM_SOCKET_BUFFERS = """
+            socket.receive.buffer.bytes=-1
+            socket.send.buffer.bytes=-1
+            replica.socket.receive.buffer.bytes=-1
+            """;
+
+    /** Settings for nodes that a load saturates: the generator fails if one is fenced and its partitions move. */
+    public static final String NODE_SETTINGS = QUICK_DELETION + SYSTEM_SOCKET_BUFFERS + TidemarkCluster.PATIENT;
 
     private static final int MAX_ATTEMPTS = 600;
     private static final int RETRY_MS = 50;

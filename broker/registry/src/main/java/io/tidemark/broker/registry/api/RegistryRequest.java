@@ -89,7 +89,8 @@ record RegistryRequest(RoutedCall routed, RegistryImage image, ParsedSchemas sch
         if (version < 1 && version != VersionKey.LATEST)
             throw RegistryError.INVALID_VERSION
                     .exception(
-                            "The version '" + text + "' is neither a positive 32-bit number nor 'latest'.");
+                            "The specified version '" + text
+                                    + "' is not a valid version id: use a positive 32-bit number or 'latest'.");
         return version;
     }
 

@@ -90,7 +90,9 @@ final class SchemaRoutes {
      * names, or else any in which a subject of its name has the id, or else the default one.
      */
     private static SubjectVersion byId(RegistryRequest request) {
-        int id = RegistryRequest.parseInt(request.routed().variable("id")).orElse(-1);
+        int id = RegistryRequest.parseInt(request.routed().variable("id"))
+                .orElseThrow(() -> RegistryError.UNKNOWN_ROUTE
+                        .exception("A schema's id must be a 32-bit number."));
         SubjectName hint = request.image()
                 .resolveAlias(request.routed().subject(request.parameter("subject").orElse("")));
         boolean mayBeElsewhere = !hint.isContext() && hint.context().equals(SubjectName.DEFAULT_CONTEXT);

@@ -52,7 +52,7 @@ public record SubmittedSchema(SubjectName subject, SchemaContent content, Parsed
 
     private static void requireSize(String text) {
         if (text.isBlank())
-            throw new InvalidSchemaException("The field 'schema' is missing or empty.");
+            throw RegistryError.INVALID_SCHEMA.exception("Empty schema");
         if (text.length() > SchemaLimits.MAX_TEXT_CHARS)
             throw RegistryError.TOO_LARGE
                     .exception("A schema may have at most %d characters; this one has %d."

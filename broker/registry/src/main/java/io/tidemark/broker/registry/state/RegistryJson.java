@@ -89,11 +89,13 @@ public final class RegistryJson {
     }
 
     /** Returns the constant with a name, in any case. */
-    public static <E extends Enum<E>> E constant(Class<E> type, String name, RegistryError ifUnknown) {
+    public static <E extends Enum<E>> E constant(Class<E> type, String what, String name,
+            RegistryError ifUnknown) {
         try {
             return Enum.valueOf(type, name.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException e) {
-            throw ifUnknown.exception("'" + name + "' is not one of " + EnumSet.allOf(type) + ".");
+            throw ifUnknown.exception(
+                    "Invalid " + what + " '" + name + "': use one of " + EnumSet.allOf(type) + ".");
         }
     }
 }

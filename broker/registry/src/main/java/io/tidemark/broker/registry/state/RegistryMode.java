@@ -13,7 +13,7 @@ public enum RegistryMode {
 
     /** Reads the field {@code mode} of a request or a record. */
     public static RegistryMode from(JsonNode json) {
-        return RegistryJson.constant(RegistryMode.class, RegistryJson.text(json, "mode", ""),
+        return RegistryJson.constant(RegistryMode.class, "mode", RegistryJson.text(json, "mode", ""),
                 RegistryError.INVALID_MODE);
     }
 

@@ -39,7 +39,8 @@ public record SchemaContent(SchemaType type, String text, List<VersionReference>
         String type = RegistryJson.text(json, "schemaType", "");
         return new SchemaContent(
                 type.isEmpty() ? SchemaType.AVRO
-                        : RegistryJson.constant(SchemaType.class, type, RegistryError.INVALID_SCHEMA),
+                        : RegistryJson.constant(SchemaType.class, "schema type", type,
+                                RegistryError.INVALID_SCHEMA),
                 RegistryJson.text(json, "schema", ""), references, RegistryJson.sorted(json.get("metadata")),
                 RegistryJson.sorted(json.get("ruleSet")));
     }

@@ -50,8 +50,10 @@ public record SubjectConfig(Map<String, String> fields) {
             throw RegistryError.BAD_REQUEST.exception("The field '" + name + "' must be true or false.");
         RegistryError invalid = RegistryError.INVALID_COMPATIBILITY;
         return switch (name) {
-            case LEVEL -> RegistryJson.constant(CompatibilityLevel.class, text, invalid).name();
-            case POLICY -> RegistryJson.constant(CompatibilityPolicy.class, text, invalid).name();
+            case LEVEL ->
+                RegistryJson.constant(CompatibilityLevel.class, "compatibility level", text, invalid).name();
+            case POLICY -> RegistryJson
+                    .constant(CompatibilityPolicy.class, "compatibility policy", text, invalid).name();
             default -> text;
         };
     }

@@ -177,6 +177,7 @@ class RegistryRulesTest {
     @Test
     void badInputIsRefusedAndNothingIsWritten() {
         assertThat(registry.call("GET /unknown")).isEqualTo("404");
+        assertThat(registry.call("GET /schemas/ids/first")).isEqualTo("404");
         assertThat(registry.call("PATCH /subjects")).isEqualTo("405");
         assertThat(registry.call("GET /subjects?limit=many")).isEqualTo("400");
         assertThat(registry.call("GET /subjects/s/versions/first")).isEqualTo("42202");

@@ -22,10 +22,6 @@
       <artifactId>tidemark-controller</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
-    </dependency>
   </dependencies>
   <profiles>
     <profile>

@@ -13,6 +13,11 @@
   <description>Avro, Protobuf and JSON Schema: parsing, compatibility, and the encoding of records.</description>
   <dependencies>
     <dependency>
+      <groupId>io.tidemark</groupId>
+      <artifactId>tidemark-common</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

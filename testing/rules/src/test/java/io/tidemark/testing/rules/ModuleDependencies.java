@@ -26,7 +26,7 @@ final class ModuleDependencies {
             Map.entry("status", Set.of()), //
             Map.entry("wire", Set.of("port", "id", "status")), //
             Map.entry("text", Set.of()), //
-            Map.entry("schema", Set.of()), //
+            Map.entry("schema", Set.of("text")), //
             Map.entry("balance", Set.of()), //
             Map.entry("metrics", Set.of("port")), //
             Map.entry("config", Set.of("port", "id", "text")), //

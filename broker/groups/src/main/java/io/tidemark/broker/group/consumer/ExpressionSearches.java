@@ -1,7 +1,6 @@
 package io.tidemark.broker.group.consumer;
 
 import com.google.re2j.PatternSyntaxException;
-import io.tidemark.broker.coordinator.ClientPattern;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.group.consumer.ConsumerTimer.Search;
 import io.tidemark.broker.group.member.GroupRefusal;
@@ -13,6 +12,7 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicsImage;
+import io.tidemark.common.text.ClientPattern;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;

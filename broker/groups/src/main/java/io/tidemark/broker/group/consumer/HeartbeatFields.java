@@ -1,11 +1,11 @@
 package io.tidemark.broker.group.consumer;
 
 import com.google.re2j.PatternSyntaxException;
-import io.tidemark.broker.coordinator.ClientPattern;
 import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.member.SenderIdentity;
 import io.tidemark.broker.group.state.MemberAssignment;
+import io.tidemark.common.text.ClientPattern;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;

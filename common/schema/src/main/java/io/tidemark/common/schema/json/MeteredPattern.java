@@ -3,6 +3,7 @@ package io.tidemark.common.schema.json;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.bounded.JsonTrees;
 import io.tidemark.common.schema.bounded.StepBudget;
+import io.tidemark.common.text.ClientPattern;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -30,6 +31,7 @@ final class MeteredPattern {
     /** An escape, or a character that only Java treats as an operator in a class. */
     private static final Pattern SET_ESCAPE = Pattern.compile("\\\\(.)|([\\[&])", Pattern.DOTALL);
 
+    private final String source;
     private final Pattern pattern;
     private final int stepsPerAccess;
 
@@ -41,12 +43,28 @@ final class MeteredPattern {
         } catch (PatternSyntaxException e) {
             throw invalid(source, e.getDescription());
         }
+        this.source = source;
         stepsPerAccess = 1 + source.length() / CHARS_PER_EXTRA_STEP;
     }
 
     boolean isFoundIn(String text, StepBudget budget) {
-        return pattern.matcher(new MeteredText(text, budget, stepsPerAccess)).useTransparentBounds(true)
-                .find();
+        try {
+            return pattern.matcher(new MeteredText(text, budget, stepsPerAccess)).useTransparentBounds(true)
+                    .find();
+        } catch (StackOverflowError overflow) {
+            return isFoundByRe2(text, budget, overflow);
+        }
+    }
+
+    /** Java's matcher recurses for each repetition of a group with alternatives. */
+    private boolean isFoundByRe2(String text, StepBudget budget, StackOverflowError ifUnsupported) {
+        try {
+            ClientPattern linear = ClientPattern.compile("(?s:.*)(?:" + source + ")(?s:.*)");
+            budget.spend((long) linear.size() * text.length());
+            return linear.matches(text);
+        } catch (com.google.re2j.PatternSyntaxException e) {
+            throw ifUnsupported;
+        }
     }
 
     private static String translate(String source) {

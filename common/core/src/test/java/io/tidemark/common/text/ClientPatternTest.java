@@ -1,4 +1,4 @@
-package io.tidemark.broker.coordinator;
+package io.tidemark.common.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.tidemark.broker.coordinator;
+package io.tidemark.common.text;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;

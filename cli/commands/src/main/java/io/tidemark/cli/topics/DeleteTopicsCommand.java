@@ -7,6 +7,7 @@ import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.id.RegistryTopic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +43,15 @@ final class DeleteTopicsCommand extends ConnectingCommand {
                 throw new CommandException(
                         "Nothing was deleted: '%s' would be deleted permanently, with %s; add --yes to confirm"
                                 .formatted(String.join("', '", names),
-                                        records(clusterClient, partitions)));
+                                        records(clusterClient, partitions) + consequence()));
             clusterClient.await(clusterClient.admin().deleteTopics(names).all());
         }
         names.forEach(name -> out().println("Deleted '" + name + "'"));
         return 0;
+    }
+
+    private String consequence() {
+        return names.contains(RegistryTopic.NAME) ? ", and the schema registry would lose all schemas" : "";
     }
 
     /** The number of offsets in the logs; compacted logs have fewer records. */

@@ -4,6 +4,7 @@ import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.registry.state.RegistryError;
 import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.common.config.key.ListenerKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +51,8 @@ public final class ReplicatedSchemaLog implements SchemaLog {
     public ReplicatedSchemaLog(BrokerContext context) {
         this.context = context;
         topic = new SchemaTopic(context);
+        if (context.config().get(ListenerKeys.HTTP_LISTENER).isPresent())
+            topic.defineForAutoCreation();
         fetches = context.peers().get();
         queries = context.peers().get();
         appends = context.peers().get();

@@ -5,6 +5,7 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.common.config.key.InternalTopicKeys;
 import io.tidemark.common.config.key.TopicKeys;
+import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Outcome;
@@ -25,10 +26,17 @@ import org.jspecify.annotations.Nullable;
 /** The topic {@code _schemas} in the cluster's metadata. It is created by the first change. Safe on any thread. */
 final class SchemaTopic {
 
-    static final String NAME = "_schemas";
+    static final String NAME = RegistryTopic.NAME;
 
     private static final int MAX_MESSAGE_BYTES = 8 << 20;
     private static final int SEGMENT_BYTES = 100 << 20;
+    /** Records cannot be read without their schema, and schemas are few, so each is flushed. */
+    private static final Map<String, String> CONFIGS = Map.of(
+            TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT,
+            TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false",
+            TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG, "1",
+            TopicConfig.SEGMENT_BYTES_CONFIG, Integer.toString(SEGMENT_BYTES),
+            TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(MAX_MESSAGE_BYTES));
 
     private final BrokerContext context;
 
@@ -104,13 +112,12 @@ final class SchemaTopic {
         return result;
     }
 
-    /** Records cannot be read without their schema, and schemas are few, so each is flushed. */
+    /** Gives the topic its configs also if a producer's first record creates it. */
+    void defineForAutoCreation() {
+        context.topics().defineInternal(NAME, CONFIGS);
+    }
+
     private CreatableTopic definition() {
-        return TopicCreator.topic(NAME, 1, (short) wantedReplicas(), Map.of(
-                TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT,
-                TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false",
-                TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG, "1",
-                TopicConfig.SEGMENT_BYTES_CONFIG, Integer.toString(SEGMENT_BYTES),
-                TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(MAX_MESSAGE_BYTES)));
+        return TopicCreator.topic(NAME, 1, (short) wantedReplicas(), CONFIGS);
     }
 }

@@ -116,7 +116,8 @@ final class ConfigAlteration {
             ConfigChanged.Builder event) {
         return switch (target.keys()) {
             case TOPIC -> topicConfigs.refuseTogether(target.resource().name(), result)
-                    .or(() -> topicConfigs.refuseChange(image.configs().of(target.resource()).values(),
+                    .or(() -> topicConfigs.refuseChange(target.resource().name(),
+                            image.configs().of(target.resource()).values(),
                             result));
             case GROUP -> GroupRules.problem(result, context.config())
                     .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem));

@@ -64,8 +64,8 @@ public final class TopicConfigs {
     }
 
     /** Returns why a topic cannot change from values of its own to others; empty if it can. */
-    Optional<Refusal> refuseChange(Map<String, String> before, Map<String, String> after) {
-        return TopicRules.problem(with(before), with(after))
+    Optional<Refusal> refuseChange(String topic, Map<String, String> before, Map<String, String> after) {
+        return TopicRules.changeProblem(topic, with(before), with(after))
                 .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem));
     }
 }

@@ -18,6 +18,8 @@ import io.tidemark.common.config.SchemaRules;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.TieringKeys;
+import io.tidemark.common.config.key.TopicKeys;
+import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.FeaturesImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import java.util.Optional;
@@ -29,7 +31,6 @@ final class TopicRules {
     private static final long ALL = -2;
 
     private static final long NO_LIMIT = -1;
-    private static final String SCHEMAS_TOPIC = "_schemas";
 
     private TopicRules() {}
 
@@ -41,7 +42,11 @@ final class TopicRules {
     }
 
     /** Returns what is invalid about a change, in a sentence; empty if nothing is. */
-    static Optional<String> problem(TopicConfig before, TopicConfig after) {
+    static Optional<String> changeProblem(String name, TopicConfig before, TopicConfig after) {
+        if (name.equals(RegistryTopic.NAME) && !before.get(TopicKeys.CLEANUP_POLICY).contains("delete")
+                && after.get(TopicKeys.CLEANUP_POLICY).contains("delete"))
+            return Optional
+                    .of("cleanup.policy of " + name + " must stay compact: retention would delete schemas.");
         boolean isSwitchedOff = before.get(REMOTE_STORAGE_ENABLE) && !after.get(REMOTE_STORAGE_ENABLE);
         return !isSwitchedOff || after.get(REMOTE_LOG_DELETE_ON_DISABLE) ? Optional.empty()
                 : Optional.of("remote.storage.enable cannot become false while records are in remote storage:"
@@ -55,7 +60,7 @@ final class TopicRules {
             return !topic.get(SCHEMA_PAYLOAD_VALIDATION) ? Optional.empty()
                     : Optional.of("schema.payload.validation has no effect alone: set it to false, or set"
                             + " confluent.value.schema.validation or confluent.key.schema.validation to true.");
-        if (Topic.isInternal(name) || name.equals(SCHEMAS_TOPIC)
+        if (Topic.isInternal(name) || name.equals(RegistryTopic.NAME)
                 || topic.get(ERRORS_DEADLETTERQUEUE_GROUP_ENABLE))
             return Optional.of("An internal topic or a dead-letter topic cannot have schema validation:"
                     + " brokers write records without a schema to it.");

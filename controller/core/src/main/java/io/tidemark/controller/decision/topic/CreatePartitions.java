@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision.topic;
 
+import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -70,6 +71,10 @@ public final class CreatePartitions
                     + ": groups and transactions are found by the number of its partitions, and would lose their"
                     + " state.");
         int size = topic.partitions().size();
+        if (topic.name().equals(RegistryTopic.NAME) && size == 1)
+            return refused(Errors.INVALID_TOPIC_EXCEPTION,
+                    "Partitions cannot be added to " + topic.name()
+                            + ": the schema registry needs exactly one.");
         if (request.count() <= size)
             return refused(Errors.INVALID_PARTITIONS, "The topic has " + size
                     + " partitions; the count can only be increased, not set to " + request.count() + ".");

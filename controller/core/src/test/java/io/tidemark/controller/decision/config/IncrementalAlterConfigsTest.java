@@ -67,6 +67,18 @@ class IncrementalAlterConfigsTest {
     }
 
     @Test
+    void theTopicOfSchemasStaysWithoutRetention() {
+        ClusterImage plain = ClusterImages.withTopic(image, "_schemas", 1);
+        AlterConfigsResource wanted = of(TOPIC, "_schemas");
+        op(wanted, SET, "cleanup.policy", "compact,delete");
+
+        assertDone(decide(plain, wanted.duplicate()));
+        assertRefused(decide(plain.replay(Events.config(ConfigResourceType.TOPIC, "_schemas",
+                Map.of("cleanup.policy", "compact"))), wanted.duplicate()), Errors.INVALID_CONFIG,
+                "delete schemas");
+    }
+
+    @Test
     void schemaValidationNeedsALevelThatExcludesOlderBrokers() {
         AlterConfigsResource wanted = of(TOPIC, "t");
         op(wanted, SET, "confluent.value.schema.validation", "true");

@@ -156,6 +156,12 @@ class CreatePartitionsTest {
                     Errors.INVALID_TOPIC_EXCEPTION, "would lose their state");
     }
 
+    @Test
+    void theTopicOfSchemasKeepsItsSinglePartition() {
+        assertRefused(decide(ClusterImages.withTopic(image, "_schemas", 1), topic("_schemas", 2)),
+                Errors.INVALID_TOPIC_EXCEPTION, "schema registry");
+    }
+
     private static CreatePartitionsRequestData request(CreatePartitionsTopic... topics) {
         CreatePartitionsRequestData request = new CreatePartitionsRequestData();
         for (CreatePartitionsTopic topic : topics)

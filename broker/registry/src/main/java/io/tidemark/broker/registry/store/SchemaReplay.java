@@ -1,6 +1,7 @@
 package io.tidemark.broker.registry.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.broker.registry.state.RegistryError;
 import io.tidemark.broker.registry.state.RegistryException;
 import io.tidemark.broker.registry.state.RegistryImage;
 import io.tidemark.broker.registry.state.RegistryJson;
@@ -60,7 +61,7 @@ final class SchemaReplay {
             value = stored.hasValue() ? RegistryJson.parse(Utils.utf8(stored.value())) : null;
             RegistryRecord record = SchemaRecordFormat.decode(key, value, stored.timestamp());
             if (record instanceof RegistryRecord.PutVersion(SubjectVersion version))
-                checkId(image, version, stored.offset());
+                checkConflicts(image, version, stored.offset());
             return record == null ? image : image.after(record);
         } catch (RegistryException e) {
             report(stored.offset(), e.getMessage() + " It is skipped.");
@@ -70,15 +71,21 @@ final class SchemaReplay {
         }
     }
 
-    private void checkId(RegistryImage image, SubjectVersion added, long offset) {
-        if (added.id() > image.maxId(added.context()))
-            return;
-        image.versions().withId(added.id(), added.subject().wholeContext()).findFirst()
-                .filter(other -> !other.content().equals(added.content()))
-                .ifPresent(other -> report(offset,
-                        "It gives id %d to %s, but %s has that id and another schema."
-                                .formatted(added.id(), added.key(), other.key())
-                                + " Another registry writes to the topic, or was copied into it."));
+    /** An id keeps its first schema. A version cannot, since compaction will remove the earlier record. */
+    private void checkConflicts(RegistryImage image, SubjectVersion added, long offset) {
+        if (added.id() <= image.maxId(added.context()))
+            image.versions().withId(added.id(), added.subject().wholeContext())
+                    .filter(other -> !other.key().equals(added.key())).findFirst()
+                    .filter(other -> !other.content().equals(added.content())).ifPresent(other -> {
+                        throw RegistryError.NOT_PERMITTED
+                                .exception("It gives id %d to %s, but %s has that id and another schema."
+                                        .formatted(added.id(), added.key(), other.key()));
+                    });
+        image.versions().find(added.key(), true)
+                .filter(old -> old.id() != added.id() || !old.content().equals(added.content()))
+                .ifPresent(old -> report(offset,
+                        "It replaces %s, which had id %d. Another registry has written it."
+                                .formatted(old.key(), old.id())));
     }
 
     private void report(long offset, String problem) {

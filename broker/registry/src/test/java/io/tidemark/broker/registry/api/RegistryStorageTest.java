@@ -54,6 +54,16 @@ class RegistryStorageTest {
     }
 
     @Test
+    void aRecordThatIsCopiedInTooLateDoesNotTakeAnAcknowledgedId() {
+        registry.register("b", "'int'");
+
+        registry.storeVersion("a", 1, body("'string'", "'id':1"));
+
+        registry.restart(Long.MAX_VALUE);
+        assertThat(registry.call("GET /schemas/ids/1/schema")).isEqualTo("'int'");
+    }
+
+    @Test
     void aStoredCycleOfReferencesEnds() {
         String toA = "'references':[{'name':'A','subject':'a','version':1}]";
         registry.storeVersion("a", 1,

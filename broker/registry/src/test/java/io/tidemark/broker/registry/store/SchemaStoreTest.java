@@ -43,7 +43,8 @@ class SchemaStoreTest {
         SimulatedSchemaTopic topic = new SimulatedSchemaTopic(1);
         topic.ignoresConditions = true;
 
-        assertThatThrownBy(() -> registerOnAllNodes(topic)).hasMessageContaining("duplicate");
+        assertThatThrownBy(() -> registerOnAllNodes(topic)).isInstanceOf(AssertionError.class)
+                .hasMessageContaining("duplicate");
     }
 
     private static void registerOnAllNodes(SimulatedSchemaTopic topic) {
@@ -51,6 +52,7 @@ class SchemaStoreTest {
         List<SchemaStore> nodes = Stream.generate(() -> topic.newNode(MemoryBudget.unlimited())).limit(3)
                 .toList();
         List<SubjectVersion> acknowledged = new ArrayList<>();
+        List<SubjectVersion> unseen = new ArrayList<>();
         List<CompletableFuture<?>> clients = new ArrayList<>();
         for (int client = 0; client < CLIENTS; client++) {
             CompletableFuture<?> done = CompletableFuture.completedFuture(true);
@@ -60,7 +62,8 @@ class SchemaStoreTest {
                 RegisterSchema change = register("s" + round % 2, client + "-" + round);
                 done = done.thenCompose(_ -> writer.submit(change)).thenCompose(added -> reader.latest()
                         .thenAccept(image -> {
-                            assertThat(image.versions().find(added.key(), false)).isPresent();
+                            if (image.versions().find(added.key(), false).isEmpty())
+                                unseen.add(added);
                             acknowledged.add(added);
                         }));
             }
@@ -70,6 +73,7 @@ class SchemaStoreTest {
 
         assertThat(acknowledged).hasSize(CLIENTS * ROUNDS).extracting(SubjectVersion::id)
                 .doesNotHaveDuplicates();
+        assertThat(unseen).isEmpty();
         topic.compact();
         VersionIndex stored = topic.await(topic.newNode(MemoryBudget.unlimited()).latest()).versions();
         assertThat(stored.size()).isEqualTo(CLIENTS * ROUNDS);

@@ -47,7 +47,7 @@ public final class RegistryClient implements AutoCloseable {
 
     /** Returns the scopes that have settings. Other registries ignore the parameter, and return their subjects. */
     public List<String> configuredScopes() throws CommandException {
-        return texts(get("/subjects?configured=true").require(JsonNode::isArray));
+        return texts(get("/subjects?configured=true").upToDate().require(JsonNode::isArray));
     }
 
     /** Passes on the versions of all contexts, a page at a time. */

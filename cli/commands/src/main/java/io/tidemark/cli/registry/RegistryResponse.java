@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.tidemark.cli.CommandException;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -11,20 +12,31 @@ import java.util.function.Predicate;
  * A response of the registry.
  *
  * @param body a missing node if it is not JSON
+ * @param isStale whether the server could not confirm that it has the newest changes
  */
-record RegistryResponse(RegistryAddress address, int status, JsonNode body) {
+record RegistryResponse(RegistryAddress address, int status, JsonNode body, boolean isStale) {
 
-    static RegistryResponse of(RegistryAddress address, int status, byte[] body) {
+    static RegistryResponse of(RegistryAddress address, HttpResponse<byte[]> response) {
+        int status = response.statusCode();
+        boolean isStale = response.headers().firstValue("Tidemark-Stale").isPresent();
         try {
-            return new RegistryResponse(address, status, RestJson.parse(body));
+            return new RegistryResponse(address, status, RestJson.parse(response.body()), isStale);
         } catch (IOException notJson) {
-            return new RegistryResponse(address, status, MissingNode.getInstance());
+            return new RegistryResponse(address, status, MissingNode.getInstance(), isStale);
         }
     }
 
     /** Whether the same request may succeed a moment later. */
     boolean isTemporary() {
         return status >= 500 || status == 429;
+    }
+
+    /** Returns this response, unless it may be incomplete. */
+    RegistryResponse upToDate() throws CommandException {
+        if (isStale)
+            throw new CommandException("The registry at " + address
+                    + " may lack schemas at the moment; 'tidemark cluster status' shows why");
+        return this;
     }
 
     /** Returns the body, or nothing if the registry lacks what the request names. An unknown route is a failure. */

@@ -90,7 +90,7 @@ final class RegistryTransport implements AutoCloseable {
             login.authorization(address).ifPresent(value -> request.setHeader("Authorization", value));
             HttpResponse<byte[]> response = exchange(request.build());
             if (response.statusCode() != UNAUTHORIZED)
-                return RegistryResponse.of(address, response.statusCode(), response.body());
+                return RegistryResponse.of(address, response);
         } while (login.onChallenge(address));
         throw new CommandException("The registry at " + address + " " + refusedLogin(address));
     }

@@ -41,12 +41,13 @@ final class VersionPages {
     }
 
     private JsonNode page(String prefix, int offset) throws CommandException {
-        return registry
+        RegistryResponse response = registry
                 .get("/schemas?subjectPrefix=" + RegistryClient.encode(prefix)
                         + (withDeleted ? "&deleted=true" : "&latestOnly=true")
-                        + "&offset=" + offset + "&limit=" + PAGE_VERSIONS)
-                .require(
-                        json -> json.isArray() && json.valueStream().allMatch(RegisteredVersion::isComplete));
+                        + "&offset=" + offset + "&limit=" + PAGE_VERSIONS);
+        // Copies are made from the complete listing.
+        return (withDeleted ? response.upToDate() : response).require(
+                json -> json.isArray() && json.valueStream().allMatch(RegisteredVersion::isComplete));
     }
 
     /** Old registries do not mark the versions that are soft-deleted. */

@@ -28,6 +28,7 @@ class UnusualRegistryTest {
     private final List<String> changes = new CopyOnWriteArrayList<>();
     private HttpServer server;
     private String url;
+    private volatile boolean isStale;
 
     @BeforeEach
     void serveAnOldRegistryAndAnEmptyOne() throws IOException {
@@ -40,7 +41,8 @@ class UnusualRegistryTest {
                 "GET /old" + PAGE + 1, "200 [{'subject':'s','version':2,'id':6,'schema':'\\'long\\''}]",
                 "GET /old" + PAGE + 2, "200 []", "GET /old/subjects/s/versions?", "200 [2]",
                 "GET /new" + PAGE, "200 []",
-                "PUT /new/mode/s", "200 {}", "POST /new/subjects", REFUSED));
+                "PUT /new/mode/s", "200 {}", "POST /new/subjects", REFUSED,
+                "GET /old/subjects?", "200 ['s']", "GET /new/subjects?", "200 []"));
     }
 
     @AfterEach
@@ -53,6 +55,13 @@ class UnusualRegistryTest {
         assertThat(run("export", "--registry", url + "/old")).contains(
                 "\"id\":5,\"deleted\":true,\"schemaType\":\"AVRO\"",
                 "\"id\":6,\"deleted\":false");
+    }
+
+    @Test
+    void anOutdatedRegistryIsNotExported() {
+        isStale = true;
+
+        assertThat(run("export", "--registry", url + "/old")).contains("may lack").doesNotContain("\"id\"");
     }
 
     @Test
@@ -89,6 +98,8 @@ class UnusualRegistryTest {
         try (exchange) {
             if (response.isEmpty())
                 return;
+            if (isStale)
+                exchange.getResponseHeaders().add("Tidemark-Stale", "true");
             exchange.sendResponseHeaders(Integer.parseInt(response.substring(0, 3)), 0);
             exchange.getResponseBody()
                     .write(response.substring(4).replace('\'', '"').getBytes(StandardCharsets.UTF_8));

@@ -28,7 +28,7 @@ final class InitSecurityCommand extends ConsoleCommand {
 
     @Parameters(paramLabel = "[ID=]HOST[:PORT][,HOST..]", arity = "1..*", description = "The nodes, in the order of their ids. PORT is for clients (default: "
             + PlannedNode.DEFAULT_PORT
-            + "), the three after it for controllers, brokers and the health check, and the one 312 above it for metrics. More hosts are other names and addresses of the node.")
+            + "), the three after it for controllers, brokers and the health check, the one 312 above it for metrics, and the one 1011 below it for HTTP. More hosts are other names and addresses of the node.")
     private List<String> nodes;
 
     @Option(names = "--install-dir", paramLabel = "DIR", description = "Where the files of a node will be on its machine (default: where they are written).")

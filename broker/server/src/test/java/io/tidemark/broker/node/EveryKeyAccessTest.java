@@ -88,7 +88,7 @@ class EveryKeyAccessTest {
                         Runnable::run,
                         images, (key, _, _, _, _, _) -> {
                             throw new AssertionError(key + " was forwarded");
-                        }, BrokerTls.load(config),
+                        }, BrokerTls.load(config, null),
                         NodeAuthentication.load(config, () -> images.get().access(), environment.clock()),
                         LinkSecurity.NONE, MemoryBudgets.unlimited()),
                 _ -> {}, SimulatedClient.addressQuotas(), () -> false).router();

@@ -47,7 +47,8 @@ public final class LoadTopic implements AutoCloseable {
             """;
 
     /** Settings for nodes that a load saturates: the generator fails if one is fenced and its partitions move. */
-    public static final String NODE_SETTINGS = QUICK_DELETION + SYSTEM_SOCKET_BUFFERS + TidemarkCluster.PATIENT;
+    public static final String NODE_SETTINGS = QUICK_DELETION + SYSTEM_SOCKET_BUFFERS
+            + TidemarkCluster.PATIENT;
 
     private static final int MAX_ATTEMPTS = 600;
     private static final int RETRY_MS = 50;

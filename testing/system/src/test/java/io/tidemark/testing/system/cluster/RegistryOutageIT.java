@@ -3,6 +3,7 @@ package io.tidemark.testing.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.cluster.FreePorts;
+import io.tidemark.testing.cluster.InProcessCommand;
 import io.tidemark.testing.cluster.Polling;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.net.URI;
@@ -11,12 +12,16 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The schema registry of three nodes, two of which are killed. */
+/** The schema registry without a quorum, and on a topic that others have written. */
 class RegistryOutageIT {
 
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");
@@ -49,6 +54,27 @@ class RegistryOutageIT {
 
             assertThat(untilAvailable(register(2, "long"))).contains("\"id\":2,");
             assertThat(untilAvailable(get(3, "/schemas/ids/2/schema"))).isEqualTo("\"long\"");
+        }
+    }
+
+    @Test
+    @Timeout(300)
+    void aProducerCreatesAUsableTopicAndTheStatusReportsItsInvalidRecord(@TempDir Path home)
+            throws Exception {
+        ports = FreePorts.take(1);
+        try (TidemarkCluster cluster = TidemarkCluster.create(home, LAUNCHER, 1,
+                "auto.create.topics.enable=true\nhttp.listener=http://:" + ports.getFirst() + "\n")) {
+            cluster.startAll();
+            try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                    Map.of("bootstrap.servers", cluster.bootstrapServers()), new StringSerializer(),
+                    new StringSerializer())) {
+                producer.send(new ProducerRecord<>("_schemas", "no", "JSON")).get();
+            }
+
+            assertThat(untilAvailable(register(1, "int"))).contains("\"id\":1,");
+            InProcessCommand.await(cluster, status -> status.out().contains("records that are malformed"),
+                    "cluster",
+                    "status");
         }
     }
 

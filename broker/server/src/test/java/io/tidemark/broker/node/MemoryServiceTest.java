@@ -15,10 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class MemoryServiceTest {
+    private static final long KINDS = StateKind.values().length;
+
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final MemoryBudgets budgets = new MemoryBudgets(_ -> 1_000);
     private final MemoryBudget offsets = budgets.of(StateKind.OFFSETS);
-    private final MemoryService service = new MemoryService(budgets, 11_000, scheduler.shard("first"),
+    private final MemoryService service = new MemoryService(budgets, KINDS * 1_375, scheduler.shard("first"),
             scheduler.clock());
 
     @RegisterExtension
@@ -63,7 +65,7 @@ class MemoryServiceTest {
 
     @Test
     void warnsOfBudgetsThatTheHeapCannotHold() {
-        new MemoryService(budgets, 10_000, scheduler.shard("other"), scheduler.clock()).begin();
+        new MemoryService(budgets, KINDS * 1_250, scheduler.shard("other"), scheduler.clock()).begin();
 
         assertThat(log.messages()).singleElement().asString().contains("add up to 80 % of the heap");
     }

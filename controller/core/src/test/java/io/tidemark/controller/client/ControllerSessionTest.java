@@ -40,7 +40,7 @@ class ControllerSessionTest {
         assertThat(registration.previousBrokerEpoch()).isEqualTo(BrokerDescription.UNCLEAN_SHUTDOWN);
         assertThat(registration.listeners().find("PLAINTEXT").host()).isEqualTo("broker");
         assertThat(registration.features().find(KnownFeatures.METADATA_VERSION).maxSupportedVersion())
-                .isEqualTo((short) 2);
+                .isEqualTo((short) 3);
     }
 
     @Test

@@ -50,7 +50,7 @@ class ConfiguredTlsTest {
                 listener.security.protocol.map=CONTROLLER:%s
                 %s
                 """.formatted(directory.resolve("data"), protocol,
-                settings.replace("DIR", directory.toString())));
+                settings.replace("{dir}", directory.toString())));
         return new ConfigLoader(OsDisk.INSTANCE, directory).load(file).config();
     }
 
@@ -69,16 +69,16 @@ class ConfiguredTlsTest {
     void keysMayBeInPemFilesInPkcs12OrInTheNodesFileItself() throws Exception {
         assertThat(ConfiguredTls.of(config("SSL", """
                 ssl.keystore.type=PEM
-                ssl.keystore.location=DIR/keys.pem
+                ssl.keystore.location={dir}/keys.pem
                 ssl.truststore.type=PEM
-                ssl.truststore.location=DIR/trust.pem
+                ssl.truststore.location={dir}/trust.pem
                 """))).isNotNull();
         assertThat(ConfiguredTls.of(config("SSL", """
                 listener.name.controller.ssl.keystore.type=PKCS12
-                listener.name.controller.ssl.keystore.location=DIR/keys.p12
+                listener.name.controller.ssl.keystore.location={dir}/keys.p12
                 listener.name.controller.ssl.keystore.password=secret
                 ssl.truststore.type=PEM
-                ssl.truststore.location=DIR/trust.pem
+                ssl.truststore.location={dir}/trust.pem
                 """))).isNotNull();
         String key = pem.substring(0, pem.indexOf("-----BEGIN CERTIFICATE"));
         String chain = pem.substring(key.length());
@@ -100,26 +100,26 @@ class ConfiguredTlsTest {
         requireRefused("", "no keys: set ssl.keystore.location");
         requireRefused("""
                 ssl.keystore.type=PEM
-                ssl.keystore.location=DIR/keys.pem
+                ssl.keystore.location={dir}/keys.pem
                 """, "no trust store: set ssl.truststore.location");
         requireRefused("""
                 ssl.keystore.type=PKCS12
-                ssl.keystore.location=DIR/keys.p12
+                ssl.keystore.location={dir}/keys.p12
                 ssl.keystore.password=wrong
                 ssl.truststore.type=PEM
-                ssl.truststore.location=DIR/trust.pem
+                ssl.truststore.location={dir}/trust.pem
                 """, "keys.p12");
         requireRefused("""
                 ssl.keystore.type=PEM
-                ssl.keystore.location=DIR/nowhere.pem
+                ssl.keystore.location={dir}/nowhere.pem
                 ssl.truststore.type=PEM
-                ssl.truststore.location=DIR/trust.pem
+                ssl.truststore.location={dir}/trust.pem
                 """, "nowhere.pem");
         requireRefused("""
                 ssl.keystore.type=PEM
-                ssl.keystore.location=DIR/trust.pem
+                ssl.keystore.location={dir}/trust.pem
                 ssl.truststore.type=PEM
-                ssl.truststore.location=DIR/trust.pem
+                ssl.truststore.location={dir}/trust.pem
                 """, "Failed to load the keys");
     }
 }

@@ -13,6 +13,7 @@
   <description>What tests and measures the whole product. None of it is in the distribution.</description>
   <modules>
     <module>kafka-peer</module>
+    <module>kafka-3</module>
     <module>mirror-maker</module>
     <module>rules</module>
     <module>cluster</module>

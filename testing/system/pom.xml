@@ -53,6 +53,20 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <!-- The same for the jars of Kafka 3. -->
+      <groupId>io.tidemark</groupId>
+      <artifactId>tidemark-kafka-3</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

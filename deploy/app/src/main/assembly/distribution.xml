@@ -52,6 +52,11 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
+      <directory>src/main/dist/plugins</directory>
+      <outputDirectory>plugins</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
       <directory>src/main/dist/systemd</directory>
       <outputDirectory>systemd</outputDirectory>
       <fileMode>0644</fileMode>

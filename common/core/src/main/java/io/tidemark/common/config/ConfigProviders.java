@@ -53,10 +53,12 @@ final class ConfigProviders {
     }
 
     private final Map<String, Declaration> declared = new HashMap<>();
+    private final Map<String, String> lines;
     private final Map<String, String> environment;
 
     /** @param lines the entries of a node's file */
     ConfigProviders(Map<String, String> lines, Map<String, String> environment) {
+        this.lines = lines;
         this.environment = environment;
         String names = lines.getOrDefault(SecurityKeys.CONFIG_PROVIDERS.name(), "");
         if (SecurityKeys.CONFIG_PROVIDERS
@@ -82,6 +84,18 @@ final class ConfigProviders {
             return implementation != null && (key.equals(PREFIX + each.name() + ".class")
                     || key.equals(each.parameterKey(implementation.allowlist())));
         });
+    }
+
+    /** Resolves all lines of the file. A value that uses no declared provider may have a plug-in's own syntax. */
+    Map<String, String> resolveFile() throws ConfigException {
+        Map<String, String> resolved = new HashMap<>();
+        for (Map.Entry<String, String> line : lines.entrySet()) {
+            String text = Blanks.strip(line.getValue());
+            boolean usesProvider = !line.getKey().startsWith(PREFIX)
+                    && declared.keySet().stream().anyMatch(name -> text.contains("${" + name + ":"));
+            resolved.put(line.getKey(), usesProvider ? resolve(line.getKey(), text) : text);
+        }
+        return resolved;
     }
 
     /** Resolves a value of the node's file. */

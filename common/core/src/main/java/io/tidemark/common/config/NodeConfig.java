@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -145,6 +146,17 @@ public final class NodeConfig {
             case CONNECTIONS -> MemoryKeys.MEMORY_BUDGET_CONNECTIONS_BYTES;
             case SCHEMAS -> MemoryKeys.MEMORY_BUDGET_SCHEMAS_BYTES;
         };
+    }
+
+    /**
+     * What plug-ins are configured with: all lines of the file as text, also those with unknown names, and the node's
+     * id. Blocks on the config providers.
+     */
+    public Map<String, String> originals() throws ConfigException {
+        Map<String, String> originals = providers.resolveFile();
+        originals.put(ListenerKeys.NODE_ID.name(), Integer.toString(nodeId()));
+        originals.put(ListenerKeys.BROKER_ID.name(), Integer.toString(nodeId()));
+        return originals;
     }
 
     ConfigValues values() {

@@ -26,6 +26,8 @@ import java.util.stream.Collectors;
  */
 record RunningNode(ProcessHandle process, Path home, Path file, Map<String, String> overrides) {
     private static final String OVERRIDE = "--override";
+    /** With plug-ins the launcher names this class instead of the jar. */
+    private static final String MAIN_CLASS = "io.tidemark.deploy.Tidemark";
 
     /** The nodes of an installation that the current user runs. */
     static List<RunningNode> of(Path home) {
@@ -38,7 +40,7 @@ record RunningNode(ProcessHandle process, Path home, Path file, Map<String, Stri
 
     /** Reads the command line of a JVM: its flags, the program, {@code node}, the file and overrides. */
     static Optional<RunningNode> parse(ProcessHandle process, Path home, List<String> arguments) {
-        int program = arguments.indexOf("-jar") + 1;
+        int program = Math.max(arguments.indexOf("-jar") + 1, arguments.indexOf(MAIN_CLASS));
         if (program == 0 || !arguments.subList(0, program).contains("-Dtidemark.home=" + home)
                 || arguments.size() < program + 3 || !arguments.get(program + 1).equals(NodeCommand.NAME))
             return Optional.empty();

@@ -29,12 +29,13 @@ final class ModuleDependencies {
             Map.entry("schema", Set.of("text")), //
             Map.entry("balance", Set.of()), //
             Map.entry("metrics", Set.of("port")), //
-            Map.entry("config", Set.of("port", "id", "text")), //
+            Map.entry("plugin", Set.of("port")), //
+            Map.entry("config", Set.of("port", "id", "text", "plugin")), //
             Map.entry("metadata", Set.of("port", "id")), //
-            Map.entry("access", Set.of("port", "id", "metadata", "config")), //
+            Map.entry("access", Set.of("port", "id", "metadata", "config", "plugin")), //
             Map.entry("quota", Set.of("metadata")), //
             Map.entry("tls", Set.of("port", "config", "metrics")), //
-            Map.entry("sasl", Set.of("port", "config", "metadata", "access")));
+            Map.entry("sasl", Set.of("port", "config", "metadata", "access", "plugin")));
 
     private ModuleDependencies() {}
 

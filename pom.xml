@@ -31,6 +31,7 @@
     <module>broker/share</module>
     <module>broker/groups</module>
     <module>broker/transactions</module>
+    <module>broker/mirror</module>
     <module>broker/http</module>
     <module>broker/registry</module>
     <module>broker/server</module>

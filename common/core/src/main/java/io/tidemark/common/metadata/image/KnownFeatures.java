@@ -16,6 +16,9 @@ public final class KnownFeatures {
     /** The level of {@link #METADATA_VERSION} from which topics may validate schemas; older brokers ignore those configs. */
     public static final int WITH_SCHEMA_VALIDATION = 3;
 
+    /** The level of {@link #METADATA_VERSION} from which there are mirrors. */
+    public static final int WITH_MIRRORS = 3;
+
     /**
      * The feature that determines how clients end transactions (KIP-890); from level 2 on each ends with a new producer
      * epoch.

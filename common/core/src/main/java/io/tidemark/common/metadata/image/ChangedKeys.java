@@ -17,6 +17,7 @@ final class ChangedKeys {
     final Set<String> features = new HashSet<>();
     boolean producerIds;
     boolean quorum;
+    boolean mirrors;
 
     static ChangedKeys between(ClusterImage before, ClusterImage after) {
         ChangedKeys changed = new ChangedKeys();
@@ -29,6 +30,7 @@ final class ChangedKeys {
         collect(before.features().byName(), after.features().byName(), changed.features);
         changed.producerIds = !before.producerIds().equals(after.producerIds());
         changed.quorum = !before.quorum().equals(after.quorum());
+        changed.mirrors = !before.mirrors().equals(after.mirrors());
         return changed;
     }
 
@@ -45,6 +47,6 @@ final class ChangedKeys {
 
     boolean isEmpty() {
         return brokers.isEmpty() && configs.isEmpty() && quotas.isEmpty() && scram.isEmpty() && acls.isEmpty()
-                && tokens.isEmpty() && features.isEmpty() && !producerIds && !quorum;
+                && tokens.isEmpty() && features.isEmpty() && !producerIds && !quorum && !mirrors;
     }
 }

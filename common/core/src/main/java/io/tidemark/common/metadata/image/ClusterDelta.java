@@ -74,6 +74,11 @@ public final class ClusterDelta {
         return changed.quorum;
     }
 
+    /** Whether the definition of a mirror or the state of a mirrored topic changed. */
+    public boolean mirrorsChanged() {
+        return changed.mirrors;
+    }
+
     /** Whether nothing except the offset differs. */
     public boolean isEmpty() {
         return topics.isEmpty() && changed.isEmpty() && before.formed().equals(after.formed())

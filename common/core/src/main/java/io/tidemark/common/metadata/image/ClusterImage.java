@@ -22,15 +22,16 @@ import java.util.List;
  * @param features the enabled features
  * @param producerIds the allocated producer ids
  * @param quorum the voters and the active controller
+ * @param mirrors the mirrors and their topics
  * @param unknownRecords records of kinds that this node does not know
  */
 public record ClusterImage(long endOffset, ClusterFormed formed, BrokersImage brokers, TopicsImage topics,
         ConfigsImage configs, QuotasImage quotas, AccessImage access, FeaturesImage features,
-        ProducerIdsImage producerIds, QuorumImage quorum, UnknownRecords unknownRecords) {
+        ProducerIdsImage producerIds, QuorumImage quorum, MirrorsImage mirrors, UnknownRecords unknownRecords) {
     /** The image before the first record. */
     public static final ClusterImage EMPTY = new ClusterImage(0, ClusterFormed.getDefaultInstance(),
             BrokersImage.EMPTY, TopicsImage.EMPTY, ConfigsImage.EMPTY, QuotasImage.EMPTY, AccessImage.EMPTY,
-            FeaturesImage.EMPTY, ProducerIdsImage.EMPTY, QuorumImage.EMPTY, UnknownRecords.NONE);
+            FeaturesImage.EMPTY, ProducerIdsImage.EMPTY, QuorumImage.EMPTY, MirrorsImage.EMPTY, UnknownRecords.NONE);
 
     public ClusterImage {
         if (endOffset < 0)

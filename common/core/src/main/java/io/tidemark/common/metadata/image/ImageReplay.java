@@ -22,7 +22,9 @@ import io.tidemark.common.metadata.record.ScramCredentialChanged;
 import io.tidemark.common.metadata.record.ScramCredentialRemoved;
 import io.tidemark.common.metadata.record.ScramMechanism;
 import io.tidemark.common.metadata.record.SnapshotHeader;
+import io.tidemark.common.metadata.record.TopicDeleted;
 import io.tidemark.common.metadata.record.UuidValues;
+import org.apache.kafka.common.Uuid;
 
 /**
  * Replays any number of records on an image and creates one new image. Its cost depends on the number and size of the
@@ -51,6 +53,7 @@ public final class ImageReplay {
     private FeaturesImage features;
     private ProducerIdsImage producerIds;
     private QuorumImage quorum;
+    private MirrorsImage mirrors;
     private UnknownRecords unknown;
 
     /** The next sequence of the new image, or {@link #UNCHANGED}. */
@@ -72,6 +75,7 @@ public final class ImageReplay {
         features = before.features();
         producerIds = before.producerIds();
         quorum = before.quorum();
+        mirrors = before.mirrors();
         unknown = before.unknownRecords();
     }
 
@@ -118,7 +122,7 @@ public final class ImageReplay {
             quorum = quorum.withNextSequence(sequenceAtEnd);
         TopicsReplay.Finished finished = topics.finished();
         ClusterImage after = new ClusterImage(endOffset, formed, brokers, finished.image(), configs, quotas,
-                access, features, producerIds, quorum, unknown);
+                access, features, producerIds, quorum, mirrors, unknown);
         return new ClusterDelta(before, after, finished.deltas(), changed);
     }
 
@@ -127,7 +131,7 @@ public final class ImageReplay {
             case PARTITION_CREATED -> created(record.getPartitionCreated());
             case PARTITION_CHANGED -> requireLeader(topics.changed(record.getPartitionChanged()));
             case TOPIC_CREATED -> topics.created(record.getTopicCreated());
-            case TOPIC_DELETED -> dropConfigs(topics.deleted(record.getTopicDeleted()));
+            case TOPIC_DELETED -> deleted(record.getTopicDeleted());
             case BROKER_REGISTERED -> registered(record.getBrokerRegistered());
             case BROKER_FENCED -> fenced(record.getBrokerFenced());
             case BROKER_UNFENCED -> unfenced(record.getBrokerUnfenced());
@@ -145,8 +149,8 @@ public final class ImageReplay {
             case PRODUCER_IDS_ALLOCATED -> producerIds(record.getProducerIdsAllocated());
             case CLUSTER_FORMED -> formed(record.getClusterFormed());
             case EPOCH_BARRIER -> quorum(quorum.epochStarted(record.getEpochBarrier()));
-            case VOTER_ADDED -> quorum(quorum.added(record.getVoterAdded()));
-            case VOTER_REMOVED -> quorum(quorum.removed(record.getVoterRemoved()));
+            case VOTER_ADDED, VOTER_REMOVED -> voter(record);
+            case MIRROR_CHANGED, MIRROR_REMOVED, MIRRORED_TOPIC_CHANGED -> mirror(record);
             case EVENT_NOT_SET -> keep(record);
             case NO_OP -> nothingButTheOffsetMoves();
             case SNAPSHOT_HEADER, SNAPSHOT_FOOTER -> throw endOfSnapshot();
@@ -207,6 +211,15 @@ public final class ImageReplay {
     private void broker(int id, BrokersImage with) {
         brokers = with;
         changed.brokers.add(id);
+    }
+
+    private void deleted(TopicDeleted event) {
+        dropConfigs(topics.deleted(event));
+        Uuid id = UuidValues.toUuid(event.getTopicId());
+        if (mirrors.topic(id) != null) {
+            mirrors = mirrors.withoutTopic(id);
+            changed.mirrors = true;
+        }
     }
 
     private void dropConfigs(String deletedTopic) {
@@ -293,6 +306,20 @@ public final class ImageReplay {
         if (event.getClusterId().isEmpty())
             throw new IllegalArgumentException("the cluster was formed without an id");
         formed = event;
+    }
+
+    private void mirror(MetadataRecord record) {
+        mirrors = switch (record.getEventCase()) {
+            case MIRROR_CHANGED -> mirrors.changed(record.getMirrorChanged());
+            case MIRROR_REMOVED -> mirrors.removed(record.getMirrorRemoved());
+            default -> mirrors.changed(record.getMirroredTopicChanged());
+        };
+        changed.mirrors = true;
+    }
+
+    private void voter(MetadataRecord record) {
+        quorum(record.hasVoterAdded() ? quorum.added(record.getVoterAdded())
+                : quorum.removed(record.getVoterRemoved()));
     }
 
     private void quorum(QuorumImage with) {

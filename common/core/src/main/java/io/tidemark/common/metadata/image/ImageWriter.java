@@ -63,6 +63,8 @@ public final class ImageWriter implements Iterator<MetadataRecord> {
         add(image.access().scram().values(), each -> record().setScramCredentialChanged(each));
         add(image.access().acls(), each -> record().setAclAdded(each));
         add(image.access().tokens().values(), each -> record().setDelegationTokenChanged(each));
+        add(image.mirrors().all(), each -> record().setMirrorChanged(each));
+        add(image.mirrors().byTopicId().values(), each -> record().setMirroredTopicChanged(each));
     }
 
     private <T> void add(Collection<T> values, Function<T, MetadataRecord.Builder> toRecord) {

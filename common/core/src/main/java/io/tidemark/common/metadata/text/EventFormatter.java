@@ -54,6 +54,10 @@ public final class EventFormatter {
                     ACL_ADDED, ACL_REMOVED, DELEGATION_TOKEN_CHANGED, DELEGATION_TOKEN_REMOVED,
                     PRODUCER_IDS_ALLOCATED ->
                 ofSetting(record, before);
+            case MIRROR_CHANGED -> MirrorEventFormatter.mirror(record.getMirrorChanged());
+            case MIRROR_REMOVED -> "mirror " + record.getMirrorRemoved().getName() + " was removed";
+            case MIRRORED_TOPIC_CHANGED -> topic(record.getMirroredTopicChanged().getTopicId(), before) + " is "
+                    + MirrorEventFormatter.state(record.getMirroredTopicChanged());
         };
         return hasUnknownFields(record) ? text + " (and something that this version does not know)" : text;
     }
@@ -161,10 +165,13 @@ public final class EventFormatter {
     }
 
     private String partition(UuidValue id, int partition, @Nullable ClusterImage before) {
+        return "partition " + partition + " of " + topic(id, before);
+    }
+
+    private String topic(UuidValue id, @Nullable ClusterImage before) {
         Uuid topicId = UuidValues.toUuid(id);
         String name = nameOf(topicId, before);
-        return "partition " + partition + " of "
-                + (name == null ? "the topic with id " + topicId : name);
+        return name == null ? "the topic with id " + topicId : name;
     }
 
     private @Nullable String nameOf(Uuid topicId, @Nullable ClusterImage before) {

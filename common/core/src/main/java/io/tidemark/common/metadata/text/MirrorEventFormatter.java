@@ -1,0 +1,36 @@
+package io.tidemark.common.metadata.text;
+
+import com.google.protobuf.TextFormat;
+import io.tidemark.common.metadata.image.MirrorsImage;
+import io.tidemark.common.metadata.record.MirrorBounds;
+import io.tidemark.common.metadata.record.MirrorChanged;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.common.metadata.record.UuidValues;
+import java.util.stream.Collectors;
+
+/** Describes mirrors and their topics. Never shows the value of a client config. */
+public final class MirrorEventFormatter {
+    private MirrorEventFormatter() {}
+
+    public static String mirror(MirrorChanged event) {
+        MirrorChanged shown = MirrorsImage.withoutSecrets(event).toBuilder().clearName().build();
+        return "mirror " + event.getName() + " has " + fields(shown);
+    }
+
+    public static String state(MirroredTopicChanged event) {
+        return "%s %s, era %d, id at the source %s%s".formatted(
+                event.getPromoted() ? "promoted from" : "read-only in",
+                event.getMirror().isEmpty() ? "a deleted mirror" : "mirror " + event.getMirror(),
+                event.getEra(), UuidValues.toUuid(event.getSourceTopicId()),
+                event.getBoundsList().stream().map(MirrorEventFormatter::bounds).collect(Collectors.joining()));
+    }
+
+    private static String bounds(MirrorBounds bounds) {
+        return "; partition " + bounds.getPartition() + " begins at " + bounds.getBaseOffset()
+                + (bounds.hasTruncationOffset() ? " and is truncated to " + bounds.getTruncationOffset() : "");
+    }
+
+    private static String fields(MirrorChanged shown) {
+        return TextFormat.printer().emittingSingleLine(true).escapingNonAscii(false).printToString(shown).strip();
+    }
+}

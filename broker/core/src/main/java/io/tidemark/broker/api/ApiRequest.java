@@ -1,6 +1,7 @@
 package io.tidemark.broker.api;
 
 import io.tidemark.broker.net.ClientConnection;
+import io.tidemark.common.access.AccessSettings;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -25,8 +26,8 @@ public record ApiRequest<Q extends ApiMessage>(ClientConnection connection, Requ
         return header.clientId();
     }
 
-    /** Returns the principal that sent the request. */
+    /** Returns the principal that sent the request, by type and name; the connection has the builder's object. */
     public KafkaPrincipal principal() {
-        return connection.principal();
+        return AccessSettings.plain(connection.principal());
     }
 }

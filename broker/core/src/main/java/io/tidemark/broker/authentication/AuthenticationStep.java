@@ -1,6 +1,7 @@
 package io.tidemark.broker.authentication;
 
 import io.tidemark.common.sasl.LoginProgress;
+import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.common.sasl.Objection;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -18,8 +19,10 @@ public sealed interface AuthenticationStep {
      * A token is to be evaluated, and the result passed to {@link ConnectionAuthentication#onProgress}.
      *
      * @param isSlow whether that may take long, so that it must not run on a shard
+     * @param threads where it must run if it may block
      */
-    record Evaluate(Supplier<LoginProgress> evaluation, boolean isSlow) implements AuthenticationStep {}
+    record Evaluate(Supplier<LoginProgress> evaluation, boolean isSlow,
+            Optional<LoginThreads> threads) implements AuthenticationStep {}
 
     /**
      * The connection is to be closed after the delay for failures.

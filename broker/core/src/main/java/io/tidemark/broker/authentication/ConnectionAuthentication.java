@@ -4,6 +4,8 @@ import io.tidemark.broker.authentication.AuthenticationStep.Evaluate;
 import io.tidemark.broker.authentication.AuthenticationStep.PassOn;
 import io.tidemark.broker.authentication.AuthenticationStep.Refuse;
 import io.tidemark.broker.authentication.AuthenticationStep.Respond;
+import io.tidemark.common.access.AccessSettings;
+import io.tidemark.common.sasl.LoginOrigin;
 import io.tidemark.common.sasl.LoginProgress;
 import io.tidemark.common.sasl.Objection;
 import io.tidemark.common.sasl.SaslToken;
@@ -12,6 +14,7 @@ import io.tidemark.common.sasl.ServerMechanism;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
@@ -59,14 +62,16 @@ public final class ConnectionAuthentication {
     }
 
     private final ListenerAuthentication listener;
+    private final Supplier<LoginOrigin> origin;
     private State state = new State.Unknown();
 
     /** The session that a repeated login is to prolong. */
     private Optional<AuthenticatedSession> previous = Optional.empty();
     private OptionalLong repeatedAtNanos = OptionalLong.empty();
 
-    public ConnectionAuthentication(ListenerAuthentication listener) {
+    public ConnectionAuthentication(ListenerAuthentication listener, Supplier<LoginOrigin> origin) {
         this.listener = listener;
+        this.origin = origin;
     }
 
     /** Returns whether the next frame is a token without Kafka's header. */
@@ -138,7 +143,8 @@ public final class ConnectionAuthentication {
     }
 
     private static AuthenticationStep evaluate(State.LoggingIn login, byte[] token) {
-        return new Evaluate(() -> login.login().evaluate(token), login.mechanism().isSlow(token));
+        return new Evaluate(() -> login.login().evaluate(token), login.mechanism().isSlow(token),
+                login.mechanism().threads());
     }
 
     /** Called when ApiVersions was answered; after an error the client may repeat it. */
@@ -161,7 +167,7 @@ public final class ConnectionAuthentication {
                             + ", but "
                             + previous.map(session -> "has logged in by " + session.mechanism().mechanism())
                                     .orElse("the listener offers " + listener.mechanisms().labels())));
-        state = new State.LoggingIn(mechanism.get(), mechanism.get().begin(), version > 0);
+        state = new State.LoggingIn(mechanism.get(), mechanism.get().begin(origin.get()), version > 0);
         return new Respond(response);
     }
 
@@ -202,13 +208,13 @@ public final class ConnectionAuthentication {
     }
 
     private AuthenticationStep complete(ServerMechanism mechanism, LoginProgress.Complete complete) {
+        KafkaPrincipal principal = AccessSettings.plain(complete.principal());
         if (complete.expiresAtMs().isPresent()
                 && complete.expiresAtMs().getAsLong() < listener.clock().wallMs())
             return refuseLogin("The credentials have expired.",
-                    new Objection("expired", "the credentials of User:" + complete.user() + " have expired"));
-        KafkaPrincipal principal = new KafkaPrincipal(KafkaPrincipal.USER_TYPE, complete.user(),
-                complete.byDelegationToken());
-        Optional<KafkaPrincipal> before = previous.map(AuthenticatedSession::principal);
+                    new Objection("expired", "the credentials of " + principal + " have expired"));
+        Optional<KafkaPrincipal> before = previous.map(AuthenticatedSession::principal)
+                .map(AccessSettings::plain);
         if (before.isPresent() && !before.get().equals(principal)) {
             String message = "Cannot change principals during re-authentication from %s.%s: %s.%s".formatted(
                     before.get().getPrincipalType(), before.get().getName(), principal.getPrincipalType(),
@@ -220,7 +226,7 @@ public final class ConnectionAuthentication {
         OptionalLong endNanos = lifetimeMs.isEmpty() ? OptionalLong.empty()
                 : OptionalLong.of(listener.clock().monotonicNanos()
                         + TimeUnit.MILLISECONDS.toNanos(lifetimeMs.getAsLong()));
-        state = new State.Authenticated(new AuthenticatedSession(principal, mechanism, endNanos));
+        state = new State.Authenticated(new AuthenticatedSession(complete.principal(), mechanism, endNanos));
         return new Respond(new SaslAuthenticateResponseData().setAuthBytes(complete.token().bytes())
                 .setSessionLifetimeMs(lifetimeMs.orElse(AuthenticatedSession.UNLIMITED_MS)));
     }

@@ -8,10 +8,12 @@ import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.sasl.NodeLogin;
+import io.tidemark.common.sasl.PrincipalPlugin;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
@@ -30,6 +32,7 @@ public final class NodeAuthentication implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAuthentication.class);
 
     private final Map<String, ListenerAuthentication> listeners = new HashMap<>();
+    private final Map<String, PrincipalPlugin> principalPlugins = new HashMap<>();
     private @Nullable NodeLogin login;
 
     /**
@@ -54,10 +57,13 @@ public final class NodeAuthentication implements AutoCloseable {
 
     private void add(NodeConfig config, Listener listener, Supplier<AccessImage> access, Clock clock)
             throws ConfigException {
-        if (!WITH_SASL.contains(listener.protocol()))
+        DynamicBrokerConfig settings = new DynamicBrokerConfig(config, Map.of(), Map.of());
+        if (!WITH_SASL.contains(listener.protocol())) {
+            PrincipalPlugin.of(settings, listener.name())
+                    .ifPresent(plugin -> principalPlugins.put(listener.name(), plugin));
             return;
-        ListenerAuthentication created = new ListenerAuthentication(
-                new DynamicBrokerConfig(config, Map.of(), Map.of()), listener.name(), access, clock);
+        }
+        ListenerAuthentication created = new ListenerAuthentication(settings, listener.name(), access, clock);
         listeners.put(listener.name(), created);
         if (!listener.name().equals(config.listeners().interBroker()))
             return;
@@ -106,6 +112,11 @@ public final class NodeAuthentication implements AutoCloseable {
     /** Returns how clients log in on a listener; null if they need not. */
     public @Nullable ListenerAuthentication of(String listener) {
         return listeners.get(listener);
+    }
+
+    /** Returns the principal builder of a listener without SASL, unless it is the default. */
+    public Optional<PrincipalPlugin> principalPlugin(String listener) {
+        return Optional.ofNullable(principalPlugins.get(listener));
     }
 
     /** Returns how this node logs in to other brokers; null if it need not. */

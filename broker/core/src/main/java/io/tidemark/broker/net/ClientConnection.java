@@ -10,6 +10,7 @@ import io.tidemark.broker.net.frame.NoMemoryForFrame;
 import io.tidemark.broker.net.security.TlsFailure;
 import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.OutOfMemory;
+import io.tidemark.common.sasl.LoginOrigin;
 import io.tidemark.common.wire.MalformedFrame;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -96,6 +97,15 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** Returns the principal that the client is authenticated as; the anonymous one without authentication. */
     public KafkaPrincipal principal() {
         return principal;
+    }
+
+    LoginOrigin origin() {
+        return LoginOrigin.of(channel);
+    }
+
+    /** Called when the TLS handshake has succeeded, before any request. */
+    void onEncrypted() {
+        requests.identify();
     }
 
     /** Sets the principal of all further requests. */

@@ -45,6 +45,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
         try {
             security.principal(tls.engine().getSession(), connection.remoteAddress())
                     .ifPresent(connection::authenticated);
+            connection.onEncrypted();
             context.pipeline().remove(this);
         } catch (IOException | RuntimeException e) {
             refuse(context,

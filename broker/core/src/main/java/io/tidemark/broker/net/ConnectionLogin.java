@@ -10,6 +10,7 @@ import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.sasl.LoginProgress;
+import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.common.sasl.Objection;
 import io.tidemark.common.wire.DecodedRequest;
 import io.tidemark.common.wire.RequestDecoder;
@@ -65,7 +66,7 @@ final class ConnectionLogin {
         this.shared = shared;
         this.receiver = receiver;
         this.responses = responses;
-        authentication = new ConnectionAuthentication(shared.listener());
+        authentication = new ConnectionAuthentication(shared.listener(), connection::origin);
         receiver.limit(Shared.limits(shared.listener()));
         timeout = connection.shard().schedule(context.limits().maxLoginMs(), this::onTimeout);
     }
@@ -179,6 +180,13 @@ final class ConnectionLogin {
     }
 
     private void evaluate(AuthenticationStep.Evaluate evaluate, Responder<ApiMessage> responder) {
+        if (evaluate.threads().isPresent()) {
+            LoginThreads.deliver(evaluate.threads().get().submit(evaluate.evaluation()::get),
+                    connection.shard(),
+                    progress -> proceed(authentication.onProgress(progress), responder),
+                    objection -> abandon(objection, responder));
+            return;
+        }
         if (!evaluate.isSlow()) {
             proceed(authentication.onProgress(evaluate.evaluation().get()), responder);
             return;
@@ -190,9 +198,14 @@ final class ConnectionLogin {
                         () -> {});
             });
         } catch (RejectedExecutionException full) {
-            refuse(new Objection("overload", "too many concurrent authentications"));
-            responder.respondNothing();
+            abandon(LoginThreads.objection(full), responder);
         }
+    }
+
+    /** Closes the connection without an error of authentication, so that the client tries again. */
+    private void abandon(Objection objection, Responder<ApiMessage> responder) {
+        refuse(objection);
+        responder.respondNothing();
     }
 
     /** Tells the authentication whether the client knows the served versions now. */

@@ -3,11 +3,14 @@ package io.tidemark.broker.net;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.tidemark.broker.authentication.ListenerAuthentication;
+import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.TlsFailure;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.SecurityKeys;
+import io.tidemark.common.sasl.Objection;
+import io.tidemark.common.sasl.PrincipalPlugin;
 import io.tidemark.common.tls.ListenerTls;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,6 +37,7 @@ final class ListenerSecurity {
     private final @Nullable ListenerTls tls;
     private final ConnectionSecurity node;
     private final DefaultKafkaPrincipalBuilder principals;
+    private final Optional<PrincipalPlugin> plugin;
     private final ConnectionLogin.@Nullable Shared logins;
 
     private ListenerSecurity(Listener listener, ConnectionSecurity node, String mappingRules) {
@@ -44,6 +48,7 @@ final class ListenerSecurity {
         logins = authentication == null ? null
                 : new ConnectionLogin.Shared(authentication, node.handshakes(), node.refusals());
         principals = new DefaultKafkaPrincipalBuilder(null, SslPrincipalMapper.fromRules(mappingRules));
+        plugin = node.authentication().principalPlugin(listener.name());
     }
 
     /**
@@ -82,12 +87,12 @@ final class ListenerSecurity {
 
     /**
      * Returns the principal of a client by its certificate, or the anonymous one if it has shown none; empty where
-     * clients log in by SASL.
+     * clients log in by SASL, or a plug-in builds it.
      *
      * @throws IOException if the name in the certificate cannot be mapped
      */
     Optional<KafkaPrincipal> principal(SSLSession session, InetAddress client) throws IOException {
-        if (listener.protocol() != SecurityProtocol.SSL)
+        if (listener.protocol() != SecurityProtocol.SSL || plugin.isPresent())
             return Optional.empty();
         try {
             return Optional
@@ -95,6 +100,17 @@ final class ListenerSecurity {
         } catch (KafkaException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /** Returns the principal builder, if the listener has one and no SASL. */
+    Optional<PrincipalPlugin> plugin() {
+        return plugin;
+    }
+
+    /** Closes the connection of a client that has no principal. */
+    void refuse(ClientConnection client, Objection objection) {
+        node.refusals().add(objection.kind(), client.remoteAddress(), objection.sentence());
+        client.close(CloseReason.NOT_AUTHENTICATED, objection.sentence());
     }
 
     /** Logs that a client is refused, unless it has closed the connection itself. */

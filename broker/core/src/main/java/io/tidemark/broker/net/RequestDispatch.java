@@ -3,6 +3,7 @@ package io.tidemark.broker.net;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.frame.FrameReceiver;
+import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.common.wire.DecodedRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,9 @@ final class RequestDispatch {
     /** Null on a listener without authentication. */
     private @Nullable ConnectionLogin login;
 
+    /** Whether requests wait for the principal builder. */
+    private boolean isIdentifying;
+
     RequestDispatch(ClientConnection connection, ListenerContext context, ConnectionMemory memory,
             ResponseOrder responses) {
         this.connection = connection;
@@ -32,10 +36,25 @@ final class RequestDispatch {
         ConnectionLogin.Shared logins = context.security().logins();
         if (logins != null)
             login = new ConnectionLogin(connection, context, logins, receiver, responses);
+        if (!context.security().isEncrypted())
+            identify();
+    }
+
+    /** Calls the principal builder of a listener without SASL, if it has one. */
+    void identify() {
+        context.security().plugin().ifPresent(plugin -> {
+            isIdentifying = true;
+            LoginThreads.deliver(plugin.identify(connection.origin()), connection.shard(), principal -> {
+                connection.authenticated(principal);
+                isIdentifying = false;
+                connection.regulate();
+            }, objection -> context.security().refuse(connection, objection));
+        });
     }
 
     boolean canReceive() {
-        return responses.size() < NetLimits.MAX_UNANSWERED && (login == null || !login.isBusy());
+        return responses.size() < NetLimits.MAX_UNANSWERED && !isIdentifying
+                && (login == null || !login.isBusy());
     }
 
     /**

@@ -11,6 +11,7 @@ import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.sasl.LoginOrigin;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,7 @@ class ConnectionAuthenticationTest {
             } catch (ConfigException e) {
                 throw new AssertionError(e);
             }
-            connection = new ConnectionAuthentication(listener);
+            connection = new ConnectionAuthentication(listener, () -> LoginOrigin.LOCAL);
         }
 
         AuthenticationStep send(ApiKeys key, int version, ApiMessage request) {
@@ -222,7 +223,8 @@ class ConnectionAuthenticationTest {
     void noRandomSequenceAuthenticatesWithoutAPassword() {
         Random random = new Random(1);
         for (int run = 0; run < 2_000; run++) {
-            ConnectionAuthentication client = new ConnectionAuthentication(this.client.listener);
+            ConnectionAuthentication client = new ConnectionAuthentication(this.client.listener,
+                    () -> LoginOrigin.LOCAL);
             boolean isRefused = false;
             for (int i = 0; i < 8 && !isRefused; i++) {
                 AuthenticationStep step = randomStep(client, random);

@@ -4,12 +4,15 @@ import static io.tidemark.common.metadata.record.ScramMechanism.SCRAM_SHA_256;
 import static io.tidemark.common.metadata.record.ScramMechanism.SCRAM_SHA_512;
 
 import io.tidemark.broker.authentication.ListenerAuthentication;
+import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.metadata.image.ScramKey;
 import io.tidemark.common.metadata.record.ScramCredentialChanged;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.sasl.LoginOrigin;
 import io.tidemark.common.sasl.LoginProgress;
 import io.tidemark.common.sasl.SaslMechanism;
+import io.tidemark.common.sasl.SaslToken;
 import io.tidemark.common.sasl.ServerLogin;
 import io.tidemark.common.sasl.ServerMechanism;
 import io.tidemark.common.sasl.ServerMechanisms;
@@ -19,18 +22,25 @@ import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.security.auth.callback.Callback;
+import javax.security.auth.callback.NameCallback;
+import javax.security.auth.callback.PasswordCallback;
+import javax.security.sasl.SaslClient;
+import javax.security.sasl.SaslException;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import org.apache.kafka.common.security.scram.internals.ScramSaslClient;
 
-/** Checks the header Authorization by the SASL mechanisms of a listener. Safe on any thread; takes milliseconds. */
-record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> access, Clock clock) {
-    /** How long the check of a token holds, since its issuer may withdraw the key that has signed it. */
-    private static final long TOKEN_RECHECK_MS = 60_000;
+/** Checks the header Authorization by the SASL mechanisms of a listener. Takes milliseconds; a plug-in may block. */
+record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> access, Clock clock,
+        LoginOrigin origin) {
+    /** How long the check of a token or by a plug-in holds: an issuer may withdraw a key, a directory a user. */
+    private static final long RECHECK_MS = 60_000;
     private static final Pattern HEADER = Pattern.compile("(?i)(Basic|Bearer) +([\\w.~+/=-]+)");
     private static final Pattern USER_AND_PASSWORD = Pattern.compile("([^:\\x00]+):([^\\x00]+)");
     private static final Denied MALFORMED = new Denied("malformed login",
@@ -39,7 +49,7 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
     sealed interface Result {}
 
     /** @param isCurrent cheaply tells whether another check would have the same result */
-    record Verified(String user, BooleanSupplier isCurrent) implements Result {}
+    record Verified(KafkaPrincipal user, BooleanSupplier isCurrent) implements Result {}
 
     /** The fields are those of {@link Objection}. */
     record Denied(String kind, String sentence) implements Result {}
@@ -51,8 +61,12 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
         ServerMechanisms offered = listener.mechanisms();
         Result result = parts.group(1).equalsIgnoreCase("Basic") ? basic(offered, parts.group(2))
                 : bearer(offered, parts.group(2));
-        return result instanceof Verified(String user, BooleanSupplier isCurrent)
-                ? new Verified(user, () -> listener.mechanisms().equals(offered) && isCurrent.getAsBoolean())
+        return onlyWhile(result, () -> listener.mechanisms().equals(offered));
+    }
+
+    private static Result onlyWhile(Result result, BooleanSupplier condition) {
+        return result instanceof Verified(KafkaPrincipal user, BooleanSupplier isCurrent)
+                ? new Verified(user, () -> condition.getAsBoolean() && isCurrent.getAsBoolean())
                 : result;
     }
 
@@ -87,17 +101,44 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
                     .filter(result -> !(result instanceof Denied denied
                             && denied.kind().equals("unknown user")));
             case SCRAM_SHA_256 ->
-                scram(ScramMechanism.SCRAM_SHA_256, new ScramKey(user, SCRAM_SHA_256), password);
+                scram(mechanism, ScramMechanism.SCRAM_SHA_256, new ScramKey(user, SCRAM_SHA_256), password);
             case SCRAM_SHA_512 ->
-                scram(ScramMechanism.SCRAM_SHA_512, new ScramKey(user, SCRAM_SHA_512), password);
-            case OAUTHBEARER -> Optional.empty();
+                scram(mechanism, ScramMechanism.SCRAM_SHA_512, new ScramKey(user, SCRAM_SHA_512), password);
+            case OAUTHBEARER, GSSAPI -> Optional.empty();
         };
     }
 
-    private Optional<Result> scram(ScramMechanism hash, ScramKey key, String password) {
+    private Optional<Result> scram(ServerMechanism mechanism, ScramMechanism hash, ScramKey key,
+            String password) {
+        if (mechanism.hasPlugin())
+            return Optional.of(exchange(mechanism, hash, key, password));
         return Optional.ofNullable(access.get().credential(key)).map(stored -> matches(hash, stored, password)
-                ? new Verified(key.user(), () -> Objects.equals(stored, access.get().credential(key)))
+                ? new Verified(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, key.user()),
+                        () -> Objects.equals(stored, access.get().credential(key)))
                 : new Denied("wrong password", "User:" + key.user() + " sent a wrong password"));
+    }
+
+    /** Plays the client's part of SCRAM, since plug-ins expect a whole login. */
+    private Result exchange(ServerMechanism mechanism, ScramMechanism hash, ScramKey key, String password) {
+        ScramCredentialChanged stored = access.get().credential(key);
+        try {
+            SaslClient client = new ScramSaslClient(hash, callbacks -> {
+                for (Callback each : callbacks) {
+                    if (each instanceof NameCallback name)
+                        name.setName(key.user());
+                    if (each instanceof PasswordCallback secret)
+                        secret.setPassword(password.toCharArray());
+                }
+            });
+            ServerLogin login = mechanism.begin(origin);
+            LoginProgress progress = login.evaluate(client.evaluateChallenge(new byte[0]));
+            if (progress instanceof LoginProgress.Challenge(SaslToken token))
+                progress = login.evaluate(client.evaluateChallenge(token.bytes()));
+            return onlyWhile(result(mechanism, progress),
+                    () -> Objects.equals(stored, access.get().credential(key)));
+        } catch (GeneralSecurityException | SaslException e) {
+            return new Denied("failed login", "failed to check its password: " + e.getMessage());
+        }
     }
 
     private static boolean matches(ScramMechanism hash, ScramCredentialChanged stored, String password) {
@@ -121,26 +162,30 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
 
     /** Logs in by a mechanism that takes one message: PLAIN (RFC 4616) or OAUTHBEARER (RFC 7628). */
     private Result login(ServerMechanism mechanism, String message) {
-        ServerLogin login = mechanism.begin();
+        ServerLogin login = mechanism.begin(origin);
         LoginProgress progress = login.evaluate(message.getBytes(StandardCharsets.UTF_8));
         // OAUTHBEARER refuses a token only after the client has acknowledged the error.
         if (progress instanceof LoginProgress.Challenge)
             progress = login.evaluate(new byte[] {1});
+        return result(mechanism, progress);
+    }
+
+    private Result result(ServerMechanism mechanism, LoginProgress progress) {
         return switch (progress) {
-            case LoginProgress.Complete complete -> untilExpiry(complete.user(), complete.expiresAtMs());
+            case LoginProgress.Complete complete -> complete.expiresAtMs().isEmpty() && !mechanism.hasPlugin()
+                    ? new Verified(complete.principal(), () -> true)
+                    : untilExpiry(complete.principal(), complete.expiresAtMs().orElse(Long.MAX_VALUE));
             case LoginProgress.Refused refused ->
                 new Denied(refused.objection().kind(), refused.objection().sentence());
             case LoginProgress.Challenge _ -> MALFORMED;
         };
     }
 
-    private Result untilExpiry(String user, OptionalLong expiresAtMs) {
-        if (expiresAtMs.isEmpty())
-            return new Verified(user, () -> true);
-        long recheckMs = clock.monotonicMs() + TOKEN_RECHECK_MS;
-        BooleanSupplier isCurrent = () -> clock.wallMs() <= expiresAtMs.getAsLong()
+    private Result untilExpiry(KafkaPrincipal user, long expiresAtMs) {
+        long recheckMs = clock.monotonicMs() + RECHECK_MS;
+        BooleanSupplier isCurrent = () -> clock.wallMs() <= expiresAtMs
                 && clock.monotonicMs() < recheckMs;
         return isCurrent.getAsBoolean() ? new Verified(user, isCurrent)
-                : new Denied("expired", "the credentials of User:" + user + " have expired");
+                : new Denied("expired", "the credentials of " + AccessSettings.plain(user) + " have expired");
     }
 }

@@ -1,11 +1,14 @@
 package io.tidemark.broker.http;
 
 import com.google.protobuf.ByteString;
+import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.tidemark.broker.authentication.ListenerAuthentication;
 import io.tidemark.broker.http.CredentialCheck.Denied;
 import io.tidemark.broker.http.CredentialCheck.Verified;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.sasl.LoginOrigin;
+import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.common.sasl.SaslMechanism;
 import io.tidemark.common.sasl.TokenSecret;
 import java.net.InetAddress;
@@ -31,7 +34,8 @@ final class HttpLogins {
     private static final int MAX_CACHED = 4_096;
 
     private final HttpEnvironment node;
-    private final CredentialCheck credentials;
+    private final ListenerAuthentication listener;
+    private final LoginThreads pluginThreads = new LoginThreads(HttpEndpoint.NAME);
     private final Shard loop;
     private final Executor pool;
     private final long salt;
@@ -44,48 +48,54 @@ final class HttpLogins {
         this.node = node;
         this.loop = loop;
         this.pool = pool;
-        credentials = new CredentialCheck(listener, node.access(), node.clock());
+        this.listener = listener;
         salt = node.randomness().nextLong();
     }
 
     /** Returns the values of the header WWW-Authenticate. */
     List<String> challenges() {
-        return credentials.listener().mechanisms().labels().stream()
+        return listener.mechanisms().labels().stream()
                 .map(label -> label.equals(SaslMechanism.OAUTHBEARER.label()) ? "Bearer realm=\"Tidemark\""
                         : "Basic realm=\"Tidemark\", charset=\"UTF-8\"")
                 .distinct().toList();
     }
 
     /** Returns the user of a header Authorization. Completes on the event loop, or fails with an {@link HttpRefusal}. */
-    CompletableFuture<KafkaPrincipal> authenticate(@Nullable String header, InetAddress client) {
+    CompletableFuture<KafkaPrincipal> authenticate(@Nullable String header, Channel channel,
+            InetAddress client) {
         if (header == null) {
             node.logRefusal("no login", client, "it sent neither a password nor a token");
             return CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.UNAUTHORIZED,
                     "A login is required: send the password (Basic) or the token (Bearer) of a user of the cluster."));
         }
-        ByteString key = TokenSecret.digest((salt + header).getBytes(StandardCharsets.UTF_8));
+        // A principal builder may also use the address and the certificate.
+        String scope = listener.mechanisms().hasPlugin() ? channel.id().asLongText() : "";
+        ByteString key = TokenSecret.digest((salt + scope + " " + header).getBytes(StandardCharsets.UTF_8));
         Verified cached = cache.remove(key);
         if (cached != null && cached.isCurrent().getAsBoolean())
             return CompletableFuture.completedFuture(remember(key, cached));
-        return checks.computeIfAbsent(key, _ -> new LoginAttempt(key, client).begin(header));
+        return checks.computeIfAbsent(key,
+                _ -> new LoginAttempt(key, client, LoginOrigin.of(channel)).begin(header));
     }
 
     private KafkaPrincipal remember(ByteString key, Verified verified) {
         cache.putLast(key, verified);
         if (cache.size() > MAX_CACHED)
             cache.pollFirstEntry();
-        return new KafkaPrincipal(KafkaPrincipal.USER_TYPE, verified.user());
+        return verified.user();
     }
 
     /** One check of credentials that are not cached. It always ends in a later task. */
     private final class LoginAttempt {
         private final ByteString key;
         private final InetAddress client;
+        private final CredentialCheck credentials;
         private final CompletableFuture<KafkaPrincipal> principal = new CompletableFuture<>();
 
-        LoginAttempt(ByteString key, InetAddress client) {
+        LoginAttempt(ByteString key, InetAddress client, LoginOrigin origin) {
             this.key = key;
             this.client = client;
+            credentials = new CredentialCheck(listener, node.access(), node.clock(), origin);
         }
 
         CompletableFuture<KafkaPrincipal> begin(String header) {
@@ -96,6 +106,14 @@ final class HttpLogins {
         }
 
         private boolean trySubmit(String header) {
+            if (listener.mechanisms().hasPlugin()) {
+                LoginThreads.deliver(pluginThreads.submit(() -> credentials.check(header)), loop,
+                        this::onResult,
+                        objection -> refuse(new Denied(objection.kind(), objection.sentence()),
+                                HttpResponseStatus.SERVICE_UNAVAILABLE,
+                                "Failed to check the credentials; try again."));
+                return true;
+            }
             try {
                 pool.execute(() -> {
                     CredentialCheck.Result result = credentials.check(header);
@@ -120,7 +138,7 @@ final class HttpLogins {
 
         private void refuse(Denied denied, HttpResponseStatus status, String message) {
             node.logRefusal(denied.kind(), client, denied.sentence());
-            loop.schedule(credentials.listener().failureDelayMs(), () -> {
+            loop.schedule(listener.failureDelayMs(), () -> {
                 end();
                 principal.completeExceptionally(new HttpRefusal(status, message));
             });

@@ -10,10 +10,14 @@ import io.tidemark.broker.authentication.ListenerAuthentication;
 import io.tidemark.broker.net.security.TlsFailure;
 import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.sasl.LoginOrigin;
+import io.tidemark.common.sasl.LoginThreads;
+import io.tidemark.common.sasl.PrincipalPlugin;
 import io.tidemark.common.tls.ListenerTls;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.KafkaException;
@@ -71,7 +75,11 @@ final class HttpSecurity {
         if (tls == null && requiresCertificate())
             return forbid(client, "client certificates are required; begin http.listener with https://");
         if (logins != null)
-            return logins.authenticate(request.headers().get(HttpHeaderNames.AUTHORIZATION), client);
+            return logins.authenticate(request.headers().get(HttpHeaderNames.AUTHORIZATION), channel, client);
+        Optional<PrincipalPlugin> plugin = node.security().authentication()
+                .principalPlugin(endpoint.securedAs().name());
+        if (plugin.isPresent())
+            return identify(plugin.get(), channel, client);
         if (tls == null || endpoint.securedAs().protocol() != SecurityProtocol.SSL)
             return CompletableFuture.completedFuture(KafkaPrincipal.ANONYMOUS);
         try {
@@ -82,6 +90,20 @@ final class HttpSecurity {
             return forbid(client,
                     "no rule matches the client's certificate; correct ssl.principal.mapping.rules");
         }
+    }
+
+    private CompletableFuture<KafkaPrincipal> identify(PrincipalPlugin plugin, Channel channel,
+            InetAddress client) {
+        // The builder sees a certificate only if the Kafka listener would have checked it.
+        LoginOrigin origin = endpoint.securedAs().protocol() == SecurityProtocol.SSL ? LoginOrigin.of(channel)
+                : new LoginOrigin(client, Optional.empty());
+        CompletableFuture<KafkaPrincipal> principal = new CompletableFuture<>();
+        LoginThreads.deliver(plugin.identify(origin), channel.eventLoop(), principal::complete, objection -> {
+            node.logRefusal(objection.kind(), client, objection.sentence());
+            principal.completeExceptionally(new HttpRefusal(HttpResponseStatus.FORBIDDEN,
+                    "Failed to authenticate; the node's log has the reason."));
+        });
+        return principal;
     }
 
     /** The start has checked only the file, and {@code ssl.client.auth} can change at run time. */

@@ -86,6 +86,7 @@ final class BrokerNode {
     private final @Nullable HttpEndpoint httpEndpoint;
     private final BrokerTls tls;
     private final ConnectionSecurity security;
+    private final PeerLogins logins;
     private final ClientNetwork network;
     private final BrokerHandshake handshake;
     private final VoterAddresses voters;
@@ -127,12 +128,13 @@ final class BrokerNode {
         network = new ClientNetwork(config, shards, environment.clock(), security,
                 budgets.of(StateKind.CONNECTIONS));
         networkMetrics = new NetworkMetrics(shards.all(), network, environment.clock());
+        logins = PeerLogins.of(config, NodeConfig.Role.BROKER);
         calls = new RpcControllerCalls(shard(), transport(), voters, CONNECT_TIMEOUT_MS);
     }
 
-    private RpcTransport transport() throws IOException {
+    private RpcTransport transport() {
         return new RpcTransport(shard().eventLoop(), workers, lookups, RpcCallServer.TYPES,
-                tls.controllers(), PeerLogins.of(config), handshake, new RpcCounters(),
+                tls.controllers(), logins, handshake, new RpcCounters(),
                 TlsTransition.of(config));
     }
 
@@ -348,6 +350,7 @@ final class BrokerNode {
         handshakes.close(REST_MS);
         lookups.close(0);
         security.authentication().close();
+        logins.close();
     }
 
     private void closeLogs() {

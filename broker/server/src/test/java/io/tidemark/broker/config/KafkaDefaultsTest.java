@@ -56,7 +56,9 @@ class KafkaDefaultsTest {
             "listener.security.protocol.map",
             "num.recovery.threads.per.data.dir", "sasl.login.refresh.buffer.seconds",
             "sasl.login.refresh.min.period.seconds", "sasl.login.refresh.window.factor",
-            "sasl.login.refresh.window.jitter", "sasl.mechanism.inter.broker.protocol");
+            "sasl.login.refresh.window.jitter", "sasl.mechanism.inter.broker.protocol",
+            "principal.builder.class", "sasl.kerberos.min.time.before.relogin", "sasl.kerberos.service.name",
+            "sasl.kerberos.ticket.renew.window.factor");
 
     private static final List<String> OWN = List.of("allow.everyone.if.no.acl.found",
             "auto.replica.rebalance.enable", "controller.listener.tls", "health.listener",

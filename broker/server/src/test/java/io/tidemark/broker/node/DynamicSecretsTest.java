@@ -114,7 +114,7 @@ class DynamicSecretsTest {
             assertThatThrownBy(() -> set(admin, "listener.name.clients.ssl.keystore.location", PLACEHOLDER))
                     .hasMessageContaining("only secrets");
             assertThatThrownBy(() -> set(admin, "principal.builder.class", "com.example.Builder"))
-                    .hasMessageContaining("cannot be loaded");
+                    .hasMessageContaining("set it in their files");
             set(admin, JAAS, LOGIN.formatted(PLACEHOLDER));
         }
         restart(environment);

@@ -36,4 +36,11 @@ public record AccessSettings(Set<KafkaPrincipal> superUsers, boolean allowsWitho
         return colon < 0 ? new KafkaPrincipal(KafkaPrincipal.USER_TYPE, text)
                 : new KafkaPrincipal(text.substring(0, colon), text.substring(colon + 1));
     }
+
+    /** Returns the principal without what a subclass adds, since Kafka's principals equal only those of their class. */
+    public static KafkaPrincipal plain(KafkaPrincipal principal) {
+        return principal.getClass() == KafkaPrincipal.class ? principal
+                : new KafkaPrincipal(principal.getPrincipalType(), principal.getName(),
+                        principal.tokenAuthenticated());
+    }
 }

@@ -77,7 +77,7 @@ public final class StandardAuthorizer implements Authorizer {
     @Override
     public boolean isAllowed(KafkaPrincipal principal, InetAddress host, AclOperation operation,
             ResourceType type, String name) {
-        KafkaPrincipal plain = plain(principal);
+        KafkaPrincipal plain = AccessSettings.plain(principal);
         return settings.superUsers().contains(plain) || isAllowed(aclsOf(plain), host, operation, type, name);
     }
 
@@ -94,7 +94,7 @@ public final class StandardAuthorizer implements Authorizer {
     @Override
     public int allowed(KafkaPrincipal principal, InetAddress host, int operations, ResourceType type,
             String name) {
-        KafkaPrincipal plain = plain(principal);
+        KafkaPrincipal plain = AccessSettings.plain(principal);
         if (settings.superUsers().contains(plain))
             return operations;
         long found = aclsOf(plain).find(type, name, host) | ofEverybody.find(type, name, host);
@@ -105,7 +105,7 @@ public final class StandardAuthorizer implements Authorizer {
     @Override
     public boolean isAllowedOnAny(KafkaPrincipal principal, InetAddress host, AclOperation operation,
             ResourceType type) {
-        KafkaPrincipal plain = plain(principal);
+        KafkaPrincipal plain = AccessSettings.plain(principal);
         if (settings.superUsers().contains(plain))
             return true;
         PrincipalAcls own = aclsOf(plain);
@@ -118,9 +118,4 @@ public final class StandardAuthorizer implements Authorizer {
         return byPrincipal.getOrDefault(principal, PrincipalAcls.NONE);
     }
 
-    /** Returns the principal without what a subclass adds, since Kafka's principals equal only those of their class. */
-    private static KafkaPrincipal plain(KafkaPrincipal principal) {
-        return principal.getClass() == KafkaPrincipal.class ? principal
-                : new KafkaPrincipal(principal.getPrincipalType(), principal.getName());
-    }
 }

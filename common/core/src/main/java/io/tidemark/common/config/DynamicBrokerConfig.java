@@ -8,6 +8,7 @@ import io.tidemark.common.config.key.ListenerOverrides;
 import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.config.key.Scope;
+import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.config.key.Status;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -100,13 +101,20 @@ public final class DynamicBrokerConfig {
         for (Map.Entry<String, String> each : broker.entrySet()) {
             Optional<ConfigKey<?>> unloadable = DynamicConfigKeys.BROKER.find(each.getKey())
                     .filter(key -> key.type().kafkaType() == KafkaType.CLASS && !node.values().isSet(key)
-                            && key.parse(each.getValue()) instanceof Parsed.Bad<?>);
+                            && (key.parse(each.getValue()) instanceof Parsed.Bad<?>
+                                    || isPrincipalPlugin(key, each.getValue())));
             if (unloadable.isPresent())
                 throw new ConfigException(List.of(("The dynamic config %s names the class %s, which cannot be"
                         + " loaded. To start without it, set %s=%s in the node's file; then delete the dynamic config.")
                         .formatted(ConfigKey.quote(each.getKey()), ConfigKey.quote(each.getValue()),
                                 unloadable.get(), unloadable.get().describeDefault())));
         }
+    }
+
+    /** A principal builder is loaded only from the file. */
+    private static boolean isPrincipalPlugin(ConfigKey<?> key, String text) {
+        return key.equals(SecurityKeys.PRINCIPAL_BUILDER_CLASS) && !text.isBlank()
+                && !text.strip().equals(key.describeDefault());
     }
 
     /** The current value. */

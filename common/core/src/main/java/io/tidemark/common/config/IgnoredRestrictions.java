@@ -42,8 +42,6 @@ final class IgnoredRestrictions {
     static final Map<String, List<String>> BUILT_IN_CLASSES = Map.of(
             "security.providers", List.of(),
             "ssl.engine.factory.class", List.of(KAFKA + "ssl.DefaultSslEngineFactory"),
-            "sasl.client.callback.handler.class", List.of(KAFKA + "authenticator.SaslClientCallbackHandler",
-                    KAFKA + "oauthbearer.internals.OAuthBearerSaslClientCallbackHandler"),
             "sasl.oauthbearer.jwt.retriever.class", List.of(KAFKA + "oauthbearer.DefaultJwtRetriever",
                     KAFKA + "oauthbearer.ClientCredentialsJwtRetriever",
                     KAFKA + "oauthbearer.FileJwtRetriever"),

@@ -84,7 +84,8 @@ public final class PluginPool {
 
     private void logFailure(String reason, @Nullable Throwable cause) {
         failures.admit(reason).ifPresent(repeats -> LOG
-                .warn("Failed to call the {} plug-in: {} ({} more since the last report)", name, reason, repeats, cause));
+                .warn("Failed to call the {} plug-in: {} ({} more since the last report)", name, reason,
+                        repeats, cause));
     }
 
     /** One call. Only {@link #run} is on a thread of the pool. */

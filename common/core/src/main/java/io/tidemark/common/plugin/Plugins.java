@@ -18,7 +18,8 @@ public final class Plugins {
     private Plugins() {}
 
     /** Finds a class and checks that it can be instantiated, without running any of its code. */
-    public static <T> Class<? extends T> find(String key, String className, Class<T> type) throws PluginException {
+    public static <T> Class<? extends T> find(String key, String className, Class<T> type)
+            throws PluginException {
         try {
             Class<?> found = Class.forName(className, false, Plugins.class.getClassLoader());
             if (!type.isAssignableFrom(found))
@@ -47,7 +48,8 @@ public final class Plugins {
             T plugin = found.getConstructor().newInstance();
             if (plugin instanceof Configurable configurable)
                 configurable.configure(configs);
-            return plugin instanceof Monitorable ? Plugin.wrapInstance(plugin, new Metrics(), key).get() : plugin;
+            return plugin instanceof Monitorable ? Plugin.wrapInstance(plugin, new Metrics(), key).get()
+                    : plugin;
         });
     }
 
@@ -62,10 +64,12 @@ public final class Plugins {
     }
 
     private static String explain(Throwable thrown) {
-        boolean isWrapper = thrown instanceof InvocationTargetException || thrown instanceof ExecutionException
+        boolean isWrapper = thrown instanceof InvocationTargetException
+                || thrown instanceof ExecutionException
                 || thrown instanceof ExceptionInInitializerError;
         Throwable failure = isWrapper && thrown.getCause() != null ? thrown.getCause() : thrown;
-        if (failure instanceof NoClassDefFoundError && failure.getCause() instanceof ClassNotFoundException missing)
+        if (failure instanceof NoClassDefFoundError
+                && failure.getCause() instanceof ClassNotFoundException missing)
             return explainMissing(String.valueOf(missing.getMessage()));
         if (failure instanceof LinkageError)
             return "it does not fit this Java or the libraries in lib/, which take precedence (" + failure

@@ -14,12 +14,16 @@ import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.security.JaasContext;
+import org.apache.kafka.common.security.JaasUtils;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.apache.kafka.common.security.scram.ScramLoginModule;
 
 /** Reads the {@code sasl.jaas.config} of a listener's mechanism: a log-in module with its options. */
 final class JaasLine {
+    private static final String GSSAPI_IS_DEFAULT = "GSSAPI (Kerberos) is the default: for another mechanism, set"
+            + " sasl.enabled.mechanisms, sasl.mechanism.inter.broker.protocol and sasl.mechanism.controller.protocol.";
+
     private JaasLine() {}
 
     /** The setting's full name. */
@@ -63,6 +67,14 @@ final class JaasLine {
                         AppConfigurationEntry.LoginModuleControlFlag.REQUIRED, Map.of()));
     }
 
+    /** Reads the options of a plug-in, from the line or a JAAS file; it may need none. */
+    static List<AppConfigurationEntry> ofPlugin(DynamicBrokerConfig config, String listener,
+            SaslMechanism mechanism) throws ConfigException {
+        return System.getProperty(JaasUtils.JAVA_LOGIN_CONFIG_PARAM) == null
+                ? optional(config, listener, mechanism)
+                : read(config, listener, mechanism).configurationEntries();
+    }
+
     /** The text of a mechanism's line, if it is set. */
     static Optional<Secret> find(DynamicBrokerConfig config, String listener, String mechanism) {
         return config.listenerOverride(listener, mechanism, SecurityKeys.SASL_JAAS_CONFIG)
@@ -77,6 +89,10 @@ final class JaasLine {
             case SCRAM_SHA_256, SCRAM_SHA_512 -> ScramLoginModule.class.getName()
                     + " required username=\"NAME\" password=\"PASSWORD\"; with the node's own name";
             case OAUTHBEARER -> OAuthBearerLoginModule.class.getName() + " required;";
+            case GSSAPI ->
+                "com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true storeKey=true"
+                        + " keyTab=\"FILE\" principal=\"kafka/HOST@REALM\"; there, or in the section KafkaServer of the file"
+                        + " of -Djava.security.auth.login.config. " + GSSAPI_IS_DEFAULT;
         };
     }
 }

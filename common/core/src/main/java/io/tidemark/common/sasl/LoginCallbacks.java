@@ -3,8 +3,6 @@ package io.tidemark.common.sasl;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.security.auth.callback.Callback;
-import javax.security.auth.callback.UnsupportedCallbackException;
 import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
 
@@ -16,9 +14,6 @@ interface LoginCallbacks extends AuthenticateCallbackHandler {
      * @param refusal the mechanism's exception
      */
     Optional<Objection> objection(Throwable refusal);
-
-    @Override
-    void handle(Callback[] callbacks) throws UnsupportedCallbackException;
 
     /** Does nothing: the callbacks are created with what they need. */
     @Override

@@ -35,7 +35,10 @@ public final class LoginExchange {
             byte[] token = Subject.callAs(subject, () -> client.evaluateChallenge(challenge));
             return token == null ? NOTHING : token;
         } catch (CompletionException e) {
-            throw new SaslException("the response of the other node is invalid", e.getCause());
+            throw new SaslException(
+                    client.getMechanismName().equals(SaslMechanism.GSSAPI.label())
+                            ? KerberosFailure.describe(e) : "the response of the other node is invalid",
+                    e.getCause());
         }
     }
 

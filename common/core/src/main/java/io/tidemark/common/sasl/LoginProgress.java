@@ -2,6 +2,7 @@ package io.tidemark.common.sasl;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** What one token of a client has led to. */
 public sealed interface LoginProgress {
@@ -12,13 +13,11 @@ public sealed interface LoginProgress {
      * The client is authenticated.
      *
      * @param token the last one for the client, which may be empty
-     * @param user the name of its principal
+     * @param principal the very object of the principal builder, if there is one
      * @param expiresAtMs when its credentials expire, in milliseconds since the epoch
-     * @param byDelegationToken whether it has logged in with a delegation token of that principal
      */
-    record Complete(SaslToken token, String user, OptionalLong expiresAtMs, boolean byDelegationToken)
-            implements
-                LoginProgress {}
+    record Complete(SaslToken token, KafkaPrincipal principal,
+            OptionalLong expiresAtMs) implements LoginProgress {}
 
     /**
      * The client is not who it claims to be, or has sent something invalid.

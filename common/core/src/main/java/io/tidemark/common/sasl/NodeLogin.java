@@ -3,12 +3,14 @@ package io.tidemark.common.sasl;
 import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.KerberosKeys;
 import io.tidemark.common.config.key.SecurityKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
+import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.LoginException;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
@@ -32,12 +34,14 @@ public final class NodeLogin implements AutoCloseable {
     private final SaslMechanism mechanism;
     private final LoginManager credentials;
     private final AuthenticateCallbackHandler callbacks;
+    private final Optional<LoginThreads> threads;
 
     private NodeLogin(SaslMechanism mechanism, LoginManager credentials,
-            AuthenticateCallbackHandler callbacks) {
+            AuthenticateCallbackHandler callbacks, boolean mayBlock) {
         this.mechanism = mechanism;
         this.credentials = credentials;
         this.callbacks = callbacks;
+        threads = mayBlock ? Optional.of(new LoginThreads("node")) : Optional.empty();
     }
 
     /**
@@ -53,27 +57,59 @@ public final class NodeLogin implements AutoCloseable {
             throw new ConfigException(List.of(
                     "Nodes cannot authenticate to each other with %s: set %s to one of %s.".formatted(label,
                             SecurityKeys.SASL_MECHANISM_INTER_BROKER_PROTOCOL, SaslMechanism.labels())));
-        return create(config, listener, mechanism.get());
+        NodeLogin login = create(new DynamicBrokerConfig(config, Map.of(), Map.of()), listener,
+                mechanism.get());
+        if (login.mechanism == SaslMechanism.GSSAPI && "".equals(login.credentials.serviceName())) {
+            login.close();
+            throw new ConfigException(List.of(KerberosKeys.SASL_KERBEROS_SERVICE_NAME
+                    + " is not set: set it to the first part of the nodes' principals, such as kafka."));
+        }
+        return login;
     }
 
-    private static NodeLogin create(NodeConfig config, String listener, SaslMechanism mechanism)
+    static NodeLogin create(DynamicBrokerConfig config, String listener, SaslMechanism mechanism)
             throws ConfigException {
-        boolean hasTokens = mechanism == SaslMechanism.OAUTHBEARER;
-        JaasContext context = JaasLine.read(new DynamicBrokerConfig(config, Map.of(), Map.of()), listener,
-                mechanism);
-        Map<String, Object> settings = NodeLoginSettings.of(config, listener, mechanism);
-        Class<? extends Login> login = hasTokens ? OAuthBearerRefreshingLogin.class : DefaultLogin.class;
-        AuthenticateCallbackHandler callbacks = hasTokens ? new OAuthBearerSaslClientCallbackHandler()
-                : new SaslClientCallbackHandler();
-        callbacks.configure(settings, mechanism.label(), context.configurationEntries());
+        boolean isKerberos = mechanism == SaslMechanism.GSSAPI;
+        JaasContext context = JaasLine.read(config, listener, mechanism);
+        LoginPlugins plugins = new LoginPlugins(config, listener, mechanism.label());
+        Map<String, Object> settings = NodeLoginSettings.of(plugins, mechanism);
+        Class<? extends Login> login = switch (mechanism) {
+            case PLAIN, SCRAM_SHA_256, SCRAM_SHA_512 -> DefaultLogin.class;
+            case OAUTHBEARER -> OAuthBearerRefreshingLogin.class;
+            case GSSAPI -> KeytabLogin.class;
+        };
+        AuthenticateCallbackHandler callbacks = callbacks(plugins, mechanism, context.configurationEntries());
         try {
             return new NodeLogin(mechanism,
-                    LoginManager.acquireLoginManager(context, mechanism.label(), login, settings), callbacks);
-        } catch (LoginException | RuntimeException e) {
-            throw new ConfigException(
-                    List.of("This node has no credentials to authenticate to other nodes with %s: %s; see %s."
-                            .formatted(mechanism, e.getMessage(), JaasLine.name(listener, mechanism))));
+                    LoginManager.acquireLoginManager(context, mechanism.label(), login, settings), callbacks,
+                    isKerberos || plugins.isOnClient());
+        } catch (LoginException | RuntimeException | LinkageError e) {
+            String problem = isKerberos
+                    ? "This node failed to log in to Kerberos: " + KerberosFailure.describe(e)
+                    : "This node has no credentials to authenticate to other nodes with " + mechanism + ": "
+                            + e.getMessage();
+            throw new ConfigException(List.of(problem + "; see " + (context.dynamicJaasConfig() == null
+                    ? context.name() + " in the JAAS file" : JaasLine.name(listener, mechanism)) + "."));
         }
+    }
+
+    private static AuthenticateCallbackHandler callbacks(LoginPlugins plugins, SaslMechanism mechanism,
+            List<AppConfigurationEntry> entries) throws ConfigException {
+        if (plugins.className(SecurityKeys.SASL_CLIENT_CALLBACK_HANDLER_CLASS).isPresent())
+            return plugins.handler(SecurityKeys.SASL_CLIENT_CALLBACK_HANDLER_CLASS, entries);
+        AuthenticateCallbackHandler callbacks = mechanism == SaslMechanism.OAUTHBEARER
+                ? new OAuthBearerSaslClientCallbackHandler() : new SaslClientCallbackHandler();
+        callbacks.configure(Map.of(), mechanism.label(), entries);
+        return callbacks;
+    }
+
+    /** The threads that must begin the logins and compute their tokens, if that may block. */
+    public Optional<LoginThreads> threads() {
+        return threads;
+    }
+
+    Subject subject() {
+        return credentials.subject();
     }
 
     public SaslMechanism mechanism() {
@@ -90,13 +126,16 @@ public final class NodeLogin implements AutoCloseable {
         try {
             return new LoginExchange(subject, Subject.callAs(subject, () -> client(host)));
         } catch (CompletionException e) {
-            throw new SaslException("a login by " + mechanism + " cannot begin", e.getCause());
+            throw new SaslException("a login by " + mechanism + " cannot begin: " + e.getCause(),
+                    e.getCause());
         }
     }
 
     private SaslClient client(String host) throws SaslException {
         String[] names = {mechanism.label()};
         SaslClient client = switch (mechanism) {
+            case GSSAPI -> Sasl.createSaslClient(names, null, credentials.serviceName(), host,
+                    Map.of(Sasl.SERVER_AUTH, "true"), callbacks);
             case PLAIN -> Sasl.createSaslClient(names, null, "kafka", host, Map.of(), callbacks);
             case SCRAM_SHA_256, SCRAM_SHA_512 -> new ScramSaslClient.ScramSaslClientFactory()
                     .createSaslClient(names, null, "kafka", host, Map.of(), callbacks);
@@ -110,6 +149,13 @@ public final class NodeLogin implements AutoCloseable {
 
     @Override
     public void close() {
+        if (threads.isPresent())
+            LoginThreads.close(this::release);
+        else
+            release();
+    }
+
+    private void release() {
         credentials.release();
         callbacks.close();
     }

@@ -8,19 +8,26 @@ import java.util.OptionalLong;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.authenticator.SaslInternalConfigs;
 import org.apache.kafka.common.security.scram.ScramLoginModule;
+import org.jspecify.annotations.Nullable;
 
 /** The login of one client, from its first token to the last. Used by one thread at a time. */
 public final class ServerLogin {
+    private final ServerMechanism offered;
     private final SaslMechanism mechanism;
-    private final SaslServer server;
     private final LoginCallbacks callbacks;
+    private final LoginOrigin origin;
 
-    ServerLogin(SaslMechanism mechanism, SaslServer server, LoginCallbacks callbacks) {
-        this.mechanism = mechanism;
-        this.server = server;
+    /** Created with the first token, since that may block. */
+    private @Nullable SaslServer server;
+
+    ServerLogin(ServerMechanism offered, LoginCallbacks callbacks, LoginOrigin origin) {
+        this.offered = offered;
         this.callbacks = callbacks;
+        this.origin = origin;
+        mechanism = offered.mechanism();
     }
 
     /**
@@ -29,12 +36,11 @@ public final class ServerLogin {
      */
     public LoginProgress evaluate(byte[] token) {
         try {
+            if (server == null)
+                server = offered.newServer(callbacks);
             byte[] response = server.evaluateResponse(token);
             SaslToken forClient = response == null ? SaslToken.EMPTY : new SaslToken(response);
-            return server.isComplete()
-                    ? new Complete(forClient, server.getAuthorizationID(), expiresAtMs(),
-                            isByDelegationToken())
-                    : new Challenge(forClient);
+            return server.isComplete() ? complete(server, forClient) : new Challenge(forClient);
         } catch (SaslAuthenticationException e) {
             return new Refused(Optional.ofNullable(e.getMessage()), objection(e));
         } catch (SaslException | RuntimeException | StackOverflowError e) {
@@ -44,12 +50,24 @@ public final class ServerLogin {
         }
     }
 
-    private boolean isByDelegationToken() {
+    private LoginProgress complete(SaslServer server, SaslToken forClient) {
+        try {
+            KafkaPrincipal principal = offered.principal(server, origin);
+            if (isByDelegationToken(server))
+                principal.tokenAuthenticated(true);
+            return new Complete(forClient, principal, expiresAtMs(server));
+        } catch (RuntimeException e) {
+            return new Refused(Optional.empty(), new Objection("no principal",
+                    "failed to build the principal of " + server.getAuthorizationID() + ": " + e));
+        }
+    }
+
+    private boolean isByDelegationToken(SaslServer server) {
         return mechanism.isScram() && Boolean
                 .parseBoolean((String) server.getNegotiatedProperty(ScramLoginModule.TOKEN_AUTH_CONFIG));
     }
 
-    private OptionalLong expiresAtMs() {
+    private static OptionalLong expiresAtMs(SaslServer server) {
         return server.getNegotiatedProperty(
                 SaslInternalConfigs.CREDENTIAL_LIFETIME_MS_SASL_NEGOTIATED_PROPERTY_KEY) instanceof Long ms
                         ? OptionalLong.of(ms)

@@ -50,7 +50,7 @@ final class TokenValidators {
             return new Unsecured(config, listener);
         if (handler.isPresent() && !SECURED.contains(handler.get()))
             throw new ConfigException(List.of(
-                    "%s of the listener %s names a class that cannot be loaded: remove it, or name Kafka's own, %s."
+                    "%s of the listener %s names a class that does not validate tokens: remove it, or name Kafka's own, %s."
                             .formatted(SecurityKeys.SASL_SERVER_CALLBACK_HANDLER_CLASS, listener,
                                     SECURED.getFirst())));
         return new Signed(config, listener);

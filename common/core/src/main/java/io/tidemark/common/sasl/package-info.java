@@ -10,7 +10,8 @@
  * </pre>
  *
  * <p><b>Threads.</b> Mechanisms are safe on any thread, a single login is used by one thread at a time. A mechanism
- * says whether its logins may take long; those must not run on a shard.
+ * says whether its logins may take long; those must not run on a shard. Those that may block, on a plug-in or on
+ * Kerberos, run on {@link io.tidemark.common.sasl.LoginThreads} of their own.
  */
 @NullMarked
 package io.tidemark.common.sasl;

@@ -26,9 +26,7 @@ class IgnoredRestrictionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"principal.builder.class", "sasl.server.callback.handler.class",
-        "sasl.login.callback.handler.class", "sasl.client.callback.handler.class", "sasl.login.class",
-        "sasl.oauthbearer.jwt.validator.class", "sasl.oauthbearer.jwt.retriever.class",
+    @ValueSource(strings = {"sasl.oauthbearer.jwt.validator.class", "sasl.oauthbearer.jwt.retriever.class",
         "ssl.engine.factory.class",
         "security.providers", "create.topic.policy.class.name", "alter.config.policy.class.name",
         "client.quota.callback.class", "authorizer.class.name"})

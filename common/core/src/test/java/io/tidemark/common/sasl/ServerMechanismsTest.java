@@ -73,7 +73,7 @@ class ServerMechanismsTest {
             throws ConfigException, SaslException {
         try (NodeLogin login = NodeLogin.of(client, LISTENER, mechanism.mechanism().label())) {
             LoginExchange exchange = login.begin("localhost");
-            ServerLogin server = mechanism.begin();
+            ServerLogin server = mechanism.begin(LoginOrigin.LOCAL);
             LoginProgress progress = server.evaluate(exchange.begin());
             while (progress instanceof LoginProgress.Challenge(SaslToken token))
                 progress = server.evaluate(exchange.respond(token.bytes()));
@@ -96,7 +96,8 @@ class ServerMechanismsTest {
                 "listener.name.client.plain.sasl.jaas.config=" + PLAIN + " user_ann=\"secret\";")
                 .find("PLAIN").orElseThrow();
         assertThat(logIn(plain, plainClient("ann", "secret"))).isInstanceOfSatisfying(
-                LoginProgress.Complete.class, complete -> assertThat(complete.user()).isEqualTo("ann"));
+                LoginProgress.Complete.class,
+                complete -> assertThat(complete.principal().getName()).isEqualTo("ann"));
         assertRefused(logIn(plain, plainClient("ann", "wrong")), "User:ann sent a wrong password");
         assertRefused(logIn(plain, plainClient("bob", "secret")), "User:bob is not in sasl.jaas.config");
         assertThat(logIn(plain, plainClient("ann", "wrong")))
@@ -160,8 +161,8 @@ class ServerMechanismsTest {
                 .build()).access();
         assertThat(logIn(scram, tokenHolder(label, hmac))).isInstanceOfSatisfying(
                 LoginProgress.Complete.class, complete -> {
-                    assertThat(complete.user()).isEqualTo("ann");
-                    assertThat(complete.byDelegationToken()).isTrue();
+                    assertThat(complete.principal().getName()).isEqualTo("ann");
+                    assertThat(complete.principal().tokenAuthenticated()).isTrue();
                     assertThat(complete.expiresAtMs()).hasValue(7);
                 });
         assertThat(logIn(scram, tokenHolder(label, new byte[64]))).isInstanceOf(LoginProgress.Refused.class);
@@ -184,7 +185,7 @@ class ServerMechanismsTest {
                 .find("OAUTHBEARER").orElseThrow();
         assertThat(logIn(oauth, tokenClient(directory, ISSUER.sign(TokenIssuer.claims("ann")))))
                 .isInstanceOfSatisfying(LoginProgress.Complete.class, complete -> {
-                    assertThat(complete.user()).isEqualTo("ann");
+                    assertThat(complete.principal().getName()).isEqualTo("ann");
                     assertThat(complete.expiresAtMs()).isPresent();
                 });
 
@@ -274,7 +275,8 @@ class ServerMechanismsTest {
     @Test
     void insufficientSettingsAreRefusedWithoutQuotingThem() {
         assertThatThrownBy(() -> offered()).isInstanceOf(ConfigException.class)
-                .hasMessageContaining("is GSSAPI, which is not supported: set sasl.enabled.mechanisms");
+                .hasMessageContaining(
+                        "GSSAPI (Kerberos) is the default: for another mechanism, set sasl.enabled.mechanisms");
         assertThatThrownBy(() -> offered("sasl.enabled.mechanisms=PLAIN"))
                 .hasMessageContaining("listener.name.client.plain.sasl.jaas.config is not set, but needed");
         assertThatThrownBy(() -> offered("sasl.enabled.mechanisms=PLAIN",
@@ -292,7 +294,8 @@ class ServerMechanismsTest {
             "\0".repeat(1_000), "n,,".repeat(100_000)}) {
             for (String label : all.labels()) {
                 Optional<ServerMechanism> mechanism = all.find(label);
-                assertThat(mechanism.orElseThrow().begin().evaluate(token.getBytes(StandardCharsets.UTF_8)))
+                assertThat(mechanism.orElseThrow().begin(LoginOrigin.LOCAL)
+                        .evaluate(token.getBytes(StandardCharsets.UTF_8)))
                         .as("%s in %s", token.length(), label).isInstanceOf(LoginProgress.Refused.class);
             }
         }

@@ -98,6 +98,7 @@ public final class ControllerNode implements AutoCloseable {
     private final BoundedPool snapshots;
     private final BoundedPool balances;
     private final BoundedPool lookups;
+    private final PeerLogins logins;
     private final RaftRpcServer port;
     private final RaftNode raft;
     private final QuorumController active;
@@ -109,6 +110,7 @@ public final class ControllerNode implements AutoCloseable {
 
     private ControllerNode(NodeConfig config, Environment env, VoterFile file,
             MetadataLogDirectory directory, ClusterFormation formation) throws IOException {
+        logins = PeerLogins.of(config, NodeConfig.Role.CONTROLLER);
         loop = ShardGroup.start("controller", 1, env.faults());
         workers = new BoundedPool("controller-worker", WORKERS, MAX_WAITING_WORK, env.faults());
         snapshots = new BoundedPool("controller-snapshot", 2, MAX_WAITING_SNAPSHOTS, env.faults());
@@ -159,7 +161,7 @@ public final class ControllerNode implements AutoCloseable {
     private RpcTransport transport(NodeConfig config, Handshake handshake) throws IOException {
         return new RpcTransport(shard().eventLoop(), workers, lookups, RpcCallServer.TYPES,
                 ConfiguredTls.of(config),
-                PeerLogins.of(config), handshake, counters, TlsTransition.of(config));
+                logins, handshake, counters, TlsTransition.of(config));
     }
 
     /** Exchanges the key and trust stores of the port when their files or settings change. */
@@ -353,6 +355,7 @@ public final class ControllerNode implements AutoCloseable {
             snapshots.close(REST_MS);
             balances.close(REST_MS);
             lookups.close(0);
+            logins.close();
             loop.close(REST_MS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -5,11 +5,11 @@ import io.netty.handler.codec.DecoderException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** A peer has accepted a connection, but TLS failed, or the peer closed the connection before it answered the hello. */
+/** A peer has accepted a connection, but TLS or the login failed, or the peer closed it before it answered the hello. */
 final class HandshakeFailed extends RemotingException {
     private static final long serialVersionUID = 1L;
 
-    private HandshakeFailed(String why) {
+    HandshakeFailed(String why) {
         super(why);
     }
 

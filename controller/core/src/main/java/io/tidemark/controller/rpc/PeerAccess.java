@@ -96,9 +96,9 @@ public final class PeerAccess {
     /**
      * Decides about a peer.
      *
-     * @param user the name that the peer has logged in with; empty if it has not
+     * @param user the principal by its login or the principal builder; empty if there is neither
      */
-    Verdict check(Channel channel, String user) {
+    Verdict check(Channel channel, Optional<KafkaPrincipal> user) {
         InetAddress host = channel.remoteAddress() instanceof InetSocketAddress remote ? remote.getAddress()
                 : InetAddress.getLoopbackAddress();
         try {
@@ -109,16 +109,16 @@ public final class PeerAccess {
         }
     }
 
-    private KafkaPrincipal principal(Channel channel, InetAddress host, String user) {
+    private KafkaPrincipal principal(Channel channel, InetAddress host, Optional<KafkaPrincipal> user) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
-        if (!user.isEmpty())
-            return new KafkaPrincipal(KafkaPrincipal.USER_TYPE, user);
+        if (user.isPresent())
+            return user.get();
         return tls == null ? KafkaPrincipal.ANONYMOUS
                 : principals.build(new SslAuthenticationContext(tls.engine().getSession(), host, listener));
     }
 
     Verdict check(KafkaPrincipal principal, InetAddress host) {
-        if (settings.superUsers().contains(principal))
+        if (settings.superUsers().contains(AccessSettings.plain(principal)))
             return PERMITTED;
         ClusterImage image = committed.get();
         if (image.clusterId().isEmpty())

@@ -3,6 +3,7 @@ package io.tidemark.controller.rpc;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.util.Endpoint;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -20,8 +21,10 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import io.tidemark.common.port.DeadPeerDetection;
 import io.tidemark.common.port.OutOfMemory;
+import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.controller.call.CallStatus;
+import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.rpc.RpcCounters.Refusal;
 import java.net.InetSocketAddress;
@@ -47,6 +50,7 @@ final class PeerConnection {
     private final Map<Long, PendingCall> pending = new ConcurrentHashMap<>();
     private final AtomicLong lastCorrelationId = new AtomicLong();
     private final Handshake handshake;
+    private final PeerLogins.Outbound login;
     private final int timeoutMs;
     private volatile @Nullable HelloResponse peerHello;
 
@@ -54,6 +58,7 @@ final class PeerConnection {
         this.endpoint = endpoint;
         this.transport = transport;
         this.handshake = greeting;
+        this.login = transport.logins().outbound(endpoint.getIp());
         this.timeoutMs = timeoutMs;
         this.connected = transport.eventLoop().newPromise();
     }
@@ -125,17 +130,36 @@ final class PeerConnection {
     }
 
     private void sendHello(Channel channel) {
-        PendingCall hello = new PendingCall(transport.logins().addTo(handshake.hello()),
+        logIn(channel, ByteString.EMPTY);
+    }
+
+    private void logIn(Channel channel, ByteString challenge) {
+        LoginThreads.deliver(login.addTo(handshake.hello(), challenge), channel.eventLoop(),
+                hello -> exchange(channel, hello),
+                objection -> failToConnect(channel,
+                        new HandshakeFailed("this node failed to authenticate: " + objection.sentence())));
+    }
+
+    private void exchange(Channel channel, HelloRequest request) {
+        PendingCall hello = new PendingCall(request,
                 (response, cause) -> {
                     if (cause == null)
                         onHello(channel, (HelloResponse) response);
                     else
                         failToConnect(channel, channel.isActive() ? cause : HandshakeFailed.of(null));
                 }, Runnable::run);
-        send(hello, channel, timeoutMs);
+        send(hello, channel, transport.logins().helloTimeoutMs(timeoutMs));
     }
 
     private void onHello(Channel channel, HelloResponse response) {
+        if (!login.isComplete() && response.getStatus() != CallStatus.REFUSED) {
+            if (response.hasGssapiChallenge())
+                logIn(channel, response.getGssapiChallenge());
+            else
+                failToConnect(channel, new HandshakeFailed(
+                        "it does not use GSSAPI; check its listener.security.protocol.map"));
+            return;
+        }
         String objection = handshake.rejectionReason(endpoint.toString(), response);
         if (objection != null) {
             transport.counters().add(Refusal.REFUSED);

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A check that is cancelled belongs to a closed channel.
 final class RpcFrameDecoder extends LengthFieldBasedFrameDecoder {
-    /** The maximum length of a frame before the hello. */
-    static final int MAX_HELLO_BYTES = 4 << 10;
+    /** The maximum length of a frame before the hello, which may contain a Kerberos ticket. */
+    static final int MAX_HELLO_BYTES = 16 << 10;
 
     /** The time limit from a frame's first byte to its last: 10 MiB at 2 Mbit/s. */
     static final int FRAME_TIMEOUT_MS = 45_000;

@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequestHeader;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -14,18 +15,22 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.tidemark.common.port.OutOfMemory;
+import io.tidemark.common.sasl.LoginOrigin;
+import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.DirectoryId;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.call.SignOfLife;
 import io.tidemark.controller.rpc.RpcCounters.Refusal;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLException;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /** Handles one inbound connection: parses requests and passes them to their processors. On the event loop. */
@@ -43,6 +48,8 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
     private final RpcConnection connection;
     private final RpcFrameDecoder frames;
     private final AtomicInteger callsInFlight = new AtomicInteger();
+    private final PeerLogins.Inbound login;
+    private boolean checkingLogin;
     private boolean receivedRequest;
     private boolean helloAccepted;
     private boolean closing;
@@ -54,6 +61,7 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
         this.channel = channel;
         this.connection = new RpcConnection(channel);
         this.frames = frames;
+        this.login = transport.logins().inbound();
     }
 
     @Override
@@ -67,7 +75,9 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
     private void requireHello() {
         if (!receivedRequest && channel.isActive())
-            refuse(Refusal.SILENT, "no hello after " + RpcTransport.HELLO_TIMEOUT_MS + " ms");
+            refuse(Refusal.SILENT,
+                    (checkingLogin ? "no answer of a plug-in or Kerberos after " : "no hello after ")
+                            + RpcTransport.HELLO_TIMEOUT_MS + " ms");
     }
 
     @Override
@@ -89,31 +99,52 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
             refuse(Refusal.UNEXPECTED, request.getClass().getSimpleName() + " before a hello");
             return;
         }
-        if (!helloAccepted && request instanceof HelloRequest hello && !mayConnect(frame, hello))
-            return;
-        if (request instanceof SignOfLife sign)
+        if (!helloAccepted && request instanceof HelloRequest hello)
+            checkLogin(frame, hello);
+        else if (request instanceof SignOfLife sign)
             server.onHeartbeat(sign.getTerm());
         else
             serve(frame, request);
     }
 
-    /** Checks the login of a peer, and then its rights. */
-    private boolean mayConnect(RpcFrame frame, HelloRequest hello) {
-        switch (transport.logins().check(hello)) {
-            case PeerLogin.Accepted(String user) -> {
-                return mayConnect(frame, user);
+    private void checkLogin(RpcFrame frame, HelloRequest hello) {
+        if (checkingLogin) {
+            refuse(Refusal.UNEXPECTED, "a hello before the response to the last one");
+            return;
+        }
+        checkingLogin = true;
+        // A failure closes the connection without a refusal, so that the peer tries again.
+        LoginThreads.deliver(login.check(hello, LoginOrigin.of(channel)), channel.eventLoop(), result -> {
+            checkingLogin = false;
+            try {
+                if (!closing && channel.isActive())
+                    onLogin(frame, result);
+            } catch (RejectedExecutionException e) {
+                refuse(Refusal.OVERLOADED, e.getMessage());
             }
+        }, objection -> refuse(Refusal.NOT_AUTHENTICATED, objection.sentence()));
+    }
+
+    private void onLogin(RpcFrame frame, PeerLogin result) {
+        switch (result) {
+            case PeerLogin.Accepted(Optional<KafkaPrincipal> user) -> {
+                if (mayConnect(frame, user))
+                    serve(frame, frame.message());
+            }
+            case PeerLogin.Challenged(ByteString token) -> channel.writeAndFlush(
+                    new RpcFrame(true, frame.correlationId(),
+                            HelloResponse.newBuilder().setGssapiChallenge(token).build())
+                            .encode(channel.alloc(), transport.types()));
             case PeerLogin.Refused(String sentence) -> {
                 server.refused().add(Refusal.NOT_AUTHENTICATED, channel.remoteAddress(), sentence);
                 turnAway(frame,
                         "The controller rejected this node's credentials: correct sasl.jaas.config of the"
                                 + " controller listener.");
-                return false;
             }
         }
     }
 
-    private boolean mayConnect(RpcFrame frame, String user) {
+    private boolean mayConnect(RpcFrame frame, Optional<KafkaPrincipal> user) {
         switch (server.access().map(each -> each.check(channel, user)).orElse(PeerAccess.PERMITTED)) {
             case PeerAccess.Verdict.Permitted _ -> {
                 server.access().ifPresent(access -> recheckRegularly(access, user));
@@ -128,7 +159,7 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
         return false;
     }
 
-    private void recheckRegularly(PeerAccess access, String user) {
+    private void recheckRegularly(PeerAccess access, Optional<KafkaPrincipal> user) {
         if (recheck != null)
             recheck.cancel(false);
         recheck = channel.eventLoop().scheduleWithFixedDelay(() -> {

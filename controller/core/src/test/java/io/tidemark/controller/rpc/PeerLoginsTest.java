@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.tidemark.common.config.NodeConfig;
@@ -45,15 +46,16 @@ class PeerLoginsTest {
     }
 
     private static HelloRequest hello(String protocol, String password) throws IOException {
-        return PeerLogins.of(config(protocol, password))
-                .addTo(HelloRequest.newBuilder().setNodeId(7).build());
+        return PeerLogins.of(config(protocol, password), NodeConfig.Role.BROKER).outbound("localhost")
+                .addTo(HelloRequest.newBuilder().setNodeId(7).build(), ByteString.EMPTY).join();
     }
 
     /** Connects to a controller that requires logins, and sends a hello. */
     private void connect(HelloRequest hello) throws IOException {
         LOG.setLevel(Level.OFF);
         RpcTransport transport = new RpcTransport(shards.shard(0).eventLoop(), workers, workers,
-                RpcCallServer.TYPES, null, PeerLogins.of(config("SASL_PLAINTEXT", "secret")),
+                RpcCallServer.TYPES, null,
+                PeerLogins.of(config("SASL_PLAINTEXT", "secret"), NodeConfig.Role.CONTROLLER),
                 AcceptAllCallServer.handshakeOf(0), counters, TlsTransition.REQUIRED);
         RaftRpcServer server = new RaftRpcServer(InetSocketAddress.createUnresolved("nowhere", 0), transport,
                 workers);
@@ -113,7 +115,8 @@ class PeerLoginsTest {
                 "controller.quorum.voters=1@localhost:9093", "listeners=CONTROLLER://localhost:9093",
                 "log.dirs=/data", "listener.security.protocol.map=CONTROLLER:SASL_SSL",
                 "sasl.mechanism.controller.protocol=SCRAM-SHA-512");
-        assertThatThrownBy(() -> PeerLogins.of(scram)).isInstanceOf(IOException.class)
+        assertThatThrownBy(() -> PeerLogins.of(scram, NodeConfig.Role.CONTROLLER))
+                .isInstanceOf(IOException.class)
                 .hasMessageContaining("SCRAM credentials are in the metadata")
                 .hasMessageContaining("Set sasl.mechanism.controller.protocol=PLAIN");
     }

@@ -9,6 +9,7 @@ import io.tidemark.broker.api.AuditRule;
 import io.tidemark.broker.api.CompletingResponder;
 import io.tidemark.broker.api.RequestHandler;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.common.access.AccessSettings;
 import java.util.Optional;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
@@ -52,7 +53,7 @@ public final class CreateDelegationTokenApi
                 return new AccessDecision.Granted<>();
             KafkaPrincipal owner = new KafkaPrincipal(String.valueOf(body.ownerPrincipalType()),
                     body.ownerPrincipalName());
-            if (owner.equals(access.principal())
+            if (owner.equals(AccessSettings.plain(access.principal()))
                     || access.may(AclOperation.CREATE_TOKENS, ResourceType.USER, owner.toString()))
                 return new AccessDecision.Granted<>();
             return new AccessDecision.Refused<>(new CreateDelegationTokenResponseData()

@@ -6,6 +6,7 @@ import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.DelegationTokenChanged;
 import io.tidemark.common.sasl.TokenSecret;
@@ -59,9 +60,10 @@ public final class DescribeDelegationTokenApi
         KafkaPrincipal owner = new KafkaPrincipal(token.principalType(), token.principalName());
         KafkaPrincipal requester = new KafkaPrincipal(token.tokenRequesterPrincipalType(),
                 token.tokenRequesterPrincipalName());
-        return owner.equals(access.principal()) || requester.equals(access.principal())
+        KafkaPrincipal client = AccessSettings.plain(access.principal());
+        return owner.equals(client) || requester.equals(client)
                 || token.renewers().stream().anyMatch(each -> new KafkaPrincipal(each.principalType(),
-                        each.principalName()).equals(access.principal()))
+                        each.principalName()).equals(client))
                 || access.may(AclOperation.DESCRIBE, ResourceType.DELEGATION_TOKEN, token.tokenId())
                 || access.may(AclOperation.DESCRIBE_TOKENS, ResourceType.USER, owner.toString());
     }

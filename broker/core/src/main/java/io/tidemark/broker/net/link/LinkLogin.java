@@ -1,7 +1,9 @@
 package io.tidemark.broker.net.link;
 
+import com.alipay.sofa.jraft.util.timer.Timer;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.sasl.LoginExchange;
+import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.common.sasl.NodeLogin;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -102,6 +104,14 @@ final class LinkLogin {
     }
 
     private void compute(Computation token) {
+        if (login.threads().isPresent()) {
+            LoginThreads.deliver(login.threads().get().submit(token::compute), shard, this::send,
+                    objection -> {
+                        if (isRunning)
+                            link.fail("this node failed to authenticate: " + objection.sentence());
+                    });
+            return;
+        }
         try {
             executor.execute(() -> {
                 try {

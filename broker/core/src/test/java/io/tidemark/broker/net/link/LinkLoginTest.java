@@ -9,6 +9,7 @@ import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.sasl.LoginOrigin;
 import io.tidemark.common.sasl.NodeLogin;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
@@ -52,7 +53,7 @@ class LinkLoginTest {
                             "connections.max.reauth.ms=" + SESSION_MS,
                             "listener.name.brokers.plain.sasl.jaas.config=" + MODULE + users), Map.of(),
                             Map.of()),
-                    "BROKERS", ClusterImage.EMPTY::access, scheduler.clock()));
+                    "BROKERS", ClusterImage.EMPTY::access, scheduler.clock()), () -> LoginOrigin.LOCAL);
         } catch (ConfigException e) {
             throw new AssertionError(e);
         }

@@ -18,6 +18,7 @@ public final class NodeKeys {
     private static final List<KeyTable> TABLES = Stream.concat(
             Stream.of(ListenerKeys.TABLE, QuorumKeys.TABLE, LogKeys.TABLE, CompactionKeys.TABLE,
                     ReplicationKeys.TABLE, BalanceKeys.TABLE, SecurityKeys.TABLE, NodeLoginKeys.TABLE,
+                    KerberosKeys.TABLE,
                     MetricKeys.TABLE, MemoryKeys.TABLE, ThreadKeys.TABLE),
             ofFeatures(Scope.FILE)).toList();
 

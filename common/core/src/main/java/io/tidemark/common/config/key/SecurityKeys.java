@@ -40,8 +40,7 @@ public final class SecurityKeys {
                     + "forms the cluster adds them; later they have no effect.");
     public static final ConfigKey<String> PRINCIPAL_BUILDER_CLASS = TABLE
             .key("principal.builder.class", ValueType.CLASS_NAME)
-            .defaultsTo(DEFAULT_PRINCIPAL_BUILDER).builtInClasses(DEFAULT_PRINCIPAL_BUILDER)
-            .dynamicPerBroker().perListener()
+            .defaultsTo(DEFAULT_PRINCIPAL_BUILDER).perListener().served()
             .doc("The class that builds the principal of a connection.");
     public static final ConfigKey<String> SECURITY_INTER_BROKER_PROTOCOL = TABLE
             .text("security.inter.broker.protocol", "PLAINTEXT")
@@ -126,14 +125,14 @@ public final class SecurityKeys {
     public static final ConfigKey<List<String>> SASL_ENABLED_MECHANISMS = TABLE
             .list("sasl.enabled.mechanisms", "GSSAPI")
             .dynamicPerBroker().perListener().served()
-            .doc("The SASL mechanisms that the node offers: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 and OAUTHBEARER.");
+            .doc("The SASL mechanisms that the node offers: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER and GSSAPI.");
     public static final ConfigKey<String> SASL_MECHANISM_INTER_BROKER_PROTOCOL = TABLE
             .text("sasl.mechanism.inter.broker.protocol", "GSSAPI")
             .served().doc("The SASL mechanism by which brokers log in to each other.");
     public static final ConfigKey<String> SASL_MECHANISM_CONTROLLER_PROTOCOL = TABLE
             .text("sasl.mechanism.controller.protocol", "GSSAPI")
             .served()
-            .doc("The SASL mechanism by which brokers and controllers log in to controllers; PLAIN alone works.");
+            .doc("The SASL mechanism by which brokers and controllers log in to controllers: PLAIN or GSSAPI.");
     public static final ConfigKey<Optional<Secret>> SASL_JAAS_CONFIG = TABLE
             .optional("sasl.jaas.config", ValueType.SECRET)
             .dynamicPerBroker().perListener()
@@ -144,26 +143,17 @@ public final class SecurityKeys {
             .atLeast(1).served().doc("The maximum size of a SASL message.");
     public static final ConfigKey<Optional<String>> SASL_SERVER_CALLBACK_HANDLER_CLASS = TABLE
             .optional("sasl.server.callback.handler.class", ValueType.CLASS_NAME)
-            .builtInClasses(KAFKA + "plain.internals.PlainServerCallbackHandler",
-                    KAFKA + "scram.internals.ScramServerCallbackHandler",
-                    KAFKA + "oauthbearer.OAuthBearerValidatorCallbackHandler",
-                    KAFKA + "oauthbearer.secured.OAuthBearerValidatorCallbackHandler",
-                    KAFKA + "oauthbearer.internals.unsecured.OAuthBearerUnsecuredValidatorCallbackHandler")
-            .perListener().served()
-            .doc("The handler that checks passwords or access tokens. The last of these handlers accepts"
-                    + " unsigned tokens.");
+            .perListener().served().doc("The class that checks the passwords or access tokens of clients.");
     public static final ConfigKey<Optional<String>> SASL_LOGIN_CALLBACK_HANDLER_CLASS = TABLE
             .optional("sasl.login.callback.handler.class", ValueType.CLASS_NAME)
-            .builtInClasses(KAFKA + "oauthbearer.OAuthBearerLoginCallbackHandler",
-                    KAFKA + "oauthbearer.secured.OAuthBearerLoginCallbackHandler",
-                    KAFKA + "oauthbearer.internals.unsecured.OAuthBearerUnsecuredLoginCallbackHandler",
-                    KAFKA + "authenticator.AbstractLogin$DefaultLoginCallbackHandler")
-            .perListener().doc("A Java class that supplies the node's own credentials.");
+            .perListener().served().doc("A Java class that supplies the node's own credentials.");
     public static final ConfigKey<Optional<String>> SASL_LOGIN_CLASS = TABLE
             .optional("sasl.login.class", ValueType.CLASS_NAME)
-            .builtInClasses(KAFKA + "authenticator.DefaultLogin",
-                    KAFKA + "oauthbearer.internals.OAuthBearerRefreshingLogin")
-            .perListener().doc("A Java class that logs the node in.");
+            .perListener().served().doc("A Java class that logs the node in.");
+    public static final ConfigKey<Optional<String>> SASL_CLIENT_CALLBACK_HANDLER_CLASS = TABLE
+            .optional("sasl.client.callback.handler.class", ValueType.CLASS_NAME)
+            .perListener().served()
+            .doc("A Java class that presents the node's credentials on each of its connections.");
     public static final ConfigKey<Long> CONNECTIONS_MAX_REAUTH_MS = TABLE.ms("connections.max.reauth.ms", 0L)
             .perListener().atLeast(0)
             .served().doc("The maximum time before a client must re-authenticate; 0 means never.");

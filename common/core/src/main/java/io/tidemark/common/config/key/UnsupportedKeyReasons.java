@@ -50,12 +50,10 @@ public final class UnsupportedKeyReasons {
                 """
                         group.share.dlq.manager.class.name group.share.persister.class.name kafka.metrics.reporters""");
         put("it names a security class, and any but Kafka's default stops the start", """
-                sasl.client.callback.handler.class sasl.oauthbearer.jwt.retriever.class
+                sasl.oauthbearer.jwt.retriever.class
                 sasl.oauthbearer.jwt.validator.class security.providers ssl.engine.factory.class""");
-        put("Kerberos is not supported", """
-                sasl.kerberos.kinit.cmd sasl.kerberos.min.time.before.relogin
-                sasl.kerberos.principal.to.local.rules sasl.kerberos.service.name
-                sasl.kerberos.ticket.renew.jitter sasl.kerberos.ticket.renew.window.factor""");
+        put("a node gets a new Kerberos ticket with its keytab, when a connection needs one",
+                "sasl.kerberos.kinit.cmd sasl.kerberos.ticket.renew.jitter");
         put("a node gets its access tokens with a client's secret, not with an assertion", """
                 sasl.oauthbearer.assertion.algorithm
                 sasl.oauthbearer.assertion.claim.aud sasl.oauthbearer.assertion.claim.exp.seconds

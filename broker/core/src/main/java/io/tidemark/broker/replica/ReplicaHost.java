@@ -16,12 +16,14 @@ import io.tidemark.common.metadata.image.TopicDelta;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.metadata.record.ConfigResourceType;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Countdown;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.metadata.Mirroring;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.FetchSchedule;
 import io.tidemark.replication.partition.ReplicaContext;
@@ -328,7 +330,13 @@ public final class ReplicaHost {
     }
 
     /** The settings that all partitions of a topic share. */
-    private record SharedSettings(TopicConfig topic, LogConfig log, TopicThrottle throttle) {}
+    private record SharedSettings(TopicConfig topic, LogConfig log, TopicThrottle throttle,
+            @Nullable MirroredTopicChanged mirrored) {
+        @Nullable
+        Mirroring mirroring(int partition) {
+            return mirrored == null ? null : Mirroring.of(mirrored, partition);
+        }
+    }
 
     private SharedSettings settingsOf(TopicImage topic) {
         TopicSettings settings = dependencies.cache().settings();
@@ -336,13 +344,14 @@ public final class ReplicaHost {
         LogConfig log = settings.logConfig(config);
         if (!log.equals(lastLogConfig))
             lastLogConfig = log;
-        return new SharedSettings(config, lastLogConfig, TopicThrottle.of(config, brokerId));
+        return new SharedSettings(config, lastLogConfig, TopicThrottle.of(config, brokerId),
+                dependencies.cache().get().mirrors().topic(topic.id()));
     }
 
     private void assign(TopicImage topic, int number, SharedSettings settings) {
         PartitionImage partition = topic.partitions().get(number);
         AssignedPartition assignedPartition = new AssignedPartition(id(topic, number),
-                PartitionRegistration.of(partition), settings.log(),
+                PartitionRegistration.of(partition, settings.mirroring(number)), settings.log(),
                 TopicSettings.minInsyncReplicas(settings.topic(), partition), settings.throttle().of(number));
         of(assignedPartition.partition().topicPartition()).assignments().add(assignedPartition);
     }

@@ -19,7 +19,7 @@ record SimulatedPartition(TopicIdPartition id, History history) {
     boolean isLedBy(ClusterBroker.Incarnation incarnation) {
         Partition here = incarnation.readable(id);
         return here != null && here.isLeader()
-                && PartitionRegistration.of(in(incarnation.broker().world.controller.image()))
+                && PartitionRegistration.of(in(incarnation.broker().world.controller.image()), null)
                         .equals(here.registration());
     }
 

@@ -77,6 +77,7 @@ final class LogAppender {
         refused = BatchChecks.check(batch, origin, config.get(), nowMs);
         if (refused != null)
             return refused;
+        producers.enterEraOf(leaderEpoch);
         AppendOutcome notAppended = producers.check(batch, origin);
         return notAppended == null ? appendAccepted(bytes, leaderEpoch, nowMs) : notAppended;
     }
@@ -122,17 +123,29 @@ final class LogAppender {
             // Compaction may have removed the first records of the epoch from the leader's log.
             if (batch.leaderEpoch() >= 0)
                 epochs.assign(batch.leaderEpoch(), nextOffset);
-            if (mustRoll(nowMs)) {
+            if (isBeyondIndex() || mustRoll(nowMs)) {
                 if (at > runStart)
                     stage(bytes.slice(runStart, at - runStart));
                 runStart = at;
-                roll();
+                rollForCopy();
             }
             take(nowMs);
             producers.replicated(batch, nowMs, config.get().producerIdExpirationMs());
         }
         stage(bytes.slice(runStart, end - runStart));
         return new Appended(first, nextOffset - 1, RecordBatch.NO_TIMESTAMP);
+    }
+
+    /** Whether the gap before the batch is so wide that an index from the next offset on cannot address it. */
+    private boolean isBeyondIndex() {
+        return batch.lastOffset() - nextOffset > Integer.MAX_VALUE;
+    }
+
+    private void rollForCopy() throws IOException {
+        write();
+        if (isBeyondIndex())
+            nextOffset = batch.baseOffset();
+        roll();
     }
 
     private void take(long nowMs) throws IOException {

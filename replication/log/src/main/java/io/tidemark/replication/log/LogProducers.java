@@ -1,5 +1,6 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.common.id.Era;
 import io.tidemark.common.port.MemoryAccount;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.log.segment.Segment;
@@ -58,6 +59,14 @@ final class LogProducers {
 
     long lastStableOffset() {
         return states.lastStableOffset(offsets.logStartOffset(), offsets.highWatermark());
+    }
+
+    /** Forgets the producers of other eras, before a leader checks a batch against them. */
+    void enterEraOf(int leaderEpoch) {
+        if (Era.of(leaderEpoch) == states.era())
+            return;
+        states.enter(Era.of(leaderEpoch));
+        reportSize();
     }
 
     /** Returns why a batch is not appended, or null if it is the next one of its producer. */

@@ -14,6 +14,7 @@ import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.record.LogRegion;
+import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -127,6 +128,16 @@ public final class PartitionLog {
 
     public LeaderEpochs copyOfEpochs() {
         return parts.epochs().copy();
+    }
+
+    /** The era of the cluster whose producers the log knows. */
+    public int producerEra() {
+        return parts.producers().states().era();
+    }
+
+    /** Forgets the producers of other eras, as the next {@link #append} in this epoch would. */
+    public void enterEraOf(int leaderEpoch) {
+        parts.producers().enterEraOf(leaderEpoch);
     }
 
     /** Whether the log has the state of a producer, and so checks its next sequence number. */
@@ -298,6 +309,25 @@ public final class PartitionLog {
      */
     public LogRead locate(long offset, int maxBytes) {
         return parts.reader().read(offset, offsets.logEndOffset(), maxBytes, true, Reader.CHECKING);
+    }
+
+    /** Returns the header of the batch with the last offset; null if that was deleted or is damaged. */
+    public @Nullable RecordBatch lastBatchHeader() {
+        if (!(read(logEndOffset() - 1, logEndOffset(), 1, true) instanceof LogRead.Records(LogRegion region)))
+            return null;
+        ByteBuffer header = ByteBuffer.allocate(RecordBatch.HEADER_BYTES);
+        try {
+            availability.doOnDisk(() -> region.read(header, 0, RecordBatch.HEADER_BYTES));
+        } finally {
+            region.release();
+        }
+        return new RecordBatch().wrap(header.flip(), 0);
+    }
+
+    /** Returns when the segment with the last offset was modified; the current time if it has no batch. */
+    public long lastAppendMs() {
+        int last = Math.max(0, parts.segments().floor(logEndOffset() - 1));
+        return availability.onDisk(parts.segments().get(last).timestamps()::modifiedMs);
     }
 
     /** Returns the aborted transactions with records from {@code offset} up to {@code upTo} (KIP-98); may block. */

@@ -4,6 +4,7 @@ import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * if that is a marker's, the last batch has two entries, the first with its own timestamp. If there were batches before
  * the retained ones, they have one entry together, as if they were one: so their duplicates are recognised after a restart
  * too. Kafka's loader uses the last entry of an id, which is what Kafka would have written itself.
+ *
+ * <p>Producers of an era other than 0 are preceded by an entry with the era as its producer epoch, and -1 elsewhere.
  */
 public final class ProducerSnapshot {
     /** The largest size that is read: enough for 200,000 producers, each with seven entries. */
@@ -54,9 +57,12 @@ public final class ProducerSnapshot {
 
     /** Encodes a {@linkplain ProducerStates#copy copy} of the states, on any thread. */
     public static ByteBuffer encode(ProducerTable states) {
-        int count = states.sum(ProducerSnapshot::entryCount);
+        boolean hasEra = states.era() != 0 && states.size() > 0;
+        int count = states.sum(ProducerSnapshot::entryCount) + (hasEra ? 1 : 0);
         ByteBuffer bytes = ByteBuffer.allocate(ENTRIES_AT + Math.multiplyExact(count, ENTRY_BYTES));
         bytes.putShort(VERSION).putInt(0).putInt(count);
+        if (hasEra)
+            putEra(bytes, states.era());
         states.scanById(state -> putEntries(bytes, state));
         return bytes.putInt(CRC_AT, crcOf(bytes.flip()));
     }
@@ -85,7 +91,7 @@ public final class ProducerSnapshot {
                 || (bytes.limit() - ENTRIES_AT) % ENTRY_BYTES != 0)
             throw new CorruptStateFileException(file, count + " entries in " + bytes.limit() + " bytes");
         ProducerState state = null;
-        for (int at = ENTRIES_AT; at < bytes.limit(); at += ENTRY_BYTES) {
+        for (int at = getEra(bytes, into); at < bytes.limit(); at += ENTRY_BYTES) {
             long producerId = bytes.getLong(at);
             if (state == null || state.producerId() != producerId) {
                 loadTransaction(file, state, into);
@@ -97,6 +103,21 @@ public final class ProducerSnapshot {
             getEntry(file, offset, bytes.position(at), state);
         }
         loadTransaction(file, state, into);
+    }
+
+    private static void putEra(ByteBuffer bytes, int era) {
+        byte[] entry = new byte[ENTRY_BYTES];
+        Arrays.fill(entry, (byte) -1);
+        bytes.put(ByteBuffer.wrap(entry).putShort(Long.BYTES, (short) era));
+    }
+
+    /** Reads the era, if there is one; returns the position of the first producer. */
+    private static int getEra(ByteBuffer bytes, ProducerStates into) {
+        if (bytes.limit() <= ENTRIES_AT + ENTRY_BYTES
+                || bytes.getLong(ENTRIES_AT) != RecordBatch.NO_PRODUCER_ID)
+            return ENTRIES_AT;
+        into.enter(bytes.getShort(ENTRIES_AT + Long.BYTES));
+        return ENTRIES_AT + ENTRY_BYTES;
     }
 
     private static void loadTransaction(Path file, @Nullable ProducerState state, ProducerStates into)

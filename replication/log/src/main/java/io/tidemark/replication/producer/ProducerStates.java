@@ -1,6 +1,7 @@
 package io.tidemark.replication.producer;
 
 import com.carrotsearch.hppc.LongArrayList;
+import io.tidemark.common.id.Era;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.AppendOutcome.Refused;
 import io.tidemark.replication.record.RecordBatch;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Limit.</b> Kafka retains any number of producer ids, and clients can make them up. Here, if there are too many,
  * the oldest eighth (by their last batch) of those without an open transaction is removed, which has the effect of an
- * expiration: any sequence number may follow. That depends on the log alone. Owned by the partition's shard; takes 24
+ * expiration: any sequence number may follow. That depends on the log alone. Owned by the partition's shard; takes 32
  * bytes while there is no producer.
  */
 public final class ProducerStates {
@@ -40,6 +41,7 @@ public final class ProducerStates {
     private final int maxProducerIds;
     private @Nullable ProducerTable states;
     private @Nullable UnstableTransactions transactions;
+    private int era;
 
     public ProducerStates() {
         this(DEFAULT_MAX_PRODUCER_IDS);
@@ -171,6 +173,7 @@ public final class ProducerStates {
             return null;
         if (batch.isControl())
             return appendMarker(batch);
+        enter(Era.of(batch.leaderEpoch()));
         ProducerState state = stateOrNew(batch.producerId());
         state.addBatch(batch.producerEpoch(), batch.lastSequence(), batch.lastOffset(),
                 batch.lastOffsetDelta(), batch.maxOrBaseTimestamp());
@@ -185,6 +188,8 @@ public final class ProducerStates {
         TransactionMarker marker = TransactionMarker.read(batch);
         if (marker == null)
             return null;
+        if (marker.coordinatorEpoch() != TransactionMarker.NO_COORDINATOR)
+            enter(Era.of(batch.leaderEpoch()));
         ProducerState state = stateOrNew(batch.producerId());
         long firstOffset = state.transactionFirstOffset();
         state.endTransaction(batch.producerEpoch(), marker.coordinatorEpoch(), marker.timestampMs());
@@ -265,10 +270,26 @@ public final class ProducerStates {
         return nowMs - state.lastUsedMs() >= expirationMs;
     }
 
+    /** The {@link Era} of the cluster that has issued the producer ids. */
+    public int era() {
+        return era;
+    }
+
+    /** Forgets the producers of another era, except those with an open transaction: their ids may be in use again. */
+    public void enter(int nextEra) {
+        if (nextEra == era)
+            return;
+        era = nextEra;
+        if (states != null)
+            states = openTransactionCount() == 0 ? null
+                    : states.without(state -> !state.hasOpenTransaction());
+    }
+
     /** Removes all states. */
     public void reset() {
         states = null;
         transactions = null;
+        era = 0;
     }
 
     public int producerIdCount() {
@@ -319,7 +340,7 @@ public final class ProducerStates {
 
     /** Returns the states as they are now, for another thread. Copies a reference for every 128 producers. */
     public ProducerTable copy() {
-        return states == null ? new ProducerTable() : states.copy();
+        return states == null ? new ProducerTable() : states.copy(era);
     }
 
     /** Adds an empty state that a snapshot fills; returns null if the producer has one. */

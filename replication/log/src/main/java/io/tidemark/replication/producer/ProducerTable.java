@@ -19,6 +19,7 @@ public final class ProducerTable {
     private static final int[] NO_INDEX = {};
 
     private final ProducerRows rows;
+    private final int era;
 
     /** The only view that changes rows. It is reused, so that an append allocates nothing. */
     private final ProducerState cursor;
@@ -27,12 +28,18 @@ public final class ProducerTable {
     private int[] slots = NO_INDEX;
 
     ProducerTable() {
-        this(new ProducerRows());
+        this(new ProducerRows(), 0);
     }
 
-    private ProducerTable(ProducerRows rows) {
+    private ProducerTable(ProducerRows rows, int era) {
+        this.era = era;
         this.rows = rows;
         this.cursor = new ProducerState(rows);
+    }
+
+    /** The era of the states that this is a {@linkplain #copy copy} of. */
+    int era() {
+        return era;
     }
 
     int size() {
@@ -109,7 +116,7 @@ public final class ProducerTable {
 
     /** Returns a new table with the other producers. */
     ProducerTable without(Predicate<ProducerState> isRemoved) {
-        ProducerTable rest = new ProducerTable();
+        ProducerTable rest = new ProducerTable(new ProducerRows(), era);
         scan(state -> {
             if (!isRemoved.test(state))
                 state.copyTo(rest.rows);
@@ -119,7 +126,7 @@ public final class ProducerTable {
     }
 
     /** Returns a copy that another thread may use. It shares the memory of all rows that do not change. */
-    ProducerTable copy() {
-        return new ProducerTable(rows.copy());
+    ProducerTable copy(int ofEra) {
+        return new ProducerTable(rows.copy(), ofEra);
     }
 }

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param timestampMs the coordinator's time when it wrote the marker
  */
 public record TransactionMarker(boolean isAbort, int coordinatorEpoch, long timestampMs) {
+    /** The coordinator epoch of a marker that a promoted leader has written for a producer of its source. */
+    public static final int NO_COORDINATOR = -1;
+
     private static final short ABORT = 0;
     private static final short COMMIT = 1;
 

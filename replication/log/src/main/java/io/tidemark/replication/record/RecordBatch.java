@@ -274,7 +274,7 @@ public final class RecordBatch {
         buffer.putInt(start + CRC_AT, computedCrc());
     }
 
-    int storedCrc() {
+    public int storedCrc() {
         return buffer.getInt(start + CRC_AT);
     }
 

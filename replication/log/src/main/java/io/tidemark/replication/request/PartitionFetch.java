@@ -14,6 +14,10 @@ public record PartitionFetch(FetchReader reader, long fetchOffset, int leaderEpo
         int maxBytes) {
     public static final int NO_EPOCH = -1;
 
+    public PartitionFetch withoutLastFetchedEpoch() {
+        return new PartitionFetch(reader, fetchOffset, leaderEpoch, NO_EPOCH, maxBytes);
+    }
+
     public PartitionFetch withMaxBytes(int bytes) {
         return new PartitionFetch(reader, fetchOffset, leaderEpoch, lastFetchedEpoch, bytes);
     }

@@ -17,6 +17,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record ProduceResult(Errors error, @Nullable String message, long baseOffset, long lastOffset,
         long logAppendTimeMs, long logStartOffset) {
+    /** The result of a request to a mirrored partition. Clients fail the batch with this message. */
+    public static final ProduceResult READ_ONLY = failed(Errors.POLICY_VIOLATION,
+            "The topic is read-only while it is mirrored from another cluster. Write to that cluster, or run"
+                    + " 'tidemark mirror promote'.");
+
+    /** The result of a batch that was not appended, and must not be sent again. */
+    public static final ProduceResult NOT_NEEDED = new ProduceResult(Errors.NONE, null, -1, -1, -1, -1);
+
     static ProduceResult failed(Errors error, @Nullable String message) {
         return new ProduceResult(error, message, -1, -1, -1, -1);
     }

@@ -1,7 +1,9 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.isr.IsrTracker;
 import io.tidemark.replication.metadata.PartitionRegistration;
+import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.replica.LogTrimming;
 import io.tidemark.replication.request.DeleteListener;
@@ -55,7 +57,12 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         this.fetches = pending.fetches();
         this.produces = pending.produces();
         this.deletes = pending.deletes();
-        local.log().beginEpoch(registration.leaderEpoch());
+        if (registration.isReadOnly())
+            local.log().removeEmptyEpochs();
+        else
+            local.log().beginEpoch(registration.leaderEpoch());
+        if (registration.isPromoted())
+            MirrorTransitions.takeOver(local, registration.leaderEpoch(), context.clock().wallMs());
         this.epochStartOffset = local.log().logEndOffset();
         this.isr = new IsrTracker(context.isr(), local, registration, epochStartOffset, this);
         this.tiering = new LeaderTiering(context.tier(), local, registration, fetches::wake, retention);
@@ -99,6 +106,10 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         return isr.followers();
     }
 
+    boolean isUnderMinIsr() {
+        return isr.isUnderMinIsr();
+    }
+
     boolean isAnyBehind() {
         return isr.isAnyBehind();
     }
@@ -106,6 +117,24 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     /** Returns whether the high watermark has reached this epoch, and so is at least that of any earlier leader. */
     boolean isHighWatermarkKnown() {
         return local.log().highWatermark() >= epochStartOffset;
+    }
+
+    /**
+     * Returns the end of an epoch that is later than all in the log of a read-only leader, otherwise null. Such a
+     * leader has no entry for its own epoch, which ends all earlier ones in another leader's log.
+     */
+    @Nullable
+    EpochEndOffset endOfUncopiedEpoch(int epoch) {
+        if (!registration().isReadOnly() || epoch <= local.log().latestEpoch())
+            return null;
+        int latest = local.log().latestEpoch();
+        return new EpochEndOffset(latest < 0 ? epoch : latest, local.log().logEndOffset());
+    }
+
+    /** Returns the end of the greatest epoch that is not above this one. */
+    EpochEndOffset endOffsetForEpoch(int epoch) {
+        EpochEndOffset uncopied = endOfUncopiedEpoch(epoch);
+        return uncopied != null ? uncopied : tiering.endOffsetForEpoch(epoch);
     }
 
     // ---- metadata
@@ -150,10 +179,15 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             appends.refuse(request, error);
     }
 
-    /** As {@link LeaderAppends#checkMemory}. */
+    /** As {@link LeaderAppends#appendCopied}. */
+    AppendOutcome appendCopied(ByteBuffer batches) {
+        return appends.appendCopied(batches);
+    }
+
+    /** As {@link LeaderAppends#precheck}. */
     @Nullable
-    ProduceResult checkMemory(ByteBuffer records) {
-        return appends.checkMemory(records);
+    ProduceResult precheck(ByteBuffer records) {
+        return appends.precheck(records);
     }
 
     /** Records a client's batch that another component has refused, and that will be retried. */
@@ -251,6 +285,8 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
      * @return the error if the request was refused, or {@link Errors#NONE}
      */
     Errors delete(long offset, int timeoutMs, DeleteListener listener) {
+        if (registration().isReadOnly())
+            return Errors.POLICY_VIOLATION;
         long start = offset == -1 ? local.log().highWatermark() : offset;
         if (start < 0 || start > local.log().highWatermark())
             return Errors.OFFSET_OUT_OF_RANGE;
@@ -264,6 +300,11 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         checkDeletes();
         timer.fireBy(deletes.earliestDeadlineMs());
         return Errors.NONE;
+    }
+
+    /** Deletes the records below an offset, which must be committed, without waiting for the followers. */
+    void trimBelow(long offset) {
+        trimming.deleteBelow(offset);
     }
 
     private void checkDeletes() {

@@ -2,6 +2,7 @@ package io.tidemark.replication.partition;
 
 import io.tidemark.replication.isr.IsrTracker;
 import io.tidemark.replication.record.AppendOrigin;
+import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.AppendOutcome.Appended;
 import io.tidemark.replication.record.AppendOutcome.Duplicate;
 import io.tidemark.replication.record.AppendOutcome.Refused;
@@ -46,10 +47,10 @@ final class LeaderAppends {
 
     /** Stages a batch whose leader epoch has been checked, or refuses it. */
     void append(ProduceRequest request) {
-        ProduceResult noMemory = request.origin() == AppendOrigin.CLIENT ? checkMemory(request.records())
-                : null;
-        if (noMemory != null) {
-            request.refuse(noMemory);
+        ProduceResult early = request.origin() == AppendOrigin.CLIENT ? precheck(request.records())
+                : checkWritable(request.origin());
+        if (early != null) {
+            request.refuse(early);
             return;
         }
         Errors error = admit(request);
@@ -72,14 +73,37 @@ final class LeaderAppends {
     }
 
     /**
-     * Returns the refusal of a client's batch whose producer needs a state that the budget does not admit, or null. Such
-     * a batch is not {@linkplain #recordRefused recorded}, which would take memory too: its client does not retry it.
+     * Returns the refusal of a client's batch if the partition is read-only, or the budget admits no state for its
+     * producer; otherwise null. Such a batch is not {@linkplain #recordRefused recorded}, which would take memory
+     * too: its client does not retry it.
      */
     @Nullable
-    ProduceResult checkMemory(ByteBuffer records) {
+    ProduceResult precheck(ByteBuffer records) {
+        if (isr.registration().isReadOnly())
+            return ProduceResult.READ_ONLY;
         long producerId = RecordBatch.producerId(records);
         return producerId <= RecordBatch.NO_PRODUCER_ID || local.log().hasRoomForProducer(producerId) ? null
                 : ProduceResult.producerBudgetFull(context.brokerId());
+    }
+
+    /**
+     * Returns the result of a coordinator's batch in a read-only partition, or null in another. A marker counts as
+     * written: its transaction is from before a reversal, and the source has ended it.
+     */
+    private @Nullable ProduceResult checkWritable(AppendOrigin origin) {
+        if (!isr.registration().isReadOnly())
+            return null;
+        return origin.endsTransactions() ? ProduceResult.NOT_NEEDED : ProduceResult.READ_ONLY;
+    }
+
+    /** Stages batches of a mirror's source, with their offsets and epochs. */
+    AppendOutcome appendCopied(ByteBuffer batches) {
+        isr.beforeAppend();
+        int bytes = batches.remaining();
+        AppendOutcome outcome = local.log().appendAsFollower(batches);
+        if (outcome instanceof Appended(long first, long last, long _))
+            traffic.appended(last - first + 1, bytes);
+        return outcome;
     }
 
     /** Checks before the append: a refused batch is not in the log, so its producer can safely retry it. */

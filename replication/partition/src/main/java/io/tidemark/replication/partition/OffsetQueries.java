@@ -30,7 +30,7 @@ final class OffsetQueries {
         if (error != Errors.NONE)
             return FoundEpochEnd.failed(error);
         return new FoundEpochEnd(error,
-                role instanceof Leader leader ? leader.tiering().endOffsetForEpoch(leaderEpoch)
+                role instanceof Leader leader ? leader.endOffsetForEpoch(leaderEpoch)
                         : log.endOffsetForEpoch(leaderEpoch));
     }
 

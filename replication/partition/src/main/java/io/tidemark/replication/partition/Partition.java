@@ -4,6 +4,7 @@ import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.metadata.Mirroring;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.repair.RepairOutcome;
@@ -77,7 +78,10 @@ public final class Partition {
     }
 
     private boolean mayLead(PartitionRegistration next) {
-        return tieredRestart.mayLead(next);
+        Mirroring mirroring = next.mirroring();
+        return (mirroring == null
+                || MirrorTransitions.ensureBounds(local, jobs, mirroring.bounds(), role::applyNewest))
+                && tieredRestart.mayLead(next);
     }
 
     // ---- state
@@ -220,9 +224,9 @@ public final class Partition {
             role.append(request);
     }
 
-    /** Returns the refusal of a client's batch if this leader has no memory for its producer, otherwise null. */
-    public @Nullable ProduceResult checkMemory(ByteBuffer records) {
-        return role.get() instanceof Leader leader ? leader.checkMemory(records) : null;
+    /** Returns the refusal of a client's batch if this leader is read-only or has no memory for its producer. */
+    public @Nullable ProduceResult precheck(ByteBuffer records) {
+        return role.get() instanceof Leader leader ? leader.precheck(records) : null;
     }
 
     /** Records a client's batch that was refused before it reached the partition and that will be retried. */
@@ -234,6 +238,12 @@ public final class Partition {
     /** The side of this replica that its fetcher uses while it follows. */
     public ReplicaFetching fetching() {
         return fetching;
+    }
+
+    /** The side of this replica that its mirror uses; null unless it leads a read-only partition. */
+    public @Nullable LeaderMirroring mirroring() {
+        return role.get() instanceof Leader leader && leader.registration().isReadOnly()
+                ? new LeaderMirroring(local, role, jobs, leader) : null;
     }
 
     // ---- reading

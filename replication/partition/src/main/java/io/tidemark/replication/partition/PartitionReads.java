@@ -42,8 +42,14 @@ final class PartitionReads {
         });
         if (error != Errors.NONE)
             return FetchedPartition.failed(error);
-        return now instanceof Leader leader ? leader.fetch(fetch, atLeastOneBatch, isNew)
-                : read(local, fetch, atLeastOneBatch);
+        if (!(now instanceof Leader leader))
+            return read(local, fetch, atLeastOneBatch);
+        EpochEndOffset end = leader.endOfUncopiedEpoch(fetch.lastFetchedEpoch());
+        if (end == null)
+            return leader.fetch(fetch, atLeastOneBatch, isNew);
+        FetchedPartition divergence = checkLastFetched(local.log(), fetch, end);
+        return divergence != null ? divergence
+                : leader.fetch(fetch.withoutLastFetchedEpoch(), atLeastOneBatch, isNew);
     }
 
     /** Reads for a reader whose leader epoch has been checked. */
@@ -113,9 +119,12 @@ final class PartitionReads {
 
     /** Compares the epoch of the reader's last record with this log; returns null if the logs agree (KIP-595). */
     private static @Nullable FetchedPartition checkLastFetched(PartitionLog log, PartitionFetch fetch) {
-        if (fetch.lastFetchedEpoch() == PartitionFetch.NO_EPOCH)
-            return null;
-        EpochEndOffset end = log.endOffsetForEpoch(fetch.lastFetchedEpoch());
+        return fetch.lastFetchedEpoch() == PartitionFetch.NO_EPOCH ? null
+                : checkLastFetched(log, fetch, log.endOffsetForEpoch(fetch.lastFetchedEpoch()));
+    }
+
+    private static @Nullable FetchedPartition checkLastFetched(PartitionLog log, PartitionFetch fetch,
+            EpochEndOffset end) {
         boolean isUndefined = end.equals(EpochEndOffset.UNDEFINED);
         if (isUndefined || fetch.fetchOffset() < log.logStartOffset())
             return FetchedPartition.failed(Errors.OFFSET_OUT_OF_RANGE, log.logStartOffset());

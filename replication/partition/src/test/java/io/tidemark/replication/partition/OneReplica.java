@@ -11,6 +11,7 @@ import io.tidemark.replication.metadata.CommittedIsr;
 import io.tidemark.replication.metadata.IsrMember;
 import io.tidemark.replication.metadata.IsrProposal;
 import io.tidemark.replication.metadata.IsrProposer;
+import io.tidemark.replication.metadata.Mirroring;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.repair.RepairSource;
@@ -268,6 +269,13 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     void assign(int leader, int leaderEpoch, int... isr) {
         PartitionRegistration next = new PartitionRegistration(leader, leaderEpoch, ++partitionEpoch,
                 BrokerIds.of(1, 2, 3), BrokerIds.of(isr));
+        run(() -> partition.assign(next));
+    }
+
+    /** Lets the replica lead a mirrored partition, with all replicas in sync. */
+    void lead(int leaderEpoch, Mirroring mirroring) {
+        PartitionRegistration next = new PartitionRegistration(SELF, leaderEpoch, ++partitionEpoch,
+                BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2, 3), mirroring);
         run(() -> partition.assign(next));
     }
 

@@ -42,11 +42,11 @@ final class TransactionalAppends {
             Runnable whenVerified) {
         ByteBuffer batch = append.openBatch();
         // Once the partition is part of the transaction it gets a marker, and with that a state of the producer.
-        ProduceResult noMemory = on.find(append.openTarget()) instanceof PartitionLookup.Hosted(var partition)
-                ? partition.checkMemory(batch)
+        ProduceResult refusal = on.find(append.openTarget()) instanceof PartitionLookup.Hosted(var partition)
+                ? partition.precheck(batch)
                 : null;
-        if (noMemory != null) {
-            append.refuse(noMemory.error(), noMemory.message());
+        if (refusal != null) {
+            append.refuse(refusal.error(), refusal.message());
             return;
         }
         TransactionalProducer producer = new TransactionalProducer(request.body().transactionalId(),

@@ -96,7 +96,8 @@ public final class SegmentTimestamps {
         return oldest < 0 ? modifiedMs() : oldest;
     }
 
-    private long modifiedMs() throws IOException {
+    /** The file's modification time; the current time if it lacks some batches, or has none. */
+    public long modifiedMs() throws IOException {
         LogEnvironment environment = segment.files().environment();
         boolean isOnDisk = segment.writtenSize() == segment.size() && segment.size() > 0
                 && environment.disk().exists(segment.path());

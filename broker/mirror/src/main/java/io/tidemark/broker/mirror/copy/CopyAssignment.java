@@ -1,0 +1,13 @@
+package io.tidemark.broker.mirror.copy;
+
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+
+/**
+ * A read-only partition that this broker leads.
+ *
+ * @param id its id in this cluster
+ * @param sourceTopicId zero if the source has no topic ids
+ * @param followsDeletes whether its first records are deleted when the source deletes them
+ */
+record CopyAssignment(TopicIdPartition id, int leaderEpoch, Uuid sourceTopicId, boolean followsDeletes) {}

@@ -1,0 +1,183 @@
+package io.tidemark.broker.mirror.copy;
+
+import io.tidemark.common.port.Clock;
+import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.partition.LeaderMirroring;
+import io.tidemark.replication.record.RecordBatch;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Copies a partition from one leader of the source, over one connection. It appends nothing before it has checked that
+ * the source's log continues this one, and ends with the first error, after which that may no longer hold. Owned by
+ * the shard.
+ *
+ * <pre>
+ *   FIND_EPOCH_END --> COMPARE ---------------------------> COPY
+ *                         | out of range                    |  ^
+ *                         +--------> FIND_START <-----------+  | the source's first batch is the next one
+ *                                        +-------> READ_START -+
+ * </pre>
+ */
+final class CopySession {
+    /** A fetch by name does not notice a recreated topic, so the logs are compared again after such a pause. */
+    private static final int MAX_UNCHECKED_PAUSE_MS = 1_000;
+
+    /** What the next request is for. */
+    enum Step {
+        /** Asks where an epoch of this log ends at the source. */
+        FIND_EPOCH_END,
+        /** Fetches from this log's last record on. */
+        COMPARE,
+        /** Asks for the source's log start offset. */
+        FIND_START,
+        /** Fetches from there; the first batch may begin earlier. */
+        READ_START,
+        /** Fetches from this log's end on. */
+        COPY
+    }
+
+    private final Clock clock;
+    private final PartitionCopy copy;
+    private final LeaderMirroring leader;
+    private final SourceLeader source;
+    private Step step;
+    private int askedEpoch;
+    private long sourceStart;
+    private long fetchedMs;
+
+    CopySession(Clock clock, PartitionCopy copy, LeaderMirroring leader, SourceLeader source) {
+        this.clock = clock;
+        this.copy = copy;
+        this.leader = leader;
+        this.source = source;
+        askedEpoch = leader.log().epochOfLastRecord();
+        step = hasRecords() ? Step.FIND_EPOCH_END : Step.COPY;
+        fetchedMs = clock.monotonicMs();
+    }
+
+    /** Returns whether the session goes on, which the other methods require. If not, it never does again. */
+    boolean confirm() {
+        return copy.confirm(this);
+    }
+
+    TopicPartition partition() {
+        return copy.partition();
+    }
+
+    SourceLeader source() {
+        return source;
+    }
+
+    Step step() {
+        return step;
+    }
+
+    int askedEpoch() {
+        return askedEpoch;
+    }
+
+    /** As {@link PartitionCopy#heldMs}. */
+    long heldMs() {
+        return copy.heldMs();
+    }
+
+    /** Returns the offset for a fetch that is sent now. */
+    long beginFetch(boolean isByTopicId) {
+        if (!isByTopicId && step == Step.COPY && hasRecords()
+                && clock.monotonicMs() - fetchedMs > MAX_UNCHECKED_PAUSE_MS)
+            step = Step.COMPARE;
+        fetchedMs = clock.monotonicMs();
+        return switch (step) {
+            case COMPARE -> end() - 1;
+            case READ_START -> sourceStart;
+            default -> end();
+        };
+    }
+
+    private long end() {
+        return leader.log().nextOffset();
+    }
+
+    private boolean hasRecords() {
+        return leader.log().logStartOffset() < end();
+    }
+
+    // ---- responses
+
+    /** Goes back to an epoch that both logs have, as a follower does (KIP-279), but truncates nothing. */
+    void onEpochEnd(EpochEndOffset theirs) {
+        if (theirs.endOffset() < 0 || theirs.leaderEpoch() < 0 || theirs.leaderEpoch() > askedEpoch
+                || !hasRecords()) {
+            step = Step.COMPARE;
+            return;
+        }
+        EpochEndOffset own = leader.log().endOffsetForEpoch(theirs.leaderEpoch());
+        long common = Math.min(own.endOffset(), theirs.endOffset());
+        if (own.leaderEpoch() < theirs.leaderEpoch())
+            askedEpoch = own.leaderEpoch();
+        else if (common < end())
+            copy.diverged(common);
+        else
+            step = Step.COMPARE;
+    }
+
+    void onStart(long offset) {
+        sourceStart = offset;
+        if (offset >= end())
+            step = Step.READ_START;
+        else
+            copy.halt(Halt.shorter(end()));
+    }
+
+    /** @param isAll whether the response had room for more, so that the source has nothing else */
+    void onFetched(SourceBatches batches, boolean isAll) {
+        if (batches.isUnreadable()) {
+            copy.halt(Halt.unreadable(end()));
+        } else if (batches.highWatermark() < end()) {
+            copy.interrupted("The source's high watermark is " + batches.highWatermark() + ", below offset "
+                    + end() + ".");
+        } else if (step == Step.COPY
+                || (step == Step.COMPARE ? compare(batches, isAll) : joinStart(batches))) {
+            step = Step.COPY;
+            batches.skipBelow(end());
+            copy.append(batches, fetchedMs);
+        }
+    }
+
+    /** Returns whether the source has this log's last batch, or has compacted it away. */
+    private boolean compare(SourceBatches batches, boolean isAll) {
+        batches.skipBelow(end() - 1);
+        if (batches.isEmpty())
+            return isAll && batches.highWatermark() == end();
+        RecordBatch own = leader.lastBatch();
+        if (own == null || batches.first().baseOffset() >= end() || batches.beginsWith(own))
+            return confirm();
+        copy.halt(Halt.otherBatch(own.baseOffset()));
+        return false;
+    }
+
+    /** Returns whether the source's log begins no later than this one ends. */
+    private boolean joinStart(SourceBatches batches) {
+        batches.skipBelow(sourceStart);
+        if (batches.isEmpty() && batches.highWatermark() != sourceStart)
+            return false;
+        long base = batches.isEmpty() ? sourceStart : Math.min(sourceStart, batches.first().baseOffset());
+        if (base > end() || (sourceStart > leader.bounds().getLogStartOffset() && copy.isUntouched())) {
+            copy.overtaken(base, sourceStart);
+            return false;
+        }
+        return true;
+    }
+
+    void onError(Errors error) {
+        if (error == Errors.OFFSET_OUT_OF_RANGE && (step == Step.COPY || step == Step.COMPARE))
+            step = Step.FIND_START;
+        else
+            copy.refused(error);
+    }
+
+    void interrupted(String problem) {
+        copy.interrupted(problem);
+    }
+}

@@ -1,0 +1,272 @@
+package io.tidemark.broker.mirror.copy;
+
+import io.tidemark.common.id.Era;
+import io.tidemark.common.metadata.record.MirrorBounds;
+import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.common.mirror.CopyAdjustment;
+import io.tidemark.common.mirror.CopyProgress;
+import io.tidemark.common.mirror.CopyState;
+import io.tidemark.common.port.Backoff;
+import io.tidemark.common.port.Clock;
+import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.partition.LeaderMirroring;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The copy of a partition during one leader epoch of this cluster. It has a {@link CopySession}, waits for the next
+ * one, or waits for the controllers to adjust the partition. Owned by the shard.
+ */
+final class PartitionCopy {
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionCopy.class);
+    private static final int FIRST_BACKOFF_MS = 50;
+    private static final int MAX_BACKOFF_MS = 1_000;
+
+    /** A halt may come from a broker with old metadata, or be remedied at the source. */
+    private static final int HALT_RECHECK_MS = 3_000;
+
+    /** With a shorter {@code delete.retention.ms}, no copy of a compacted topic could ever catch up in time. */
+    private static final long MIN_DELETE_RETENTION_MS = 60_000;
+
+    private final Clock clock;
+    private final CopyAssignment assignment;
+    private final LeaderMirroring leader;
+    private final CopyLag lag;
+    private @Nullable CopySession session;
+    private @Nullable Halt halt;
+    private @Nullable CopyAdjustment adjustment;
+
+    /** Why the last session has ended; null once the next one copies. */
+    private @Nullable String interruption = "";
+    private int failures;
+    private long retryMs = Long.MIN_VALUE;
+    private long sourceLogStart;
+    private long lastAppendOffset;
+    private long lastAppendMs;
+    private boolean isClosed;
+
+    PartitionCopy(Clock clock, CopyAssignment assignment, LeaderMirroring leader) {
+        this.clock = clock;
+        this.assignment = assignment;
+        this.leader = leader;
+        lag = new CopyLag(clock, leader);
+        lastAppendMs = clock.monotonicMs();
+    }
+
+    CopyAssignment assignment() {
+        return assignment;
+    }
+
+    TopicPartition partition() {
+        return assignment.id().topicPartition();
+    }
+
+    /** Returns whether the log may be used now. */
+    boolean isLeading() {
+        return !isClosed && leader.isLeading();
+    }
+
+    /** Returns whether nothing has been copied since the log began. */
+    boolean isUntouched() {
+        return leader.log().nextOffset() == leader.bounds().getBaseOffset();
+    }
+
+    /** Does what waits for the followers. Called periodically. */
+    void tick() {
+        MirrorBounds bounds = leader.bounds();
+        lag.update();
+        if (bounds.hasTruncationOffset() && leader.doReplicasAgree())
+            await(CopyAdjustment.newBuilder().setBounds(bounds.toBuilder().clearTruncationOffset()));
+        leader.deleteBelow(
+                Math.max(bounds.getLogStartOffset(), assignment.followsDeletes() ? sourceLogStart : 0));
+    }
+
+    void close() {
+        isClosed = true;
+    }
+
+    // ---- sessions
+
+    boolean needsLeader() {
+        return session == null && !isWaitingForControllers() && clock.monotonicMs() >= retryMs;
+    }
+
+    /** Returns a new session with the source's leader, or null if none is needed. */
+    @Nullable
+    CopySession located(SourceLeader source) {
+        if (session != null && !source.equals(session.source()) && source.epoch() >= session.source().epoch())
+            reconnect();
+        if (!needsLeader() || !ensureEraAfter(source.epoch()))
+            return null;
+        session = new CopySession(clock, this, leader, source);
+        return session;
+    }
+
+    /** Returns whether a session is the current one; ends that if the log may not be used. */
+    boolean confirm(CopySession asking) {
+        if (!isLeading())
+            reconnect();
+        return asking.equals(session);
+    }
+
+    /** Ends the session; the next one may begin at once. */
+    void reconnect() {
+        endSession("", 0);
+    }
+
+    void interrupted(String problem) {
+        endSession(problem, Backoff.doubledMs(FIRST_BACKOFF_MS, MAX_BACKOFF_MS, failures++));
+    }
+
+    void refused(Errors error) {
+        if (error == Errors.OFFSET_OUT_OF_RANGE
+                || (error.exception() instanceof RetriableException && error != Errors.CORRUPT_MESSAGE))
+            interrupted("The source has answered " + error + ".");
+        else
+            halt(Halt.refused(error));
+    }
+
+    void halt(Halt reason) {
+        if (halt == null || halt.state() != reason.state())
+            LOG.error("Stopped mirroring {}: {}", partition(), reason.problem());
+        halt = reason;
+        endSession("", HALT_RECHECK_MS);
+    }
+
+    private void endSession(String problem, long pauseMs) {
+        session = null;
+        interruption = problem;
+        retryMs = clock.monotonicMs() + pauseMs;
+    }
+
+    // ---- two histories
+
+    /** Called when epochs show that the source does not have this log's records from an offset on. */
+    void diverged(long offset) {
+        PartitionLog log = leader.log();
+        boolean mayBeCompacted = (log.config().compaction().isOn() || log.cleanedUpTo() > 0)
+                && !log.isInActiveSegment(offset);
+        halt(Halt.diverged(offset, log.logEndOffset(), mayBeCompacted || offset < log.logStartOffset() ? null
+                : leader.bounds().toBuilder().setTruncationOffset(offset).build()));
+    }
+
+    /** Called when the source's log begins after this one's end. */
+    void overtaken(long baseOffset, long logStartOffset) {
+        MirrorBounds bounds = leader.bounds().toBuilder().setBaseOffset(baseOffset)
+                .setLogStartOffset(logStartOffset).build();
+        if (isUntouched() || assignment.followsDeletes())
+            await(CopyAdjustment.newBuilder().setBounds(bounds));
+        else
+            halt(Halt.overtaken(leader.log().logEndOffset(), bounds));
+    }
+
+    // ---- adjustments
+
+    /** What the controllers must change before the copy can go on. */
+    Optional<CopyAdjustment> adjustment() {
+        return Optional.ofNullable(adjustment);
+    }
+
+    private boolean isWaitingForControllers() {
+        return adjustment != null || leader.bounds().hasTruncationOffset();
+    }
+
+    /** Returns whether this leader's era is after that of an epoch of the source; otherwise asks for such an era. */
+    private boolean ensureEraAfter(int sourceEpoch) {
+        if (Era.of(sourceEpoch) < Era.of(assignment.leaderEpoch()))
+            return true;
+        if (Era.of(sourceEpoch) < Era.MAX)
+            await(CopyAdjustment.newBuilder().setEra(Era.of(sourceEpoch) + 1));
+        else
+            halt(Halt.lastEra(sourceEpoch));
+        return false;
+    }
+
+    private void await(CopyAdjustment.Builder wanted) {
+        adjustment = wanted.setTopicId(UuidValues.of(assignment.id().topicId()))
+                .setPartition(partition().partition())
+                .setLeaderEpoch(assignment.leaderEpoch()).build();
+        halt = null;
+        reconnect();
+    }
+
+    // ---- appending
+
+    /** Returns 0 if more may be fetched; otherwise for how long the disk or the followers have prevented that. */
+    long heldMs() {
+        boolean mayFetch = leader.hasRoom() && leader.log().highWatermark() >= lastAppendOffset;
+        return mayFetch ? 0 : Math.max(1, clock.monotonicMs() - lastAppendMs);
+    }
+
+    /**
+     * Appends the batches that follow this log, if there are any.
+     *
+     * @param sentMs when their fetch was sent
+     */
+    void append(SourceBatches batches, long sentMs) {
+        lag.update();
+        if (!batches.isEmpty() && !(mayAppend(batches) && store(batches)))
+            return;
+        if (halt != null)
+            LOG.info("Resumed mirroring {}", partition());
+        halt = null;
+        interruption = null;
+        failures = 0;
+        sourceLogStart = batches.logStartOffset();
+        lag.observed(batches.highWatermark(), sentMs);
+    }
+
+    private boolean mayAppend(SourceBatches batches) {
+        PartitionLog log = leader.log();
+        LogConfig.Compaction compaction = log.config().compaction();
+        if (compaction.isOn()
+                && lag.incompleteMs() > Math.max(MIN_DELETE_RETENTION_MS, compaction.deleteRetentionMs())
+                && batches.hasGapsFrom(log.nextOffset())) {
+            halt(Halt.compacted(log.nextOffset()));
+            return false;
+        }
+        return ensureEraAfter(batches.makeEpochsAscend(log.latestEpoch()));
+    }
+
+    private boolean store(SourceBatches batches) {
+        lastAppendOffset = leader.log().nextOffset();
+        lastAppendMs = clock.monotonicMs();
+        lag.appending(batches.first().maxOrBaseTimestamp());
+        String refusal = leader.append(batches.bytes());
+        if (refusal != null)
+            halt(Halt.notStored(refusal));
+        return refusal == null;
+    }
+
+    // ---- status
+
+    CopyProgress progress(boolean isPaused) {
+        PartitionLog log = leader.log();
+        CopyProgress.Builder progress = CopyProgress.newBuilder().setTopic(partition().topic())
+                .setPartition(partition().partition()).setLeaderEpoch(assignment.leaderEpoch())
+                .setLogStartOffset(log.logStartOffset()).setHighWatermark(log.highWatermark())
+                .setLogEndOffset(log.nextOffset());
+        lag.describe(progress, interruption == null);
+        if (halt != null)
+            return halt.describe(progress).build();
+        if (isPaused)
+            return progress.setState(CopyState.PAUSED).build();
+        return progress.setState(interruption == null ? CopyState.COPYING : CopyState.CONNECTING)
+                .setProblem(obstacle()).build();
+    }
+
+    private String obstacle() {
+        if (!leader.hasRoom())
+            return "The leader's disk is full; see 'tidemark cluster status'.";
+        if (leader.isUnderMinIsr())
+            return "Fewer than min.insync.replicas are in sync here; see 'tidemark cluster status'.";
+        return Objects.requireNonNullElse(interruption, "");
+    }
+}

@@ -1,0 +1,121 @@
+package io.tidemark.broker.mirror.copy;
+
+import com.google.re2j.PatternSyntaxException;
+import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.record.MirrorChanged;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.common.mirror.CopyProgress;
+import io.tidemark.common.port.Shard;
+import io.tidemark.common.text.ClientPattern;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.TopicIdPartition;
+import org.jspecify.annotations.Nullable;
+
+/** Gives each mirror the partitions that one shard leads, by the newest image. Owned by the shard. */
+final class ShardCopies {
+    /** Reading an image takes time for each mirrored partition, so those of this period are read as one. */
+    private static final int IMAGE_DELAY_MS = 20;
+
+    private final CopyContext context;
+    private final ReplicaHost host;
+    private final int brokerId;
+    private final Map<String, MirrorTraffic> traffic;
+    private final Map<String, ShardMirror> mirrors = new TreeMap<>();
+    private final AtomicReference<@Nullable ClusterImage> unread = new AtomicReference<>();
+    private boolean isClosed;
+
+    ShardCopies(CopyContext context, ReplicaHost host, int brokerId, Map<String, MirrorTraffic> traffic) {
+        this.context = context;
+        this.host = host;
+        this.brokerId = brokerId;
+        this.traffic = traffic;
+    }
+
+    Shard shard() {
+        return context.shard();
+    }
+
+    /** Called on any thread. */
+    void onImage(ClusterImage image) {
+        if (unread.getAndSet(image) == null)
+            shard().schedule(IMAGE_DELAY_MS, this::readImage);
+    }
+
+    private void readImage() {
+        ClusterImage image = unread.getAndSet(null);
+        if (image == null || isClosed)
+            return;
+        List.copyOf(mirrors.keySet()).stream().filter(name -> image.mirrors().mirror(name) == null)
+                .forEach(this::remove);
+        image.mirrors().all().forEach(each -> update(each, image));
+    }
+
+    private void update(MirrorChanged mirror, ClusterImage image) {
+        Set<Integer> leaders = new HashSet<>();
+        Set<CopyAssignment> assigned = assignments(mirror, image, leaders);
+        MirrorTraffic shared = traffic.get(mirror.getName());
+        if (assigned.isEmpty() || shared == null) {
+            remove(mirror.getName());
+            return;
+        }
+        shared.limit(mirror, leaders.size());
+        mirrors.computeIfAbsent(mirror.getName(), _ -> new ShardMirror(context, mirror, shared))
+                .update(mirror, assigned);
+    }
+
+    /** Returns this shard's partitions, and adds the leaders of all partitions to {@code leaders}. */
+    private Set<CopyAssignment> assignments(MirrorChanged mirror, ClusterImage image, Set<Integer> leaders) {
+        Set<CopyAssignment> assigned = new LinkedHashSet<>();
+        ClientPattern followsDeletes = ClientPattern.compile(mirror.getFollowDeletes());
+        for (MirroredTopicChanged state : image.mirrors().topicsOf(mirror.getName())) {
+            TopicImage topic = image.topics().topic(UuidValues.toUuid(state.getTopicId()));
+            if (topic == null || state.getPromoted())
+                continue;
+            for (int number = 0; number < topic.partitions().size(); number++) {
+                PartitionImage partition = topic.partitions().get(number);
+                TopicIdPartition id = new TopicIdPartition(topic.id(), number, topic.name());
+                leaders.add(partition.leader());
+                if (partition.leader() == brokerId && host.of(id.topicPartition()).equals(context.replicas()))
+                    assigned.add(new CopyAssignment(id, partition.leaderEpoch(),
+                            UuidValues.toUuid(state.getSourceTopicId()),
+                            matches(followsDeletes, topic.name())));
+            }
+        }
+        return assigned;
+    }
+
+    private static boolean matches(ClientPattern pattern, String topic) {
+        try {
+            return pattern.matches(topic);
+        } catch (PatternSyntaxException tooComplex) {
+            return false;
+        }
+    }
+
+    private void remove(String name) {
+        ShardMirror removed = mirrors.remove(name);
+        if (removed != null)
+            removed.close();
+    }
+
+    List<CopyProgress> progress(String name) {
+        readImage();
+        ShardMirror mirror = mirrors.get(name);
+        return mirror == null ? List.of() : mirror.progress();
+    }
+
+    void close() {
+        isClosed = true;
+        List.copyOf(mirrors.keySet()).forEach(this::remove);
+    }
+}

@@ -1,0 +1,11 @@
+package io.tidemark.broker.mirror.copy;
+
+import org.apache.kafka.common.Uuid;
+
+/**
+ * The leader of a partition at the source.
+ *
+ * @param epoch its leader epoch; -1 if the source does not tell it
+ * @param topicId zero if the source does not tell it
+ */
+record SourceLeader(SourceAddress address, int epoch, Uuid topicId) {}

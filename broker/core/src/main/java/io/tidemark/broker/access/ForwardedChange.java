@@ -24,6 +24,7 @@ import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
+import org.apache.kafka.common.message.UnregisterControllerRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
@@ -132,6 +133,7 @@ public final class ForwardedChange<Q extends ApiMessage> implements AuditRule<Q>
             case AddRaftVoterRequestData it -> Stream.of("node " + it.voterId());
             case RemoveRaftVoterRequestData it -> Stream.of("node " + it.voterId());
             case UnregisterBrokerRequestData it -> Stream.of("broker " + it.brokerId());
+            case UnregisterControllerRequestData it -> Stream.of("controller " + it.controllerId());
             default -> Stream.empty();
         };
     }

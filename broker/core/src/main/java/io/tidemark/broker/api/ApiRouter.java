@@ -55,7 +55,7 @@ public final class ApiRouter implements RequestListener, ServedVersions {
      * @param images the newest metadata, for the feature levels in ApiVersions
      * @throws IllegalArgumentException if two handlers serve the same key
      */
-    public ApiRouter(Collection<ApiHandler<?, ?>> handlers, List<RequestFilter> filters,
+    public ApiRouter(int nodeId, Collection<ApiHandler<?, ?>> handlers, List<RequestFilter> filters,
             NodeStatusHandler nodeStatus, Supplier<ClusterImage> images) {
         this.nodeStatus = nodeStatus;
         for (ApiHandler<?, ?> each : handlers) {
@@ -64,7 +64,7 @@ public final class ApiRouter implements RequestListener, ServedVersions {
             if (each instanceof ConnectionObserver observer)
                 observers.add(observer);
         }
-        apiVersions = new ApiVersionsApi(this, images);
+        apiVersions = new ApiVersionsApi(nodeId, this, images);
         routes.put(ApiKeys.API_VERSIONS, Route.of(apiVersions, List.of()));
     }
 

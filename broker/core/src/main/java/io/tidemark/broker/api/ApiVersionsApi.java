@@ -16,26 +16,29 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * ApiVersions (key 18), versions 0 to 4: the keys and versions that are served, and from version 3 on the levels of
- * features. Version 5 belongs to Kafka 4.4. A request of a later version gets a response of version 0 with
- * UNSUPPORTED_VERSION (KIP-511), and the client can retry.
+ * ApiVersions (key 18), versions 0 to 5: the keys and versions that are served, and from version 3 on the levels of
+ * features. From version 5 on a client can name the cluster and node that it expects (KIP-1242). A request of a later
+ * version gets a response of version 0 with UNSUPPORTED_VERSION (KIP-511), and the client can retry.
  */
 final class ApiVersionsApi implements ApiHandler<ApiVersionsRequestData, ApiVersionsResponseData> {
     /** The valid names and versions of client software (KIP-511). */
     private static final Pattern SOFTWARE = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9\\-.]*[a-zA-Z0-9])?");
 
     private static final short FIRST_WITH_SOFTWARE = 3;
-    private static final short LATEST = 4;
+    private static final short LATEST = 5;
+    private static final int NO_NODE = -1;
 
     private static final short FIRST_WITH_FEATURES = 3;
 
     /** Clients of earlier versions reject the whole response if a feature's lowest level is 0 (KIP-1022). */
     private static final short FIRST_WITH_LEVEL_0 = 4;
 
+    private final int nodeId;
     private final ApiRouter router;
     private final Supplier<ClusterImage> images;
 
-    ApiVersionsApi(ApiRouter router, Supplier<ClusterImage> images) {
+    ApiVersionsApi(int nodeId, ApiRouter router, Supplier<ClusterImage> images) {
+        this.nodeId = nodeId;
         this.router = router;
         this.images = images;
     }
@@ -58,15 +61,26 @@ final class ApiVersionsApi implements ApiHandler<ApiVersionsRequestData, ApiVers
     @Override
     public void handle(ApiRequest<ApiVersionsRequestData> request,
             Responder<ApiVersionsResponseData> responder) {
-        boolean isValid = request.version() < FIRST_WITH_SOFTWARE
-                || (SOFTWARE.matcher(request.body().clientSoftwareName()).matches()
-                        && SOFTWARE.matcher(request.body().clientSoftwareVersion()).matches());
-        if (isValid && request.version() >= FIRST_WITH_SOFTWARE)
+        Errors error = request.version() < FIRST_WITH_SOFTWARE ? Errors.NONE : check(request.body());
+        if (error != Errors.NONE) {
+            responder.respond(new ApiVersionsResponseData().setErrorCode(error.code()));
+            return;
+        }
+        if (request.version() >= FIRST_WITH_SOFTWARE)
             request.connection().announced(new ClientSoftware(request.body().clientSoftwareName(),
                     request.body().clientSoftwareVersion()));
-        responder.respond(isValid ? withFeatures(apiVersions(), images.get(), request.version())
-                : new ApiVersionsResponseData()
-                        .setErrorCode(Errors.INVALID_REQUEST.code()));
+        responder.respond(withFeatures(apiVersions(), images.get(), request.version()));
+    }
+
+    private Errors check(ApiVersionsRequestData request) {
+        boolean namesCluster = request.clusterId() != null;
+        boolean namesNode = request.nodeId() != NO_NODE;
+        if (namesCluster != namesNode || !SOFTWARE.matcher(request.clientSoftwareName()).matches()
+                || !SOFTWARE.matcher(request.clientSoftwareVersion()).matches())
+            return Errors.INVALID_REQUEST;
+        boolean isMisrouted = namesCluster
+                && (request.nodeId() != nodeId || !request.clusterId().equals(images.get().clusterId()));
+        return isMisrouted ? Errors.REBOOTSTRAP_REQUIRED : Errors.NONE;
     }
 
     private ApiVersionsResponseData apiVersions() {

@@ -8,6 +8,8 @@ import org.apache.kafka.common.message.DeleteAclsResponseData;
 import org.apache.kafka.common.message.DeleteAclsResponseData.DeleteAclsFilterResult;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.message.DescribeAclsResponseData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -22,7 +24,8 @@ public final class ErrorResponses {
 
     /**
      * Returns the response of the request's own type, with the error wherever that type has room for one. kafka-clients
-     * cannot build it for ACLs with an unknown code, and for the SCRAM credentials of all users.
+     * cannot build it for ACLs with an unknown code, and for the SCRAM credentials of all users; it drops the message for
+     * DescribeConfigs.
      */
     public static ApiMessage of(ApiKeys key, short version, ApiMessage body, Errors error, String message) {
         return switch (body) {
@@ -35,6 +38,13 @@ public final class ErrorResponses {
             case DeleteAclsRequestData acls ->
                 new DeleteAclsResponseData().setFilterResults(acls.filters().stream()
                         .map(_ -> new DeleteAclsFilterResult().setErrorCode(error.code())
+                                .setErrorMessage(message))
+                        .toList());
+            case DescribeConfigsRequestData configs ->
+                new DescribeConfigsResponseData().setResults(configs.resources().stream()
+                        .map(each -> new DescribeConfigsResponseData.DescribeConfigsResult()
+                                .setResourceType(each.resourceType())
+                                .setResourceName(each.resourceName()).setErrorCode(error.code())
                                 .setErrorMessage(message))
                         .toList());
             case DescribeUserScramCredentialsRequestData all when all.users() == null ->

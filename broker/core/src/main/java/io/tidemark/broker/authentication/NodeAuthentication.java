@@ -4,6 +4,7 @@ import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.ListenerOverrides;
 import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.port.Clock;
@@ -12,6 +13,7 @@ import io.tidemark.common.sasl.PrincipalPlugin;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +53,30 @@ public final class NodeAuthentication implements AutoCloseable {
             return loaded;
         } catch (ConfigException e) {
             loaded.close();
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Reads the settings for tools on a controller's listener. They log in as nodes do, whichever mechanisms the
+     * brokers offer.
+     *
+     * @throws IOException if the settings do not suffice, with sentences for the operator
+     */
+    public static NodeAuthentication ofTools(NodeConfig config, Listener listener,
+            Supplier<AccessImage> access, Clock clock) throws IOException {
+        NodeAuthentication loaded = new NodeAuthentication();
+        if (!WITH_SASL.contains(listener.protocol()))
+            return loaded;
+        Map<String, String> mechanism = Map.of(
+                ListenerOverrides.PREFIX + listener.name().toLowerCase(Locale.ROOT) + "."
+                        + SecurityKeys.SASL_ENABLED_MECHANISMS.name(),
+                config.get(SecurityKeys.SASL_MECHANISM_CONTROLLER_PROTOCOL));
+        try {
+            loaded.listeners.put(listener.name(), new ListenerAuthentication(
+                    new DynamicBrokerConfig(config, mechanism, Map.of()), listener.name(), access, clock));
+            return loaded;
+        } catch (ConfigException e) {
             throw new IOException(e.getMessage(), e);
         }
     }

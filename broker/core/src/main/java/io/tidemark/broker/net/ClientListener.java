@@ -3,6 +3,7 @@ package io.tidemark.broker.net;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ServerChannel;
@@ -12,6 +13,8 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.admission.ConnectionQuota;
 import io.tidemark.broker.net.admission.RefusedChannels;
@@ -85,7 +88,7 @@ public final class ClientListener implements AutoCloseable {
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
-                        init(channel);
+                        init(channel, Objects.requireNonNull(context));
                     }
                 })
                 .register()
@@ -129,8 +132,25 @@ public final class ClientListener implements AutoCloseable {
         return Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     }
 
-    private void init(SocketChannel channel) {
-        ListenerContext setupNow = Objects.requireNonNull(context);
+    /**
+     * Serves a connection that another port has accepted, and repeats for its new handlers the events that they have
+     * missed. On the connection's shard.
+     */
+    void takeOver(SocketChannel channel, ListenerContext setup) {
+        boolean isEncrypted = channel.pipeline().get(SslHandler.class) != null;
+        // A port that is changing to TLS accepts plaintext, but only for the sake of nodes.
+        if (isEncrypted != setup.security().isEncrypted()) {
+            channel.close();
+            return;
+        }
+        ChannelHandlerContext previous = channel.pipeline().lastContext();
+        init(channel, setup);
+        previous.fireChannelActive();
+        if (isEncrypted)
+            previous.fireUserEventTriggered(SslHandshakeCompletionEvent.SUCCESS);
+    }
+
+    private void init(SocketChannel channel, ListenerContext setupNow) {
         InetAddress from = channel.remoteAddress() == null ? InetAddress.getLoopbackAddress()
                 : channel.remoteAddress().getAddress();
         pauseIfTooMany();

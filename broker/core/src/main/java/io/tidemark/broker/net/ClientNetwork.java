@@ -52,12 +52,16 @@ public final class ClientNetwork implements AutoCloseable {
         this.clock = clock;
         this.security = security;
         memory = new RequestMemory(NetLimits.of(config).requestMemoryBytes());
-        addressQuotas = new AddressQuotas(RateWindows.ofSeconds(config.get(MetricKeys.QUOTA_WINDOW_NUM),
-                config.get(MetricKeys.QUOTA_WINDOW_SIZE_SECONDS)), clock);
+        addressQuotas = newAddressQuotas(config, clock);
         quota = new ConnectionQuota(
                 ConnectionLimits.of(new DynamicBrokerConfig(config, Map.of(), Map.of()), config.listeners()),
                 addressQuotas, connections, clock);
         health = HealthListener.of(config, shards, addressQuotas, clock);
+    }
+
+    static AddressQuotas newAddressQuotas(NodeConfig config, Clock clock) {
+        return new AddressQuotas(RateWindows.ofSeconds(config.get(MetricKeys.QUOTA_WINDOW_NUM),
+                config.get(MetricKeys.QUOTA_WINDOW_SIZE_SECONDS)), clock);
     }
 
     /** Replaces the connection limits. Existing connections stay open. */
@@ -108,16 +112,18 @@ public final class ClientNetwork implements AutoCloseable {
     public void accept(ServedVersions served, RequestListener requests,
             Supplier<ApiVersionsResponseData> unserved) throws IOException {
         NetLimits limits = NetLimits.of(config);
-        RequestDecoder decoder = new RequestDecoder(
-                WireLimits.REQUESTS.withMaxFrameBytes(limits.maxFrameBytes())
-                        .withinHeap(Runtime.getRuntime().maxMemory()),
-                served);
+        RequestDecoder decoder = decoder(limits, served);
         ResponseEncoder encoder = new ResponseEncoder(PooledByteBufAllocator.DEFAULT);
         for (ClientListener clientListener : ports)
             clientListener.accept(context(clientListener, limits, decoder, encoder, requests, unserved));
         if (health.isPresent())
             health.get().accept(context(health.get(), limits, decoder, encoder,
                     HealthListener.statusOnly(requests), unserved));
+    }
+
+    static RequestDecoder decoder(NetLimits limits, ServedVersions served) {
+        return new RequestDecoder(WireLimits.REQUESTS.withMaxFrameBytes(limits.maxFrameBytes())
+                .withinHeap(Runtime.getRuntime().maxMemory()), served);
     }
 
     private ListenerContext context(ClientListener clientListener, NetLimits limits, RequestDecoder decoder,

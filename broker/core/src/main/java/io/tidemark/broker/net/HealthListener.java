@@ -11,7 +11,6 @@ import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.wire.DecodedRequest;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
@@ -30,9 +29,7 @@ final class HealthListener {
     /** Creates the listener; empty if the node has none. */
     static Optional<ClientListener> of(NodeConfig config, ShardGroup shards, AddressQuotas addresses,
             Clock clock) {
-        ConnectionLimits limits = new ConnectionLimits(
-                new ConnectionLimits.Limit(MAX_CONNECTIONS, Integer.MAX_VALUE), Map.of(), "", MAX_CONNECTIONS,
-                Map.of());
+        ConnectionLimits limits = ConnectionLimits.fixed(MAX_CONNECTIONS);
         return config.get(ListenerKeys.HEALTH_LISTENER).map(address -> {
             int colon = address.lastIndexOf(':');
             String host = address.substring(0, colon).replace("[", "").replace("]", "");

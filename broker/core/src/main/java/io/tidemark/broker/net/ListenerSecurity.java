@@ -79,10 +79,14 @@ final class ListenerSecurity {
 
     /** Adds the handlers that encrypt a new connection. */
     void encrypt(SocketChannel channel, ClientConnection connection, NetCounters counters) {
-        SslHandler handler = Objects.requireNonNull(tls).server().newHandler(channel.alloc(),
-                node.handshakes());
-        handler.setHandshakeTimeoutMillis(HANDSHAKE_MS);
-        channel.pipeline().addLast(handler, new ClientHandshake(connection, handler, this, counters));
+        // A connection from a controller's port is encrypted already.
+        SslHandler handler = channel.pipeline().get(SslHandler.class);
+        if (handler == null) {
+            handler = Objects.requireNonNull(tls).server().newHandler(channel.alloc(), node.handshakes());
+            handler.setHandshakeTimeoutMillis(HANDSHAKE_MS);
+            channel.pipeline().addLast(handler);
+        }
+        channel.pipeline().addLast(new ClientHandshake(connection, handler, this, counters));
     }
 
     /**

@@ -47,11 +47,11 @@ class ApiVersionsApiTest {
      */
     @Test
     void unservedVersionGetsOnlyTheRangeOfApiVersions() {
-        ApiVersionsResponseData response = new ApiRouter(List.of(), List.of(),
+        ApiVersionsResponseData response = new ApiRouter(1, List.of(), List.of(),
                 (_, _, responder) -> responder.closeConnection(), () -> ClusterImage.EMPTY)
                 .unservedApiVersions();
         assertThat(Errors.forCode(response.errorCode())).isEqualTo(Errors.UNSUPPORTED_VERSION);
         assertThat(response.apiKeys()).singleElement()
-                .matches(each -> each.apiKey() == ApiKeys.API_VERSIONS.id && each.maxVersion() == 4);
+                .matches(each -> each.apiKey() == ApiKeys.API_VERSIONS.id && each.maxVersion() == 5);
     }
 }

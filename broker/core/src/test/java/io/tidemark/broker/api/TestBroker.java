@@ -158,7 +158,7 @@ public final class TestBroker implements AutoCloseable {
                         io, new RefusalLog(shards.shard(0), SystemClock.INSTANCE)),
                 budgets.of(StateKind.CONNECTIONS));
         network.bind();
-        ApiRouter router = new ApiRouter(handlers(feature, random),
+        ApiRouter router = new ApiRouter(SELF, handlers(feature, random),
                 List.of(quotas.filter(_ -> areClientsBrokers)),
                 (_, _, responder) -> responder.closeConnection(), images);
         network.accept(router, router, router::unservedApiVersions);

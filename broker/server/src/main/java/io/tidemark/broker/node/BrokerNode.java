@@ -174,7 +174,7 @@ final class BrokerNode {
         client = started;
         BrokerServices created = new BrokerServices(
                 new NodeContext(config, environment, shards, shard(), opened, io, lookups, images,
-                        new StoreCheck(config.nodeId(), new ForwardingToController(shard(), started),
+                        new StoreCheck(config.nodeId(), new ForwardingToController(shard(), started::forward),
                                 () -> images.settings().broker(), this::validate, io),
                         tls, security.authentication(), LinkSecurity.of(config.listeners(), security),
                         budgets),

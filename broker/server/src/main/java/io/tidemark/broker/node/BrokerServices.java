@@ -137,7 +137,8 @@ final class BrokerServices {
 
     /** Returns a router to the handlers of all services. Called once. */
     ApiRouter router() {
-        return new ApiRouter(services.stream().flatMap(each -> each.handlers().stream()).toList(),
+        return new ApiRouter(context.config().nodeId(),
+                services.stream().flatMap(each -> each.handlers().stream()).toList(),
                 List.of(quotas.requests().filter(authorization::isBroker), authorization),
                 authorization.guard((_, request, responder) -> status.handle(request, responder)),
                 context.images());

@@ -10,22 +10,26 @@ import io.tidemark.common.wire.BodyCodec;
 import io.tidemark.common.wire.MalformedFrame;
 import io.tidemark.common.wire.WireLimits;
 import io.tidemark.controller.call.ForwardRequest;
-import io.tidemark.controller.client.ControllerClient;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Forwards requests with the node's client of the controllers. Safe on any thread. */
+/** Forwards requests to a controller, in the calls of the nodes' protocol. Safe on any thread. */
 final class ForwardingToController implements Forwarding {
+    /** Sends a call, and passes on the body of its response; both on the shard. */
+    interface CallSender {
+        void forward(ForwardRequest request, long timeoutMs, Consumer<Outcome<ByteString>> done);
+    }
+
     private static final BodyCodec CODEC = new BodyCodec(WireLimits.RESPONSES);
 
     private final Shard shard;
-    private final ControllerClient client;
+    private final CallSender client;
 
     /** @param shard the one that owns the client */
-    ForwardingToController(Shard shard, ControllerClient client) {
+    ForwardingToController(Shard shard, CallSender client) {
         this.shard = shard;
         this.client = client;
     }

@@ -8,6 +8,7 @@ import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.port.HostNames;
 import io.tidemark.controller.identity.IdentityRefused;
 import io.tidemark.controller.node.ControllerNode;
+import io.tidemark.controller.node.ToolGateway;
 import io.tidemark.controller.raft.RaftRefused;
 import io.tidemark.replication.directory.KafkaDirectories;
 import java.io.IOException;
@@ -28,6 +29,7 @@ public final class Node {
     private final NodeEnvironment environment;
     private final CompletableFuture<String> fatal = new CompletableFuture<>();
     private @Nullable ControllerNode controller;
+    private @Nullable ControllerTools tools;
     private @Nullable BrokerNode broker;
     private final NodeMonitoring monitoring = new NodeMonitoring();
 
@@ -73,6 +75,7 @@ public final class Node {
             ControllerNode newController = startController();
             controller = newController;
             monitoring.add(newController);
+            serveTools(newController.tools());
         }
         if (newBroker != null)
             newBroker.serve();
@@ -99,6 +102,16 @@ public final class Node {
                             environment.randomness(), environment.faults(), environment.stop()));
         } catch (IOException | RaftRefused | IdentityRefused e) {
             throw new NodeStartException("Failed to start the controller: " + e.getMessage(), e);
+        }
+    }
+
+    /** A setting that only tools would use is no reason to keep a voter out of the quorum. */
+    private void serveTools(ToolGateway gateway) {
+        try {
+            tools = new ControllerTools(config, environment, gateway);
+            gateway.open(tools);
+        } catch (IOException e) {
+            LOG.warn("The controller listener refuses Kafka's tools: {}", e.getMessage());
         }
     }
 
@@ -129,6 +142,8 @@ public final class Node {
             oldBroker.stop();
         if (oldController != null)
             oldController.close();
+        if (tools != null)
+            tools.close();
         monitoring.close();
     }
 }

@@ -35,6 +35,8 @@ final class StoreCheck implements Forwarding {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreCheck.class);
 
+    private static final int NO_BROKER = -1;
+
     private final int ownId;
     private final Forwarding controllers;
     private final Supplier<DynamicBrokerConfig> newest;
@@ -52,6 +54,11 @@ final class StoreCheck implements Forwarding {
         this.newest = newest;
         this.validator = validator;
         this.io = io;
+    }
+
+    /** Returns the check of a controller's port, for which every broker is another one. */
+    static StoreCheck ofController(Forwarding controller, Supplier<DynamicBrokerConfig> newest) {
+        return new StoreCheck(NO_BROKER, controller, newest, _ -> {}, Runnable::run);
     }
 
     @Override
@@ -99,10 +106,12 @@ final class StoreCheck implements Forwarding {
     /** Returns why the changes are refused; empty if they are valid. May block. */
     private Optional<String> problem(List<BrokerConfigChange> changes) {
         for (BrokerConfigChange each : changes) {
-            if (each.brokerId() != ownId)
+            if (each.brokerId() != ownId || ownId == NO_BROKER)
                 return Optional.of(
-                        "Broker %d cannot check the TLS and SASL settings of broker %d: send the request to"
-                                .formatted(ownId, each.brokerId()) + " that broker.");
+                        "%s cannot check the TLS and SASL settings of broker %d: send the request to"
+                                .formatted(ownId == NO_BROKER ? "A controller" : "Broker " + ownId,
+                                        each.brokerId())
+                                + " that broker.");
         }
         // The controllers refuse a broker that is named twice.
         Map<String, Optional<String>> values = changes.getFirst().values();

@@ -35,6 +35,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedEndpointTypeException;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -64,9 +65,10 @@ public final class ClusterClient implements AutoCloseable {
         this.requested = requested;
     }
 
-    /** Connects to a cluster; the settings are those of Kafka's clients, {@code bootstrap.servers} included. */
+    /** Connects to a cluster; the settings are those of Kafka's clients, with bootstrap servers or controllers. */
     static ClusterClient connect(Map<String, Object> settings) throws CommandException {
-        String servers = String.valueOf(settings.get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG));
+        String servers = String.valueOf(settings.getOrDefault(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
+                settings.get(AdminClientConfig.BOOTSTRAP_CONTROLLERS_CONFIG)));
         ReachabilityCheck.check(servers);
         NoManagementBeans.install();
         Map<String, Object> forAdmin = ClientTimeouts.forAdmin(Map.of( //
@@ -85,6 +87,11 @@ public final class ClusterClient implements AutoCloseable {
     public Admin admin() {
         requested.note(AclOperation.DESCRIBE, List::of);
         return admin;
+    }
+
+    /** Whether the client is connected to controllers instead of brokers. */
+    public boolean usesControllers() {
+        return !settings.containsKey(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG);
     }
 
     /** Returns a setting of the operator for Kafka's clients; null if there is none. */
@@ -206,7 +213,10 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Converts a client's exception to one with a message for the operator. */
     public CommandException failure(Throwable cause) {
-        if (cause instanceof TimeoutException) {
+        if (cause instanceof UnsupportedEndpointTypeException)
+            return new CommandException("Controllers do not serve this request: use --bootstrap-server",
+                    cause);
+        if (cause instanceof TimeoutException && !usesControllers()) {
             try {
                 checkFreshness().requireForAnswer();
             } catch (CommandException withoutControllers) {
@@ -214,6 +224,9 @@ public final class ClusterClient implements AutoCloseable {
             }
         }
         AuthorizationException refused = ClientErrors.refusal(cause);
+        // The missing right may be the one to find the controllers, which only their response names.
+        if (refused != null && usesControllers())
+            return new CommandException(String.valueOf(refused.getMessage()), cause);
         return refused == null ? ClientErrors.toCommandException(servers, cause)
                 : new CommandException(requested.missing(refused, ClientPrincipal.of(settings)), cause);
     }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -29,6 +30,19 @@ public class ConnectionOptions {
     /** Connects with more settings for Kafka's clients, which take precedence over those of the file. */
     public ClusterClient connect(Map<String, String> moreSettings) throws CommandException {
         return ClusterClient.connect(settings(moreSettings));
+    }
+
+    /** Connects to controllers, which serve only some requests of the admin client. */
+    public ClusterClient connectToControllers(String controllers) throws CommandException {
+        Map<String, Object> settings = settings(
+                Map.of(AdminClientConfig.BOOTSTRAP_CONTROLLERS_CONFIG, controllers));
+        settings.remove(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG);
+        return ClusterClient.connect(settings);
+    }
+
+    /** Whether the command line has {@code --bootstrap-server}. */
+    public boolean namesServers() {
+        return bootstrapServers != null;
     }
 
     /** Returns the settings that {@link #connect(Map)} uses, {@code bootstrap.servers} included. */

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The TLS of the listeners that a broker serves to clients and to other brokers. */
 public final class NodeTls {
+    public static final NodeTls NONE = new NodeTls(Map.of());
+
     private final Map<String, ListenerTls> byListener;
 
     private NodeTls(Map<String, ListenerTls> byListener) {

@@ -6,6 +6,7 @@ import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
 import io.tidemark.controller.call.ActiveController;
+import io.tidemark.controller.call.CallOutcomes;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.ControllerCalls;
 import io.tidemark.controller.call.ForwardResponse;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -214,15 +214,7 @@ final class ControllerChannel {
         onActiveReported(from.nodeId(), reported);
         // A deposed controller refused on the basis of outdated metadata.
         boolean outdated = status == CallStatus.REFUSED && reported.getEpoch() < latestEpoch;
-        return switch (outdated ? CallStatus.NOT_ACTIVE : status) {
-            case ANSWERED -> new Outcome.Answered<>(response);
-            case NOT_ACTIVE -> new Outcome.NotDone<>(Errors.NOT_CONTROLLER, complaint);
-            case OVERLOADED -> new Outcome.NotDone<>(complaint);
-            case UNREADABLE, REFUSED -> new Outcome.NotDone<>(Errors.INVALID_REQUEST, complaint);
-            case OUTCOME_UNKNOWN -> new Outcome.Unknown<>(complaint);
-            case CALL_STATUS_UNSPECIFIED, UNRECOGNIZED ->
-                new Outcome.Unknown<>("the controller responded with the status " + status);
-        };
+        return CallOutcomes.of(outdated ? CallStatus.NOT_ACTIVE : status, response, complaint);
     }
 
     private void onHello(int respondingId, HelloResponse response) {

@@ -22,6 +22,7 @@ public final class CommittedFanOut implements QuorumListener {
     private final InitialUsersCheck initialUsers;
     private final UncleanElectionCount uncleanElections;
     private final AutomaticBalance balance;
+    private volatile ClusterImage image = ClusterImage.EMPTY;
 
     /** @param initialUsers the users with which this node would have formed the cluster */
     public CommittedFanOut(NodeConfig config, QuorumController controller, MetadataPullService pulls,
@@ -53,8 +54,10 @@ public final class CommittedFanOut implements QuorumListener {
 
     @Override
     public void onCommitted(List<Committed> entries) {
-        for (Committed each : entries)
-            pulls.onCommitted(each.offset(), each.bytes(), each.replayed().after());
+        for (Committed each : entries) {
+            image = each.replayed().after();
+            pulls.onCommitted(each.offset(), each.bytes(), image);
+        }
         controller.onCommitted(entries);
         identity.onClusterId(controller.committed().clusterId());
         initialUsers.onCommitted(controller.committed());
@@ -66,6 +69,11 @@ public final class CommittedFanOut implements QuorumListener {
         }
     }
 
+    /** Returns the committed metadata. Callable on any thread. */
+    ClusterImage image() {
+        return image;
+    }
+
     /** Returns how many unclean elections this controller has made since the start. Callable on any thread. */
     long uncleanElections() {
         return uncleanElections.get();
@@ -73,6 +81,7 @@ public final class CommittedFanOut implements QuorumListener {
 
     @Override
     public void onSnapshot(ClusterImage image) {
+        this.image = image;
         pulls.onSnapshot(image);
         controller.onSnapshot(image);
         identity.onClusterId(image.clusterId());

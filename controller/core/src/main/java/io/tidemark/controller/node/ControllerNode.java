@@ -27,6 +27,7 @@ import io.tidemark.controller.active.ControllerLimits;
 import io.tidemark.controller.active.PeriodicSweep;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.balance.AutomaticBalance;
+import io.tidemark.controller.call.CallServer;
 import io.tidemark.controller.decision.token.ExpiredTokensSweep;
 import io.tidemark.controller.identity.AddressExchange;
 import io.tidemark.controller.identity.BootstrapSearch;
@@ -105,6 +106,7 @@ public final class ControllerNode implements AutoCloseable {
     private final CommittedFanOut committed;
     private final ControllerIdentity identity;
     private final ControllerAdmission admission;
+    private final ToolGateway tools;
     private final RpcCounters counters = new RpcCounters();
     private final List<MetricSource> metrics = new ArrayList<>();
 
@@ -137,7 +139,7 @@ public final class ControllerNode implements AutoCloseable {
                 raft.metrics(), balance));
         watchDisk(config, env.disk());
         exchangeStores(config, transport.tls(), env.clock());
-        serve(config, env.clock(), transport, exchange, others, pulls, balance);
+        tools = serve(config, env.clock(), transport, exchange, others, pulls, balance);
     }
 
     private void searchQuorum(List<InetSocketAddress> servers, RpcTransport transport,
@@ -192,7 +194,8 @@ public final class ControllerNode implements AutoCloseable {
                 known -> MissingLogErrors.of(config, disk, RaftSettings.directory(config)).ofVoter(known));
     }
 
-    private void serve(NodeConfig config, Clock clock, RpcTransport transport, AddressExchange exchange,
+    private ToolGateway serve(NodeConfig config, Clock clock, RpcTransport transport,
+            AddressExchange exchange,
             KnownControllers others, MetadataPullService pulls, AutomaticBalance balance) {
         BrokerLifecycle lifecycle = new BrokerLifecycle(shard(), clock, config, active,
                 new TcpPortProbe(transport, shard()), raft::formerLeaderContactNanos);
@@ -200,12 +203,15 @@ public final class ControllerNode implements AutoCloseable {
                 identity, others);
         HelloHandler hellos = new HelloHandler(identity, () -> exchange.votersOr(admission.voters()));
         ForwardService forwards = new ForwardService(active, quorum.addTo(ServedCommands.of(lifecycle)));
-        new RpcCallServer(shard(), new ControllerCallServer(
+        CallServer calls = new ControllerCallServer(
                 hello -> exchange.respond(hello, hellos.handle(hello, active.committed(), whoIsActive())),
-                forwards, pulls, lifecycle)).serveOn(port);
+                forwards, pulls, lifecycle);
+        new RpcCallServer(shard(), calls).serveOn(port);
+        ToolGateway gateway = new ToolGateway(shard(), port, calls, committed);
         shard().execute(() -> pulls.balance(balance));
-        observe(pulls, lifecycle, quorum.registrar(), new BootstrapConfigWriter(config, active),
+        observe(pulls, gateway, lifecycle, quorum.registrar(), new BootstrapConfigWriter(config, active),
                 tokenExpiry(config, active), balance);
+        return gateway;
     }
 
     private static LogEnvironment logs(Environment environment) {
@@ -213,13 +219,15 @@ public final class ControllerNode implements AutoCloseable {
                 environment.faults(), OPEN_SEGMENTS);
     }
 
-    private void observe(MetadataPullService pulls, ControllerActivationListener... others) {
+    private void observe(MetadataPullService pulls, ToolGateway gateway,
+            ControllerActivationListener... others) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         shard().execute(() -> {
             active.addActivationListener(new ControllerActivationListener() {
                 @Override
                 public void onActive(int epoch, ClusterImage image) {
                     pulls.onActive();
+                    gateway.onActive();
                 }
 
                 @Override
@@ -308,6 +316,10 @@ public final class ControllerNode implements AutoCloseable {
     /** The shard to which all of the controller's state is confined. */
     public EventLoopShard shard() {
         return loop.shard(0);
+    }
+
+    public ToolGateway tools() {
+        return tools;
     }
 
     /** Returns the sources of this controller's metrics. */

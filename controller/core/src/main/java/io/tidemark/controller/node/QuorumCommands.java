@@ -13,6 +13,7 @@ import io.tidemark.controller.identity.KnownControllers;
 import io.tidemark.controller.identity.KnownControllers.ControllerInfo;
 import io.tidemark.controller.membership.MemberProgress;
 import io.tidemark.controller.membership.QuorumDescription;
+import io.tidemark.controller.membership.UnregisterController;
 import io.tidemark.controller.membership.VoterChanges;
 import io.tidemark.controller.membership.VoterRecords;
 import io.tidemark.controller.membership.VoterRegistrar;
@@ -26,6 +27,7 @@ import java.util.function.IntFunction;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.DescribeQuorumRequestData;
 import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
+import org.apache.kafka.common.message.UnregisterControllerRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The requests about the quorum itself, and the components that handle them. */
@@ -71,6 +73,8 @@ final class QuorumCommands {
     CommandRegistry addTo(CommandRegistry commandRegistry) {
         return commandRegistry.serve(ApiKeys.ADD_RAFT_VOTER, AddRaftVoterRequestData.class, changes::add)
                 .serve(ApiKeys.REMOVE_RAFT_VOTER, RemoveRaftVoterRequestData.class, changes::remove)
+                .decide(ApiKeys.UNREGISTER_CONTROLLER, UnregisterControllerRequestData.class,
+                        new UnregisterController())
                 .serveVersions(ApiKeys.DESCRIBE_QUORUM, DescribeQuorumRequestData.class,
                         description::describe);
     }

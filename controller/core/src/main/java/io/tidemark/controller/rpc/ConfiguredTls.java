@@ -1,5 +1,6 @@
 package io.tidemark.controller.rpc;
 
+import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.tls.ListenerPeers;
@@ -29,6 +30,12 @@ public final class ConfiguredTls {
             case PLAINTEXT, SASL_PLAINTEXT -> null;
             case SSL, SASL_SSL -> mutual(config, listener);
         };
+    }
+
+    /** Returns the listener whose settings secure a controller's port, at its advertised address. */
+    public static Listener listener(NodeConfig config) {
+        String name = config.listeners().controllerNames().getFirst();
+        return new Listener(name, protocol(config, name), config.asVoter().host(), config.asVoter().port());
     }
 
     /** Returns what the controllers' listener speaks, by the node's map of listeners. */

@@ -16,6 +16,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.rpc.RpcCounters.Refusal;
@@ -60,10 +61,16 @@ public final class RaftRpcServer implements RpcServer {
     private final PartialFrames partialFrames = new PartialFrames();
     private final GuardedVoteProcessor votes;
     private volatile Optional<PeerAccess> access = Optional.empty();
+    private volatile Optional<ToolServer> tools = Optional.empty();
     private final List<Channel> listening = new CopyOnWriteArrayList<>();
 
     /** The latest term in which a leader has sent entries; confined to the event loop. */
     private long latestLeaderTerm;
+
+    private record LeaderCommit(long term, long index) {}
+
+    /** From the first AppendEntries request since the start. */
+    private volatile @Nullable LeaderCommit firstCommit;
 
     /**
      * Creates a server that does not listen yet.
@@ -142,6 +149,7 @@ public final class RaftRpcServer implements RpcServer {
         if (tls != null)
             channel.pipeline()
                     .addLast(transport.transition().serverHandler(tls, channel, transport.workers()));
+        channel.pipeline().addLast(new ProtocolSwitch(() -> tools, () -> connections.remove(channel)));
         RpcFrameDecoder frames = new RpcFrameDecoder(partialFrames);
         transport.addFlushing(channel.pipeline());
         channel.pipeline().addLast(frames, new RpcServerHandler(this, transport, channel, frames));
@@ -209,7 +217,9 @@ public final class RaftRpcServer implements RpcServer {
     }
 
     /** Called for each AppendEntries request, with or without entries. On the event loop. */
-    void onAppendEntries(long term) {
+    void onAppendEntries(long term, long committedIndex) {
+        if (firstCommit == null)
+            firstCommit = new LeaderCommit(term, committedIndex);
         latestLeaderTerm = Math.max(latestLeaderTerm, term);
         leaderContactListeners.forEach(Runnable::run);
     }
@@ -230,6 +240,22 @@ public final class RaftRpcServer implements RpcServer {
 
     Optional<PeerAccess> access() {
         return access;
+    }
+
+    /** Whether an image has all that was committed when a leader first reached this port; false until one has. */
+    public boolean hasCaughtUp(ClusterImage image) {
+        LeaderCommit first = firstCommit;
+        return first != null && image.epoch() >= first.term() && image.endOffset() > first.index();
+    }
+
+    /** Returns the TLS of the port; null for plaintext. */
+    public @Nullable ListenerTls tls() {
+        return transport.tls();
+    }
+
+    /** Passes the connections of Kafka's tools to a server from now on. Until then they are closed. */
+    public void serveTools(ToolServer server) {
+        tools = Optional.of(server);
     }
 
     /** Sets the guard that may refuse requests for this node's vote. */

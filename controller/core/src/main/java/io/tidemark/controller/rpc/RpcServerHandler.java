@@ -73,6 +73,12 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
             frames.onHelloAccepted();
     }
 
+    /** The connection has closed, or is a tool's, which sends no hello. */
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        closing = true;
+    }
+
     private void requireHello() {
         if (!receivedRequest && channel.isActive())
             refuse(Refusal.SILENT,
@@ -191,7 +197,7 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
                 refuse(Refusal.OVERLOADED, "entries from one more node, " + append.getServerId());
                 return;
             }
-            server.onAppendEntries(append.getTerm());
+            server.onAppendEntries(append.getTerm(), append.getCommittedIndex());
         }
         receivedRequest = true;
         boolean isCall = processor instanceof RpcCallServer.CallProcessor<?>;

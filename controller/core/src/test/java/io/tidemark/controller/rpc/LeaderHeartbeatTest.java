@@ -51,7 +51,7 @@ class LeaderHeartbeatTest {
 
     @Test
     void theLeaderThatWasHeardLastLivesAndNobodyAnswers() {
-        server.onAppendEntries(4);
+        server.onAppendEntries(4, 0);
         receiveHeartbeat(4);
         receiveHeartbeat(4);
         assertThat(heard).hasValue(3);
@@ -62,7 +62,7 @@ class LeaderHeartbeatTest {
     /** Otherwise no voter would start an election while a deposed leader continues. */
     @Test
     void anEarlierLeaderDoesNotCountNorOneThatJraftHasNotHeardOf() {
-        server.onAppendEntries(4);
+        server.onAppendEntries(4, 0);
         receiveHeartbeat(3);
         receiveHeartbeat(5);
         assertThat(heard).hasValue(1);

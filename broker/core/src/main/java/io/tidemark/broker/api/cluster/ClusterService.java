@@ -19,6 +19,8 @@ import io.tidemark.common.sasl.TokenSecret;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -26,6 +28,14 @@ import org.apache.kafka.common.protocol.ApiMessage;
 public record ClusterService(NodeConfig config, MetadataCache images, Forwarding forwarding,
         TopicCreator topics,
         LogLevels logLevels) implements BrokerService {
+    /** The keys that Kafka's admin client sends with {@code bootstrap.controllers}, besides DescribeCluster. */
+    private static final Set<ApiKeys> OF_TOOLS = Set.of(ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE,
+            ApiKeys.DESCRIBE_ACLS, ApiKeys.CREATE_ACLS, ApiKeys.DELETE_ACLS, ApiKeys.DESCRIBE_CONFIGS,
+            ApiKeys.ALTER_CONFIGS, ApiKeys.INCREMENTAL_ALTER_CONFIGS, ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
+            ApiKeys.LIST_PARTITION_REASSIGNMENTS, ApiKeys.UPDATE_FEATURES, ApiKeys.DESCRIBE_QUORUM,
+            ApiKeys.ADD_RAFT_VOTER, ApiKeys.REMOVE_RAFT_VOTER, ApiKeys.UNREGISTER_BROKER,
+            ApiKeys.UNREGISTER_CONTROLLER);
+
     @Override
     public List<ApiHandler<?, ?>> handlers() {
         LoggerConfigs loggers = new LoggerConfigs(config.nodeId(), logLevels);
@@ -45,6 +55,12 @@ public record ClusterService(NodeConfig config, MetadataCache images, Forwarding
                 new DescribeDelegationTokenApi(images, TokenSecret.of(config)), SaslApis.handshake(),
                 SaslApis.authenticate());
         return handlers;
+    }
+
+    /** Returns the handlers for a controller's port (KIP-919). */
+    public List<ApiHandler<?, ?>> controllerHandlers() {
+        return Stream.concat(handlers().stream().filter(each -> OF_TOOLS.contains(each.key())),
+                Stream.of(new DescribeControllersApi(images))).toList();
     }
 
     private <Q extends ApiMessage> RequestHandler<Q, ApiMessage> controllers() {

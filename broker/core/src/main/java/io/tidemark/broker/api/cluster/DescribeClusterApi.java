@@ -29,8 +29,8 @@ import org.apache.kafka.common.resource.ResourceType;
 public final class DescribeClusterApi
         implements
             ApiHandler<DescribeClusterRequestData, DescribeClusterResponseData> {
-    private static final byte BROKERS = 1;
-    private static final byte CONTROLLERS = 2;
+    static final byte BROKERS = 1;
+    static final byte CONTROLLERS = 2;
     private static final short FIRST_WITH_FENCED = 2;
 
     private final Supplier<ClusterImage> images;
@@ -77,7 +77,7 @@ public final class DescribeClusterApi
         });
     }
 
-    private static DescribeClusterResponseData refusal(Errors error, String why) {
+    static DescribeClusterResponseData refusal(Errors error, String why) {
         return new DescribeClusterResponseData().setErrorCode(error.code()).setErrorMessage(why);
     }
 

@@ -70,6 +70,7 @@ final class ForwardedApis {
                 onCluster(ApiKeys.REMOVE_RAFT_VOTER, AclOperation.ALTER, _ -> DEFAULT_TIMEOUT_MS, to),
                 onCluster(ApiKeys.DESCRIBE_QUORUM, AclOperation.DESCRIBE, _ -> DEFAULT_TIMEOUT_MS, to),
                 onCluster(ApiKeys.UNREGISTER_BROKER, AclOperation.ALTER, _ -> DEFAULT_TIMEOUT_MS, to),
+                onCluster(ApiKeys.UNREGISTER_CONTROLLER, AclOperation.ALTER, _ -> DEFAULT_TIMEOUT_MS, to),
                 onCluster(ApiKeys.ALTER_CLIENT_QUOTAS, AclOperation.ALTER_CONFIGS, _ -> DEFAULT_TIMEOUT_MS,
                         to),
                 onCluster(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, AclOperation.ALTER, _ -> DEFAULT_TIMEOUT_MS,

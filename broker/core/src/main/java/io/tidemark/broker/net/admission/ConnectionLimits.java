@@ -43,6 +43,11 @@ public record ConnectionLimits(Limit ofAll, Map<String, Limit> ofListeners, Stri
         ofAddresses = Map.copyOf(ofAddresses);
     }
 
+    /** Returns a limit on the number of open connections alone. */
+    public static ConnectionLimits fixed(int open) {
+        return new ConnectionLimits(new Limit(open, Integer.MAX_VALUE), Map.of(), "", open, Map.of());
+    }
+
     /**
      * Returns the limits that a broker's configs define. Resolves host names, and so may block.
      *

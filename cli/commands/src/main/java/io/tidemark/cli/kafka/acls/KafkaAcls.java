@@ -5,6 +5,7 @@ import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.acls.ResourceOperations;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
+import io.tidemark.cli.kafka.ControllerOption;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
 import io.tidemark.cli.show.ConsoleText;
@@ -60,6 +61,9 @@ public final class KafkaAcls extends ConnectingCommand implements OptionHints {
     @Option(names = "--force", description = "Do not ask before all ACLs of a resource are removed.")
     private boolean isForced;
 
+    @Mixin
+    private ControllerOption controllers;
+
     @Override
     public Map<String, String> optionHints() {
         return RemovedOptions.and(Map.of());
@@ -72,7 +76,7 @@ public final class KafkaAcls extends ConnectingCommand implements OptionHints {
         rules.checkAction(action, Map.of("--principal", Set.of(LIST), "--force", Set.of(REMOVE)));
         if (!action.equals(LIST))
             check(rules, action);
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = controllers.connect(options)) {
             switch (action) {
                 case LIST -> list(clusterClient);
                 case ADD -> add(clusterClient);

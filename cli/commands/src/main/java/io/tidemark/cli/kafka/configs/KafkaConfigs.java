@@ -5,6 +5,7 @@ import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.PropertiesFile;
+import io.tidemark.cli.kafka.ControllerOption;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
 import java.io.PrintWriter;
@@ -53,6 +54,9 @@ public final class KafkaConfigs extends ConnectingCommand implements OptionHints
     @Option(names = "--delete-config", paramLabel = "KEY", split = ",", description = "Set these back to their defaults.")
     private List<String> deleteConfig = List.of();
 
+    @Mixin
+    private ControllerOption controllers;
+
     @Override
     public Map<String, String> optionHints() {
         return RemovedOptions.and(Map.of("--force", "it is not needed: no action asks for confirmation"));
@@ -66,7 +70,7 @@ public final class KafkaConfigs extends ConnectingCommand implements OptionHints
         rules.exclude("--add-config", "--add-config-file");
         List<SelectedEntity> entities = entityOptions.selected(spec);
         if (action.equals(DESCRIBE)) {
-            try (ClusterClient clusterClient = options.connect()) {
+            try (ClusterClient clusterClient = controllers.connect(options)) {
                 describe(clusterClient, entities, out());
             }
             return 0;
@@ -76,7 +80,7 @@ public final class KafkaConfigs extends ConnectingCommand implements OptionHints
             throw rules.usageError("--alter needs --add-config, --add-config-file or --delete-config");
         if (entities.stream().anyMatch(each -> each.name() == null))
             throw rules.usageError("--alter needs the name of the entity, or --entity-default");
-        try (ClusterClient clusterClient = options.connect()) {
+        try (ClusterClient clusterClient = controllers.connect(options)) {
             alter(clusterClient, entities, changes);
         }
         out().println(confirmation(entities.getFirst()));

@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** The settings of topics, brokers, loggers, groups and subscriptions to client metrics. */
 record KafkaResourceConfigs(ClusterClient clusterClient, EntityType type, ConfigResource.Type resourceType) {
@@ -37,8 +38,12 @@ record KafkaResourceConfigs(ClusterClient clusterClient, EntityType type, Config
             requireExisting(entity.name());
         List<ConfigResource> resources = (entity.name() == null ? names() : List.of(entity.name())).stream()
                 .map(name -> new ConfigResource(resourceType, name)).toList();
-        Map<ConfigResource, Config> configs = clusterClient.await(clusterClient.admin()
-                .describeConfigs(resources, new DescribeConfigsOptions().includeSynonyms(true)).all());
+        Map<ConfigResource, Config> configs = clusterClient
+                .awaitUnless(UnknownTopicOrPartitionException.class, clusterClient.admin()
+                        .describeConfigs(resources, new DescribeConfigsOptions().includeSynonyms(true)).all())
+                .orElseThrow(() -> new CommandException(
+                        entity.name() == null ? "A topic was deleted meanwhile; try again"
+                                : "There is no topic '" + entity.name() + "'"));
         for (ConfigResource resource : resources) {
             out.println(heading(resource, all));
             Objects.requireNonNull(configs.get(resource)).entries().stream()
@@ -50,11 +55,12 @@ record KafkaResourceConfigs(ClusterClient clusterClient, EntityType type, Config
 
     /**
      * Fails for a topic or broker that does not exist: Kafka's client would wait for an unknown broker until its
-     * timeout. Groups and subscriptions may have settings before they exist.
+     * timeout. Groups and subscriptions may have settings before they exist, and controllers list no topics.
      */
     private void requireExisting(String name) throws CommandException {
         if (type == EntityType.GROUPS || type == EntityType.CLIENT_METRICS
-                || name.equals(SelectedEntity.DEFAULT))
+                || name.equals(SelectedEntity.DEFAULT)
+                || (type == EntityType.TOPICS && clusterClient.usesControllers()))
             return;
         Collection<String> names = names();
         if (!names.contains(name))
@@ -102,7 +108,9 @@ record KafkaResourceConfigs(ClusterClient clusterClient, EntityType type, Config
 
     /** Changes the settings of one entity. */
     void alter(String name, ConfigChanges changes) throws CommandException {
-        requireExisting(name);
+        // Controllers list only themselves, but change the settings of brokers too.
+        if (type != EntityType.BROKERS || !clusterClient.usesControllers())
+            requireExisting(name);
         List<AlterConfigOp> operations = new ArrayList<>();
         changes.set().forEach((key, value) -> operations
                 .add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));

@@ -32,7 +32,7 @@ final class DescribeQuorum extends ConsoleCommand {
         OptionRules rules = new OptionRules(spec);
         rules.one("--status", "--replication");
         rules.exclude("--status", "--human-readable");
-        try (ClusterClient clusterClient = tool.options().connect()) {
+        try (ClusterClient clusterClient = tool.connect()) {
             QuorumInfo quorum = clusterClient
                     .await(clusterClient.admin().describeMetadataQuorum().quorumInfo());
             QuorumReport report = new QuorumReport(quorum, SystemClock.INSTANCE);

@@ -27,16 +27,22 @@ final class RemoveController extends ConsoleCommand {
     @Option(names = "--dry-run", description = "Show what would change, but change nothing.")
     private boolean dryRun;
 
+    @Option(names = "--unregister", description = "Has no further effect: a controller that is removed is not registered any more.")
+    private boolean unregisters;
+
     @Override
     public Integer call() throws CommandException {
         Uuid directory = directory();
         if (!dryRun) {
-            try (ClusterClient clusterClient = tool.options().connect()) {
+            try (ClusterClient clusterClient = tool.connect()) {
                 clusterClient.await(clusterClient.admin().removeRaftVoter(controllerId, directory).all());
             }
         }
         out().println("%s KRaft controller %d with directory id %s"
                 .formatted(dryRun ? "DRY RUN of removing" : "Removed", controllerId, directory));
+        if (unregisters)
+            out().println((dryRun ? "DRY RUN of unregistering" : "Unregistered") + " KRaft controller "
+                    + controllerId);
         return 0;
     }
 

@@ -5,6 +5,7 @@ import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectionOptions;
+import io.tidemark.cli.kafka.ControllerOption;
 import io.tidemark.cli.kafka.RemovedOptions;
 import io.tidemark.cli.layout.PlanFile;
 import java.nio.file.Path;
@@ -73,17 +74,22 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
     @Option(names = "--preserve-throttles", description = "With --verify and --cancel, leave the throttle.")
     private boolean keepsThrottle;
 
+    @Mixin
+    private ControllerOption controllers;
+
     @Override
     public Map<String, String> optionHints() {
         String directories = "a broker chooses the directories of its replicas itself";
         return RemovedOptions
-                .and(Map.of("--bootstrap-controller", "use --bootstrap-server; a broker passes it on",
+                .and(Map.of(
                         "--replica-alter-log-dirs-throttle", directories, "--timeout", directories));
     }
 
     @Override
     public Integer call() throws CommandException {
-        try (ClusterClient clusterClient = options.connect()) {
+        if (controllers.isGiven() && !action.list)
+            throw usageError("--bootstrap-controller works only with --list");
+        try (ClusterClient clusterClient = controllers.connect(options)) {
             ReassignmentActions actions = new ReassignmentActions(clusterClient, out());
             if (action.list)
                 actions.list();

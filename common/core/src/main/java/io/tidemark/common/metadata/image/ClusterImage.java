@@ -27,11 +27,13 @@ import java.util.List;
  */
 public record ClusterImage(long endOffset, ClusterFormed formed, BrokersImage brokers, TopicsImage topics,
         ConfigsImage configs, QuotasImage quotas, AccessImage access, FeaturesImage features,
-        ProducerIdsImage producerIds, QuorumImage quorum, MirrorsImage mirrors, UnknownRecords unknownRecords) {
+        ProducerIdsImage producerIds, QuorumImage quorum, MirrorsImage mirrors,
+        UnknownRecords unknownRecords) {
     /** The image before the first record. */
     public static final ClusterImage EMPTY = new ClusterImage(0, ClusterFormed.getDefaultInstance(),
             BrokersImage.EMPTY, TopicsImage.EMPTY, ConfigsImage.EMPTY, QuotasImage.EMPTY, AccessImage.EMPTY,
-            FeaturesImage.EMPTY, ProducerIdsImage.EMPTY, QuorumImage.EMPTY, MirrorsImage.EMPTY, UnknownRecords.NONE);
+            FeaturesImage.EMPTY, ProducerIdsImage.EMPTY, QuorumImage.EMPTY, MirrorsImage.EMPTY,
+            UnknownRecords.NONE);
 
     public ClusterImage {
         if (endOffset < 0)

@@ -56,8 +56,9 @@ public final class EventFormatter {
                 ofSetting(record, before);
             case MIRROR_CHANGED -> MirrorEventFormatter.mirror(record.getMirrorChanged());
             case MIRROR_REMOVED -> "mirror " + record.getMirrorRemoved().getName() + " was removed";
-            case MIRRORED_TOPIC_CHANGED -> topic(record.getMirroredTopicChanged().getTopicId(), before) + " is "
-                    + MirrorEventFormatter.state(record.getMirroredTopicChanged());
+            case MIRRORED_TOPIC_CHANGED ->
+                topic(record.getMirroredTopicChanged().getTopicId(), before) + " is "
+                        + MirrorEventFormatter.state(record.getMirroredTopicChanged());
         };
         return hasUnknownFields(record) ? text + " (and something that this version does not know)" : text;
     }

@@ -22,15 +22,18 @@ public final class MirrorEventFormatter {
                 event.getPromoted() ? "promoted from" : "read-only in",
                 event.getMirror().isEmpty() ? "a deleted mirror" : "mirror " + event.getMirror(),
                 event.getEra(), UuidValues.toUuid(event.getSourceTopicId()),
-                event.getBoundsList().stream().map(MirrorEventFormatter::bounds).collect(Collectors.joining()));
+                event.getBoundsList().stream().map(MirrorEventFormatter::bounds)
+                        .collect(Collectors.joining()));
     }
 
     private static String bounds(MirrorBounds bounds) {
         return "; partition " + bounds.getPartition() + " begins at " + bounds.getBaseOffset()
-                + (bounds.hasTruncationOffset() ? " and is truncated to " + bounds.getTruncationOffset() : "");
+                + (bounds.hasTruncationOffset() ? " and is truncated to " + bounds.getTruncationOffset()
+                        : "");
     }
 
     private static String fields(MirrorChanged shown) {
-        return TextFormat.printer().emittingSingleLine(true).escapingNonAscii(false).printToString(shown).strip();
+        return TextFormat.printer().emittingSingleLine(true).escapingNonAscii(false).printToString(shown)
+                .strip();
     }
 }

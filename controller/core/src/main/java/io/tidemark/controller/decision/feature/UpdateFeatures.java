@@ -43,7 +43,9 @@ public final class UpdateFeatures implements Decision<UpdateFeaturesRequestData,
         List<MetadataRecord> records = new ArrayList<>();
         UpdateFeaturesResponseData response = new UpdateFeaturesResponseData().setErrorMessage(null);
         Set<String> seen = new HashSet<>();
-        for (FeatureUpdateKey update : request.featureUpdates()) {
+        for (FeatureUpdateKey requested : request.featureUpdates()) {
+            FeatureUpdateKey update = requested.duplicate()
+                    .setMaxVersionLevel((short) ownLevel(image, requested));
             Optional<Refusal> refusal = seen.add(update.feature()) ? refuse(image, update)
                     : refused(Errors.INVALID_REQUEST, "The same feature is in the request more than once.");
             if (refusal.isPresent())
@@ -62,6 +64,22 @@ public final class UpdateFeatures implements Decision<UpdateFeaturesRequestData,
                 : new ControllerResult<>(records, response);
     }
 
+    /** Returns the level that an update means here. An upgrade to a release that is covered already changes nothing. */
+    private int ownLevel(ClusterImage image, FeatureUpdateKey update) {
+        int now = image.features().level(update.feature());
+        if (KafkaLevels.isBuiltIn(update.feature(), update.maxVersionLevel()))
+            return now;
+        if (!KafkaLevels.isRelease(update.feature(), update.maxVersionLevel()))
+            return update.maxVersionLevel();
+        int level = KafkaLevels.ofRelease(update.maxVersionLevel(), known);
+        return type(update) == UpgradeType.UPGRADE ? Math.max(now, level) : level;
+    }
+
+    private static UpgradeType type(FeatureUpdateKey update) {
+        return update.allowDowngrade() ? UpgradeType.SAFE_DOWNGRADE
+                : UpgradeType.fromCode(update.upgradeType());
+    }
+
     private static ControllerResult<UpdateFeaturesResponseData> refusedAll(Refusal refusal) {
         return ControllerResult
                 .withoutRecords(new UpdateFeaturesResponseData().setErrorCode(refusal.error().code())
@@ -72,8 +90,7 @@ public final class UpdateFeatures implements Decision<UpdateFeaturesRequestData,
         String name = update.feature();
         int now = image.features().level(name);
         int level = update.maxVersionLevel();
-        UpgradeType type = update.allowDowngrade() ? UpgradeType.SAFE_DOWNGRADE
-                : UpgradeType.fromCode(update.upgradeType());
+        UpgradeType type = type(update);
         if (type == UpgradeType.UNKNOWN)
             return refused(Errors.INVALID_REQUEST, "Unknown feature upgrade type.");
         if (level == now)

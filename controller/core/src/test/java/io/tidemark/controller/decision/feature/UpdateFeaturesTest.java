@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.record.SupportedFeature;
 import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.metadata.record.VoterAdded;
@@ -56,6 +57,39 @@ class UpdateFeaturesTest {
         assertThat(after.features().level("group.version")).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 7, 1", "1, 13, 1", "1, 14, 2", "1, 32, 2", "1, 33, 3", "3, 21, 3", "3, 33, 3"})
+    void anUpgradeToAReleaseOfKafkaStoresOnlyOwnLevels(int before, int kafkaLevel, int after) {
+        ClusterImage cluster = level(image, "metadata.version", before);
+
+        ControllerResult<UpdateFeaturesResponseData> result = decide(cluster,
+                update("metadata.version", kafkaLevel, UPGRADE),
+                update("kraft.version", 1, UPGRADE), update("eligible.leader.replicas.version", 1, UPGRADE));
+
+        assertThat(result.response().results()).hasSize(3);
+        assertThat(ClusterImages.replayed(cluster, result.records()).features())
+                .isEqualTo(level(image, "metadata.version", after).features());
+    }
+
+    @Test
+    void anOlderBrokerBlocksTheUpgradeToAReleaseOfKafka() {
+        ClusterImage mixed = image
+                .replay(Events.record().setBrokerRegistered(Events.registration(5, ClusterImages.epoch(5))
+                        .clearFeatures().addFeatures(feature("metadata.version", 1, 2))).build());
+
+        ControllerResult<UpdateFeaturesResponseData> result = decide(mixed,
+                update("metadata.version", 33, UPGRADE));
+
+        assertThat(result.records()).isEmpty();
+        assertThat(result.response().errorMessage()).contains("level 3, since broker 5 does not support it");
+    }
+
+    @Test
+    void ownLevelsStayBelowThoseOfKafka() {
+        assertThat(KnownFeatures.isAmong(KnownFeatures.ALL, "metadata.version", KafkaLevels.OLDEST))
+                .isFalse();
+    }
+
     @Test
     void theSameLevelAgainIsNoRecord() {
         ControllerResult<UpdateFeaturesResponseData> controllerResult = decide(image,
@@ -74,6 +108,10 @@ class UpdateFeaturesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "metadata.version | 4 | 1 | INVALID_UPDATE_VERSION | the active controller does not support it",
+        "metadata.version | 34 | 1 | INVALID_UPDATE_VERSION | the active controller does not support it",
+        "kraft.version | 2 | 1 | INVALID_UPDATE_VERSION | the active controller does not support it",
+        "metadata.version | 13 | 2 | INVALID_UPDATE_VERSION | records of level 2 may be in the log",
+        "metadata.version | 33 | 2 | INVALID_UPDATE_VERSION | only a downgrade was requested",
         "metadata.version | 1 | 2 | INVALID_UPDATE_VERSION | records of level 2 may be in the log",
         "metadata.version | 1 | 3 | INVALID_UPDATE_VERSION | records of level 2 may be in the log",
         "group.version | 0 | 1 | INVALID_UPDATE_VERSION | no downgrade was requested",

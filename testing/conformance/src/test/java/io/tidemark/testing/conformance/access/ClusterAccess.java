@@ -35,6 +35,7 @@ import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitionsCo
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
+import org.apache.kafka.common.message.UnregisterControllerRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKeyCollection;
@@ -78,6 +79,8 @@ final class ClusterAccess {
                 AccessRequest.of(ApiKeys.UPDATE_FEATURES, 2, "to the unknown", updateFeatures()),
                 AccessRequest.of(ApiKeys.UNREGISTER_BROKER, 0, "that is not there",
                         new UnregisterBrokerRequestData().setBrokerId(STRANGER)),
+                AccessRequest.of(ApiKeys.UNREGISTER_CONTROLLER, 0, "that is active",
+                        new UnregisterControllerRequestData().setControllerId(1)),
                 AccessRequest.of(ApiKeys.ADD_RAFT_VOTER, 1, "of another cluster", addVoter()),
                 AccessRequest.of(ApiKeys.REMOVE_RAFT_VOTER, 0, "of another cluster",
                         new RemoveRaftVoterRequestData().setClusterId("another").setVoterId(STRANGER)

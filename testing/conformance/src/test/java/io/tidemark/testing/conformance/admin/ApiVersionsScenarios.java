@@ -7,6 +7,8 @@ import io.tidemark.testing.conformance.scenario.Scenario;
 import io.tidemark.testing.conformance.scenario.ScenarioClient;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Scenarios of ApiVersions. */
@@ -43,6 +45,18 @@ final class ApiVersionsScenarios {
                             .setClientSoftwareVersion(software[1]),
                     3);
         }
+    }
+
+    @Scenario("the cluster and the node that the client expects (KIP-1242)")
+    void expectedNode(ScenarioClient client) {
+        String cluster = client.send(new DescribeClusterRequestData()).as(DescribeClusterResponseData.class)
+                .clusterId();
+        client.step("both right", request().setClusterId(cluster).setNodeId(ScenarioClient.NODE), 5);
+        client.step("another cluster", request().setClusterId("another").setNodeId(ScenarioClient.NODE), 5);
+        client.step("another node", request().setClusterId(cluster).setNodeId(9999), 5);
+        client.step("a negative node", request().setClusterId(cluster).setNodeId(-2), 5);
+        client.step("only the cluster", request().setClusterId(cluster), 5);
+        client.step("only the node", request().setNodeId(ScenarioClient.NODE), 5);
     }
 
     @Scenario("asked twice on one connection, also after other requests")

@@ -12,6 +12,7 @@ import org.apache.kafka.common.message.DescribeQuorumRequestData.TopicData;
 import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.message.ListConfigResourcesResponseData;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
+import org.apache.kafka.common.message.UnregisterControllerRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -40,6 +41,12 @@ final class QuorumScenarios {
     void unregister(ScenarioClient client) {
         client.step("9999", new UnregisterBrokerRequestData().setBrokerId(9999), 0);
         client.step("-1", new UnregisterBrokerRequestData().setBrokerId(-1), 0);
+    }
+
+    @Scenario("the active controller, and one that does not exist, are unregistered")
+    void unregisterController(ScenarioClient client) {
+        client.step("active", new UnregisterControllerRequestData().setControllerId(ScenarioClient.NODE), 0);
+        client.step("9999", new UnregisterControllerRequestData().setControllerId(9999), 0);
     }
 
     @Scenario("feature updates that are only validated")

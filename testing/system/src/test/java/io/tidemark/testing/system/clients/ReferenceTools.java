@@ -49,6 +49,11 @@ final class ReferenceTools {
     static String output(String main, String bootstrapServers, String... arguments) throws Exception {
         List<String> words = new ArrayList<>(List.of("--bootstrap-server", bootstrapServers));
         words.addAll(List.of(arguments));
+        return output(main, words);
+    }
+
+    /** The same, for a complete command line. */
+    static String output(String main, List<String> words) throws Exception {
         List<Object> exitCodes = new CopyOnWriteArrayList<>();
         replace("setExitProcedure", "Procedure", (_, _, codeAndMessage) -> exitCodes.add(codeAndMessage[0]));
         replace("setShutdownHookAdder", "ShutdownHookAdder", (_, _, _) -> null);

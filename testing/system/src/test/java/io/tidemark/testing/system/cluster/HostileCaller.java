@@ -16,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
@@ -41,7 +40,7 @@ final class HostileCaller {
     /** The kinds of invalid data. */
     enum Attack {
         RANDOM_BYTES, SILENCE, HALF_LENGTH, HALF_FRAME, HUGE_LENGTH, NEGATIVE_LENGTH, HTTP,
-        KAFKA_API_VERSIONS, KAFKA_METADATA, KAFKA_PRODUCE, TLS_HELLO, VOTE_WITHOUT_HELLO,
+        KAFKA_METADATA, KAFKA_PRODUCE, TLS_HELLO, VOTE_WITHOUT_HELLO,
         ENTRIES_WITHOUT_HELLO, SNAPSHOT_WITHOUT_HELLO, TIMEOUT_NOW_WITHOUT_HELLO, FORWARD_WITHOUT_HELLO,
         RESPONSE_WITHOUT_REQUEST, UNKNOWN_TYPE, HELLO_OF_ANOTHER_CLUSTER
     }
@@ -124,8 +123,6 @@ final class HostileCaller {
                     .putInt(random.nextBoolean() ? Integer.MAX_VALUE : 9 << 20).array();
             case NEGATIVE_LENGTH -> ByteBuffer.allocate(100).putInt(-1 - random.nextInt(1 << 20)).array();
             case HTTP -> "GET / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
-            case KAFKA_API_VERSIONS -> kafka(ApiKeys.API_VERSIONS, new ApiVersionsRequestData()
-                    .setClientSoftwareName("a").setClientSoftwareVersion("1"));
             case KAFKA_METADATA -> kafka(ApiKeys.METADATA, new MetadataRequestData());
             case KAFKA_PRODUCE -> kafka(ApiKeys.PRODUCE, new ProduceRequestData().setTimeoutMs(1_000));
             case TLS_HELLO -> throw new IllegalArgumentException();

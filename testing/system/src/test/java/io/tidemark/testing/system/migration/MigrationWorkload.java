@@ -81,9 +81,11 @@ final class MigrationWorkload implements AutoCloseable {
         Function<String, NewTopic> topic = name -> new NewTopic(name, PARTITIONS, (short) replicas);
         CreatedTopics.createAll(String.valueOf(client.get("bootstrap.servers")),
                 List.of(topic.apply(LINES), topic.apply(COUNTS),
-                        topic.apply(PAYMENTS).configs(Map.of("min.insync.replicas", "" + Math.min(replicas, 2))),
+                        topic.apply(PAYMENTS)
+                                .configs(Map.of("min.insync.replicas", "" + Math.min(replicas, 2))),
                         topic.apply(STOCK).configs(Map.of("cleanup.policy", "compact", "segment.ms", "2000",
-                                "min.cleanable.dirty.ratio", "0.01"))), client);
+                                "min.cleanable.dirty.ratio", "0.01"))),
+                client);
     }
 
     /** Starts the applications, which continue where they stopped. Returns when both producers have written. */
@@ -125,7 +127,8 @@ final class MigrationWorkload implements AutoCloseable {
         stopWordCount();
         assertThat(awaitCounted()).as("word counts").isEqualTo(writtenWords());
         assertSame(LINES, TopicContents.read(client, LINES, _ -> true), lines);
-        assertSame(PAYMENTS, TopicContents.read(client, PAYMENTS, rows -> rows.size() >= committedPayments.size()),
+        assertSame(PAYMENTS,
+                TopicContents.read(client, PAYMENTS, rows -> rows.size() >= committedPayments.size()),
                 committedPayments);
         List<Row> compacted = TopicContents.read(client, STOCK, _ -> true);
         assertThat(compacted).isSubsetOf(stock);
@@ -149,14 +152,17 @@ final class MigrationWorkload implements AutoCloseable {
     }
 
     private List<Row> write(KafkaProducer<String, String> producer, String topic) throws Exception {
-        List<ProducerRecord<String, String>> batch = IntStream.generate(records::incrementAndGet).limit(RECORDS_IN_A_STEP)
-                .mapToObj(n -> new ProducerRecord<>(topic, "key-" + n % 23, "word-%d word-%d".formatted(n % 7, n % 101)))
+        List<ProducerRecord<String, String>> batch = IntStream.generate(records::incrementAndGet)
+                .limit(RECORDS_IN_A_STEP)
+                .mapToObj(n -> new ProducerRecord<>(topic, "key-" + n % 23,
+                        "word-%d word-%d".formatted(n % 7, n % 101)))
                 .toList();
         List<Future<RecordMetadata>> sent = batch.stream().map(producer::send).toList();
         List<Row> written = new ArrayList<>();
         for (int i = 0; i < batch.size(); i++) {
             RecordMetadata at = sent.get(i).get();
-            written.add(new Row(at.partition(), at.offset(), at.timestamp(), batch.get(i).key(), batch.get(i).value()));
+            written.add(new Row(at.partition(), at.offset(), at.timestamp(), batch.get(i).key(),
+                    batch.get(i).value()));
         }
         return written;
     }
@@ -192,17 +198,22 @@ final class MigrationWorkload implements AutoCloseable {
     private Properties streamsSettings() throws IOException {
         Properties settings = new Properties();
         settings.putAll(client);
-        settings.putAll(Map.of("application.id", WORD_COUNT, "processing.guarantee", StreamsConfig.EXACTLY_ONCE_V2,
-                "default.key.serde", Serdes.StringSerde.class, "default.value.serde", Serdes.StringSerde.class,
-                "dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class,
-                "state.dir", Files.createTempDirectory(Files.createDirectories(directory), "state").toString(),
-                "commit.interval.ms", 500, "producer.max.block.ms", PATIENCE_MS, "producer.transaction.timeout.ms", PATIENCE_MS));
+        settings.putAll(
+                Map.of("application.id", WORD_COUNT, "processing.guarantee", StreamsConfig.EXACTLY_ONCE_V2,
+                        "default.key.serde", Serdes.StringSerde.class, "default.value.serde",
+                        Serdes.StringSerde.class,
+                        "dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class,
+                        "state.dir",
+                        Files.createTempDirectory(Files.createDirectories(directory), "state").toString(),
+                        "commit.interval.ms", 500, "producer.max.block.ms", PATIENCE_MS,
+                        "producer.transaction.timeout.ms", PATIENCE_MS));
         return settings;
     }
 
     private Map<String, String> writtenWords() {
         return lines.stream().flatMap(line -> Stream.of(line.value().split(" ", -1))).collect(Collectors
-                .groupingBy(word -> word, Collectors.collectingAndThen(Collectors.counting(), Object::toString)));
+                .groupingBy(word -> word,
+                        Collectors.collectingAndThen(Collectors.counting(), Object::toString)));
     }
 
     /** Waits until no count is below what has been written so far, and returns the counts. */
@@ -211,7 +222,8 @@ final class MigrationWorkload implements AutoCloseable {
         return TopicContents.lastValues(TopicContents.read(client, COUNTS, rows -> {
             Map<String, String> counted = TopicContents.lastValues(rows);
             return written.entrySet().stream().allMatch(
-                    word -> Long.parseLong(counted.getOrDefault(word.getKey(), "0")) >= Long.parseLong(word.getValue()));
+                    word -> Long.parseLong(counted.getOrDefault(word.getKey(), "0")) >= Long
+                            .parseLong(word.getValue()));
         }));
     }
 
@@ -224,8 +236,10 @@ final class MigrationWorkload implements AutoCloseable {
     }
 
     private void stopWordCount() {
-        assertThat(Objects.requireNonNull(wordCount).close(CloseOptions.timeout(Duration.ofMillis(PATIENCE_MS))
-                .withGroupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP))).as("Streams has stopped").isTrue();
+        assertThat(Objects.requireNonNull(wordCount)
+                .close(CloseOptions.timeout(Duration.ofMillis(PATIENCE_MS))
+                        .withGroupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP)))
+                .as("Streams has stopped").isTrue();
         wordCount = null;
     }
 

@@ -34,7 +34,8 @@ import org.apache.kafka.common.resource.ResourceType;
  */
 final class SecuredKafka implements AutoCloseable {
     static final Path KAFKA_4 = ChosenServers.KAFKA_JARS;
-    static final Path KAFKA_3 = Path.of(System.getProperty("tidemark.root", "../.."), "testing/kafka-3/target/lib");
+    static final Path KAFKA_3 = Path.of(System.getProperty("tidemark.root", "../.."),
+            "testing/kafka-3/target/lib");
     static final String USER = "shop";
     static final String PASSWORD = "of-a-test";
 
@@ -70,7 +71,8 @@ final class SecuredKafka implements AutoCloseable {
     private final KafkaCluster cluster;
 
     private SecuredKafka(Path directory, Path jars, int nodes, String settings) throws Exception {
-        security = SECURITY + authority.settings(Files.createDirectories(directory), authority.issue("CN=node"));
+        security = SECURITY
+                + authority.settings(Files.createDirectories(directory), authority.issue("CN=node"));
         cluster = KafkaCluster.format(directory, jars, nodes,
                 SMALL_AND_QUICK.formatted(nodes, Math.min(nodes, 2)) + settings);
         for (int node : cluster.nodes())
@@ -100,8 +102,10 @@ final class SecuredKafka implements AutoCloseable {
     private void addUser() throws Exception {
         try (Admin admin = Admin.create(adminSettings())) {
             admin.createAcls(Stream.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID)
-                    .map(type -> new AclBinding(new ResourcePattern(type, MigrationWorkload.PREFIX, PatternType.PREFIXED),
-                            new AccessControlEntry("User:" + USER, "*", AclOperation.ALL, AclPermissionType.ALLOW)))
+                    .map(type -> new AclBinding(
+                            new ResourcePattern(type, MigrationWorkload.PREFIX, PatternType.PREFIXED),
+                            new AccessControlEntry("User:" + USER, "*", AclOperation.ALL,
+                                    AclPermissionType.ALLOW)))
                     .toList()).all().get(PATIENCE_S, TimeUnit.SECONDS);
             admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
                     new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, USER)),
@@ -154,7 +158,8 @@ final class SecuredKafka implements AutoCloseable {
         return settings(bootstrapServers, "SCRAM-SHA-256", "scram.ScramLoginModule", USER);
     }
 
-    private Map<String, Object> settings(String bootstrapServers, String mechanism, String module, String user) {
+    private Map<String, Object> settings(String bootstrapServers, String mechanism, String module,
+            String user) {
         return Map.of("bootstrap.servers", bootstrapServers, "security.protocol", "SASL_SSL",
                 "ssl.truststore.type", "PEM", "ssl.truststore.certificates", authority.pem(),
                 "sasl.mechanism", mechanism, "sasl.jaas.config",

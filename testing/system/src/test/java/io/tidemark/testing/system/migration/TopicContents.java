@@ -52,7 +52,8 @@ final class TopicContents {
     static KafkaConsumer<String, String> consumer(Map<String, Object> client, Map<String, Object> more) {
         Map<String, Object> settings = new HashMap<>(client);
         settings.putAll(Map.of("auto.offset.reset", "earliest", "isolation.level", "read_committed",
-                "enable.auto.commit", false, "fetch.max.wait.ms", 100, "default.api.timeout.ms", (int) PATIENCE.toMillis()));
+                "enable.auto.commit", false, "fetch.max.wait.ms", 100, "default.api.timeout.ms",
+                (int) PATIENCE.toMillis()));
         settings.putAll(more);
         return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
     }

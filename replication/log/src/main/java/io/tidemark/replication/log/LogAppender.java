@@ -24,6 +24,9 @@ final class LogAppender {
     /** The maximal number of staged batches; when it is reached they are written immediately. */
     static final int MAX_STAGED_BATCHES = 256;
 
+    /** Half of the offsets that a segment's index can address; the other half is for the batch after the gap. */
+    private static final int MAX_GAP_IN_SEGMENT = 1 << 30;
+
     private static final ByteBuffer[] NONE = {};
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
     private static final int FIRST_CAPACITY = 8;
@@ -138,7 +141,7 @@ final class LogAppender {
 
     /** Whether the gap before the batch is so wide that an index from the next offset on cannot address it. */
     private boolean isBeyondIndex() {
-        return batch.lastOffset() - nextOffset > Integer.MAX_VALUE;
+        return batch.baseOffset() - nextOffset > MAX_GAP_IN_SEGMENT;
     }
 
     private void rollForCopy() throws IOException {

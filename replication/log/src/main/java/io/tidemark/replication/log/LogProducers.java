@@ -63,7 +63,7 @@ final class LogProducers {
 
     /** Forgets the producers of other eras, before a leader checks a batch against them. */
     void enterEraOf(int leaderEpoch) {
-        if (Era.of(leaderEpoch) == states.era())
+        if (Era.of(leaderEpoch) == states.era() || states.producerIdCount() == 0)
             return;
         states.enter(Era.of(leaderEpoch));
         reportSize();

@@ -91,11 +91,13 @@ public final class ProducerSnapshot {
                 || (bytes.limit() - ENTRIES_AT) % ENTRY_BYTES != 0)
             throw new CorruptStateFileException(file, count + " entries in " + bytes.limit() + " bytes");
         ProducerState state = null;
-        for (int at = getEra(bytes, into); at < bytes.limit(); at += ENTRY_BYTES) {
+        int era = getEra(bytes);
+        for (int at = era == 0 ? ENTRIES_AT : ENTRIES_AT + ENTRY_BYTES; at < bytes
+                .limit(); at += ENTRY_BYTES) {
             long producerId = bytes.getLong(at);
             if (state == null || state.producerId() != producerId) {
                 loadTransaction(file, state, into);
-                state = into.load(producerId);
+                state = into.load(producerId, era);
                 if (state == null)
                     throw new CorruptStateFileException(file,
                             "two entries contradict each other: producer " + producerId);
@@ -111,13 +113,10 @@ public final class ProducerSnapshot {
         bytes.put(ByteBuffer.wrap(entry).putShort(Long.BYTES, (short) era));
     }
 
-    /** Reads the era, if there is one; returns the position of the first producer. */
-    private static int getEra(ByteBuffer bytes, ProducerStates into) {
-        if (bytes.limit() <= ENTRIES_AT + ENTRY_BYTES
-                || bytes.getLong(ENTRIES_AT) != RecordBatch.NO_PRODUCER_ID)
-            return ENTRIES_AT;
-        into.enter(bytes.getShort(ENTRIES_AT + Long.BYTES));
-        return ENTRIES_AT + ENTRY_BYTES;
+    private static int getEra(ByteBuffer bytes) {
+        boolean hasEra = bytes.limit() > ENTRIES_AT + ENTRY_BYTES
+                && bytes.getLong(ENTRIES_AT) == RecordBatch.NO_PRODUCER_ID;
+        return hasEra ? bytes.getShort(ENTRIES_AT + Long.BYTES) : 0;
     }
 
     private static void loadTransaction(Path file, @Nullable ProducerState state, ProducerStates into)

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Limit.</b> Kafka retains any number of producer ids, and clients can make them up. Here, if there are too many,
  * the oldest eighth (by their last batch) of those without an open transaction is removed, which has the effect of an
- * expiration: any sequence number may follow. That depends on the log alone. Owned by the partition's shard; takes 32
+ * expiration: any sequence number may follow. That depends on the log alone. Owned by the partition's shard; takes 24
  * bytes while there is no producer.
  */
 public final class ProducerStates {
@@ -41,7 +41,6 @@ public final class ProducerStates {
     private final int maxProducerIds;
     private @Nullable ProducerTable states;
     private @Nullable UnstableTransactions transactions;
-    private int era;
 
     public ProducerStates() {
         this(DEFAULT_MAX_PRODUCER_IDS);
@@ -173,8 +172,7 @@ public final class ProducerStates {
             return null;
         if (batch.isControl())
             return appendMarker(batch);
-        enter(Era.of(batch.leaderEpoch()));
-        ProducerState state = stateOrNew(batch.producerId());
+        ProducerState state = stateOrNew(batch.producerId(), Era.of(batch.leaderEpoch()));
         state.addBatch(batch.producerEpoch(), batch.lastSequence(), batch.lastOffset(),
                 batch.lastOffsetDelta(), batch.maxOrBaseTimestamp());
         if (batch.isTransactional() && !state.hasOpenTransaction()) {
@@ -188,9 +186,9 @@ public final class ProducerStates {
         TransactionMarker marker = TransactionMarker.read(batch);
         if (marker == null)
             return null;
-        if (marker.coordinatorEpoch() != TransactionMarker.NO_COORDINATOR)
-            enter(Era.of(batch.leaderEpoch()));
-        ProducerState state = stateOrNew(batch.producerId());
+        boolean isOfEarlierEra = marker.coordinatorEpoch() == TransactionMarker.NO_COORDINATOR;
+        ProducerState state = stateOrNew(batch.producerId(),
+                isOfEarlierEra ? era() : Era.of(batch.leaderEpoch()));
         long firstOffset = state.transactionFirstOffset();
         state.endTransaction(batch.producerEpoch(), marker.coordinatorEpoch(), marker.timestampMs());
         return firstOffset == ProducerState.NO_OFFSET ? null
@@ -270,26 +268,21 @@ public final class ProducerStates {
         return nowMs - state.lastUsedMs() >= expirationMs;
     }
 
-    /** The {@link Era} of the cluster that has issued the producer ids. */
+    /** The {@link Era} of the cluster that has issued the producer ids; 0 if there are none. */
     public int era() {
-        return era;
+        return states == null ? 0 : states.era();
     }
 
     /** Forgets the producers of another era, except those with an open transaction: their ids may be in use again. */
     public void enter(int nextEra) {
-        if (nextEra == era)
-            return;
-        era = nextEra;
-        if (states != null)
-            states = openTransactionCount() == 0 ? null
-                    : states.without(state -> !state.hasOpenTransaction());
+        if (states != null && states.era() != nextEra)
+            states = openTransactionCount() == 0 ? null : states.inEra(nextEra);
     }
 
     /** Removes all states. */
     public void reset() {
         states = null;
         transactions = null;
-        era = 0;
     }
 
     public int producerIdCount() {
@@ -340,13 +333,13 @@ public final class ProducerStates {
 
     /** Returns the states as they are now, for another thread. Copies a reference for every 128 producers. */
     public ProducerTable copy() {
-        return states == null ? new ProducerTable() : states.copy(era);
+        return states == null ? new ProducerTable(0) : states.copy();
     }
 
     /** Adds an empty state that a snapshot fills; returns null if the producer has one. */
     @Nullable
-    ProducerState load(long producerId) {
-        return seek(producerId) == null ? add(producerId) : null;
+    ProducerState load(long producerId, int era) {
+        return seek(producerId) == null ? add(producerId, era) : null;
     }
 
     /** Adds the open transaction of a loaded state; returns false if another one begins at the same offset. */
@@ -354,14 +347,15 @@ public final class ProducerStates {
         return !state.hasOpenTransaction() || transactions().begin(state.transactionFirstOffset());
     }
 
-    private ProducerState stateOrNew(long producerId) {
+    private ProducerState stateOrNew(long producerId, int era) {
+        enter(era);
         ProducerState known = seek(producerId);
-        return known == null ? add(producerId) : known;
+        return known == null ? add(producerId, era) : known;
     }
 
-    private ProducerState add(long producerId) {
+    private ProducerState add(long producerId, int era) {
         if (states == null)
-            states = new ProducerTable();
+            states = new ProducerTable(era);
         else if (states.size() >= maxProducerIds)
             states = withoutOldest(states);
         return states.add(producerId);

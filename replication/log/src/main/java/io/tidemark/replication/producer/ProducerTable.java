@@ -27,8 +27,8 @@ public final class ProducerTable {
     /** Row numbers plus one, with linear probing; at most half full. Built by the first lookup. */
     private int[] slots = NO_INDEX;
 
-    ProducerTable() {
-        this(new ProducerRows(), 0);
+    ProducerTable(int era) {
+        this(new ProducerRows(), era);
     }
 
     private ProducerTable(ProducerRows rows, int era) {
@@ -37,7 +37,7 @@ public final class ProducerTable {
         this.cursor = new ProducerState(rows);
     }
 
-    /** The era of the states that this is a {@linkplain #copy copy} of. */
+    /** The era of the cluster that has issued these producer ids. */
     int era() {
         return era;
     }
@@ -116,7 +116,16 @@ public final class ProducerTable {
 
     /** Returns a new table with the other producers. */
     ProducerTable without(Predicate<ProducerState> isRemoved) {
-        ProducerTable rest = new ProducerTable(new ProducerRows(), era);
+        return without(isRemoved, era);
+    }
+
+    /** Returns a table of another era, with only the producers that have an open transaction. */
+    ProducerTable inEra(int nextEra) {
+        return without(state -> !state.hasOpenTransaction(), nextEra);
+    }
+
+    private ProducerTable without(Predicate<ProducerState> isRemoved, int newEra) {
+        ProducerTable rest = new ProducerTable(newEra);
         scan(state -> {
             if (!isRemoved.test(state))
                 state.copyTo(rest.rows);
@@ -126,7 +135,7 @@ public final class ProducerTable {
     }
 
     /** Returns a copy that another thread may use. It shares the memory of all rows that do not change. */
-    ProducerTable copy(int ofEra) {
-        return new ProducerTable(rows.copy(), ofEra);
+    ProducerTable copy() {
+        return new ProducerTable(rows.copy(), era);
     }
 }

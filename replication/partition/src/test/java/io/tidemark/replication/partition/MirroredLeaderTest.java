@@ -172,6 +172,7 @@ class MirroredLeaderTest {
     }
 
     private void restart(boolean stopsCleanly, int leaderEpoch) {
+        it.store.recordBrokerEpoch(10);
         if (stopsCleanly)
             it.run(() -> it.partition.stop(() -> it.store.closeCleanly(10)));
         it.restart();

@@ -16,6 +16,20 @@
       <artifactId>tidemark-cluster</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <!-- Only so that MirrorMaker's jars are there before a benchmark runs; none of them is on the class path. -->
+      <groupId>io.tidemark</groupId>
+      <artifactId>tidemark-mirror-maker</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

@@ -12,6 +12,8 @@ public final class Era {
     /** The last era that a mirror may begin; one more remains for its elections. */
     public static final int MAX = (Integer.MAX_VALUE >> EPOCH_BITS) - 1;
 
+    private static final int PRODUCER_ID_BITS = 40;
+
     private Era() {}
 
     /** Returns the era of a leader epoch; 0 for a batch without one. */
@@ -21,5 +23,10 @@ public final class Era {
 
     public static int firstEpoch(int era) {
         return era << EPOCH_BITS;
+    }
+
+    /** Returns the least producer id that a cluster issues once one of its topics is in an era. */
+    public static long firstProducerId(int era) {
+        return (long) era << PRODUCER_ID_BITS;
     }
 }

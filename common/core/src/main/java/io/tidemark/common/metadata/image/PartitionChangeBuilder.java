@@ -65,7 +65,12 @@ public final class PartitionChangeBuilder {
 
     /** Increases the leader epoch even if the leader stays, so that the followers check their logs against it again. */
     public PartitionChangeBuilder newLeaderEpoch() {
-        event.setLeaderEpoch(was.leaderEpoch() + 1);
+        return newLeaderEpoch(0);
+    }
+
+    /** Increases the leader epoch, to at least this one. */
+    public PartitionChangeBuilder newLeaderEpoch(int least) {
+        event.setLeaderEpoch(Math.max(least, was.leaderEpoch() + 1));
         differs = true;
         return this;
     }

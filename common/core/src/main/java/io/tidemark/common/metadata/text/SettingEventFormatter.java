@@ -70,6 +70,8 @@ final class SettingEventFormatter {
     }
 
     static String producerIds(ProducerIdsAllocated event, @Nullable ClusterImage before) {
+        if (event.getBrokerId() < 0)
+            return "producer ids below " + event.getNextProducerId() + " were left to earlier eras";
         String first = before == null ? "?" : Long.toString(before.producerIds().nextProducerId());
         return String.format(Locale.ROOT, "producer ids %s to %d were given to broker %d, epoch %d", first,
                 event.getNextProducerId() - 1, event.getBrokerId(), event.getBrokerEpoch());

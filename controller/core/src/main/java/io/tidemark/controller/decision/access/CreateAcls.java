@@ -39,8 +39,8 @@ public final class CreateAcls implements Decision<CreateAclsRequestData, CreateA
         BoundedBatch batch = new BoundedBatch();
         CreateAclsResponseData response = new CreateAclsResponseData();
         for (AclCreation creation : request.creations()) {
-            Optional<Refusal> refusal = refuse(creation);
             StandardAcl standardAcl = StandardAcl.of(creation);
+            Optional<Refusal> refusal = refuse(standardAcl);
             if (refusal.isEmpty() && !existing.contains(standardAcl)) {
                 if (batch.add(List.of(added(standardAcl, newId(ids, context.randomness())))))
                     existing.add(standardAcl);
@@ -54,7 +54,8 @@ public final class CreateAcls implements Decision<CreateAclsRequestData, CreateA
         return new ControllerResult<>(batch.records(), response);
     }
 
-    private static MetadataRecord added(StandardAcl standardAcl, Uuid id) {
+    /** Returns the record that adds an ACL. */
+    public static MetadataRecord added(StandardAcl standardAcl, Uuid id) {
         return MetadataRecord.newBuilder()
                 .setAclAdded(AclAdded.newBuilder()
                         .setId(UuidValues.of(id))
@@ -76,30 +77,31 @@ public final class CreateAcls implements Decision<CreateAclsRequestData, CreateA
         return id;
     }
 
-    private static Optional<Refusal> refuse(AclCreation creation) {
-        ResourceType type = ResourceType.fromCode(creation.resourceType());
-        PatternType pattern = PatternType.fromCode(creation.resourcePatternType());
-        AclOperation operation = AclOperation.fromCode(creation.operation());
-        AclPermissionType permission = AclPermissionType.fromCode(creation.permissionType());
+    /** Returns why an ACL is invalid; empty if it is valid. */
+    public static Optional<Refusal> refuse(StandardAcl acl) {
+        ResourceType type = ResourceType.fromCode(acl.resourceType());
+        PatternType pattern = PatternType.fromCode(acl.patternType());
+        AclOperation operation = AclOperation.fromCode(acl.operation());
+        AclPermissionType permission = AclPermissionType.fromCode(acl.permissionType());
         if (type == ResourceType.UNKNOWN || type == ResourceType.ANY)
             return refused(
-                    "An ACL must have a specific resource type, which " + creation.resourceType()
+                    "An ACL must have a specific resource type, which " + acl.resourceType()
                             + " is not.");
         if (pattern != PatternType.LITERAL && pattern != PatternType.PREFIXED)
             return refused("The pattern type of an ACL must be LITERAL or PREFIXED.");
         if (operation == AclOperation.UNKNOWN || operation == AclOperation.ANY)
             return refused(
-                    "An ACL must have one operation, or ALL; " + creation.operation() + " is neither.");
+                    "An ACL must have one operation, or ALL; " + acl.operation() + " is neither.");
         if (permission != AclPermissionType.ALLOW && permission != AclPermissionType.DENY)
             return refused("The permission type of an ACL must be ALLOW or DENY.");
-        if (creation.resourceName().isEmpty())
+        if (acl.resourceName().isEmpty())
             return refused("The resource name of an ACL must not be empty.");
-        if (type == ResourceType.CLUSTER && !creation.resourceName().equals(Resource.CLUSTER_NAME))
+        if (type == ResourceType.CLUSTER && !acl.resourceName().equals(Resource.CLUSTER_NAME))
             return refused(
                     "The name of the cluster resource must be " + Resource.CLUSTER_NAME + ".");
-        if (creation.principal().indexOf(':') < 1 || creation.host().isEmpty())
+        if (acl.principal().indexOf(':') < 1 || acl.host().isEmpty())
             return refused("An ACL needs a principal, such as User:alice, and a host, or * for all hosts.");
-        return AclValidation.refusal(StandardAcl.of(creation)).flatMap(CreateAcls::refused);
+        return AclValidation.refusal(acl).flatMap(CreateAcls::refused);
     }
 
     private static Optional<Refusal> refused(String why) {

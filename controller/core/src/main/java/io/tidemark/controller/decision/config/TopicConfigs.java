@@ -3,6 +3,7 @@ package io.tidemark.controller.decision.config;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.TopicDefaults;
 import io.tidemark.common.config.key.DynamicConfigKeys;
+import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigImage;
 import io.tidemark.common.metadata.image.ConfigResource;
@@ -65,6 +66,11 @@ public final class TopicConfigs {
 
     /** Returns why a topic cannot change from values of its own to others; empty if it can. */
     Optional<Refusal> refuseChange(String topic, Map<String, String> before, Map<String, String> after) {
+        TopicImage existing = image.topics().topic(topic);
+        if (existing != null && image.mirrors().isReadOnly(existing.id())
+                && with(after).get(TopicKeys.REMOTE_STORAGE_ENABLE))
+            return Optional.of(new Refusal(Errors.INVALID_CONFIG, "remote.storage.enable cannot be true for a"
+                    + " mirror's read-only copy: run 'tidemark mirror promote' first."));
         return TopicRules.changeProblem(topic, with(before), with(after))
                 .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem));
     }

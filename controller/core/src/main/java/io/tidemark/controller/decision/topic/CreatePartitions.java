@@ -1,10 +1,13 @@
 package io.tidemark.controller.decision.topic;
 
+import io.tidemark.common.id.Era;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.controller.decision.BoundedBatch;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.Decision;
@@ -34,6 +37,29 @@ import org.apache.kafka.common.protocol.Errors;
 public final class CreatePartitions
         implements
             Decision<CreatePartitionsRequestData, CreatePartitionsResponseData> {
+    private final boolean isForMirror;
+
+    public CreatePartitions() {
+        this(false);
+    }
+
+    private CreatePartitions(boolean isForMirror) {
+        this.isForMirror = isForMirror;
+    }
+
+    /** Returns the decision that also adds partitions to read-only topics. */
+    public static CreatePartitions forMirror() {
+        return new CreatePartitions(true);
+    }
+
+    /** Returns the records with each new partition in the first leader epoch of an era. */
+    public static List<MetadataRecord> inEra(int era, List<MetadataRecord> records) {
+        return records.stream().map(each -> !each.hasPartitionCreated() ? each
+                : each.toBuilder().setPartitionCreated(
+                        each.getPartitionCreated().toBuilder().setLeaderEpoch(Era.firstEpoch(era))).build())
+                .toList();
+    }
+
     @Override
     public ControllerResult<CreatePartitionsResponseData> decide(ClusterImage image,
             CreatePartitionsRequestData request, DecisionContext context) {
@@ -61,11 +87,14 @@ public final class CreatePartitions
                 : new ControllerResult<>(batch.records(), response);
     }
 
-    private static Optional<Refusal> create(ClusterImage image, CreatePartitionsTopic request,
+    private Optional<Refusal> create(ClusterImage image, CreatePartitionsTopic request,
             DecisionContext context, BoundedBatch batch, ReplicaRoom room) {
         TopicImage topic = image.topics().topic(request.name());
         if (topic == null)
             return refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The topic does not exist.");
+        if (!isForMirror && image.mirrors().isReadOnly(topic.id()))
+            return refused(Errors.POLICY_VIOLATION, "The topic is a mirror's read-only copy: add the partitions"
+                    + " at the source, or run 'tidemark mirror promote' first.");
         if (Topic.isInternal(topic.name()))
             return refused(Errors.INVALID_TOPIC_EXCEPTION, "Partitions cannot be added to " + topic.name()
                     + ": groups and transactions are found by the number of its partitions, and would lose their"
@@ -78,10 +107,17 @@ public final class CreatePartitions
         if (request.count() <= size)
             return refused(Errors.INVALID_PARTITIONS, "The topic has " + size
                     + " partitions; the count can only be increased, not set to " + request.count() + ".");
+        return add(image, request, topic, context, batch, room);
+    }
+
+    private static Optional<Refusal> add(ClusterImage image, CreatePartitionsTopic request, TopicImage topic,
+            DecisionContext context, BoundedBatch batch, ReplicaRoom room) {
+        MirroredTopicChanged mirrored = image.mirrors().topic(topic.id());
         return switch (newPartitions(image, request, topic, context, batch, room)) {
             case NewPartitions.Refused(Refusal why) -> Optional.of(why);
             case NewPartitions.Placed placed -> context.quota().charge(placed.replicas().size()).or(() -> {
-                if (!batch.add(placed.toRecords(image, context, topic.id(), size)))
+                List<MetadataRecord> records = placed.toRecords(image, context, topic.id(), topic.partitions().size());
+                if (!batch.add(mirrored == null ? records : inEra(mirrored.getEra(), records)))
                     return Optional.of(BoundedBatch.tooLarge());
                 room.take(placed.replicas());
                 return Optional.empty();

@@ -1,0 +1,89 @@
+package io.tidemark.controller.decision.mirror;
+
+import io.tidemark.common.access.StandardAcl;
+import io.tidemark.common.metadata.record.AclAdded;
+import io.tidemark.common.metadata.record.AclRemoved;
+import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.mirror.SourceAcls;
+import io.tidemark.controller.decision.Refusal;
+import io.tidemark.controller.decision.access.CreateAcls;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclPermissionType;
+
+/**
+ * Makes a mirror's ACLs those of its source. The first half of their ids is a hash of the mirror's name, and the second
+ * one of the rule: so they are told from local ACLs without any further state. Not thread-safe.
+ */
+final class CopiedAcls {
+    private final MirrorBatch batch;
+    private final long mark;
+
+    /** Set if a Deny cannot be copied; then only changes that take rights away are made. */
+    private boolean lacksDeny;
+
+    CopiedAcls(MirrorBatch batch, String mirror) {
+        this.batch = batch;
+        mark = mark(mirror);
+    }
+
+    void apply(SourceAcls source) {
+        Set<StandardAcl> wanted = valid(source);
+        Set<StandardAcl> missing = new LinkedHashSet<>(wanted);
+        Set<Long> marks = batch.image().mirrors().byName().keySet().stream().map(CopiedAcls::mark)
+                .collect(Collectors.toSet());
+        List<MetadataRecord> records = new ArrayList<>();
+        for (AclAdded each : batch.image().access().acls()) {
+            StandardAcl acl = StandardAcl.of(each);
+            boolean isOwn = each.getId().getHigh() == mark;
+            // Another mirror's copy is no substitute, since its source may revoke it.
+            if (isOwn || !marks.contains(each.getId().getHigh()))
+                missing.remove(acl);
+            if (isOwn && !wanted.contains(acl) && (allows(acl) || !lacksDeny))
+                records.add(MetadataRecord.newBuilder().setAclRemoved(AclRemoved.newBuilder().setId(each.getId())).build());
+        }
+        missing.stream().filter(each -> !allows(each) || !lacksDeny)
+                .forEach(each -> records.add(CreateAcls.added(each, id(each))));
+        batch.add(records).ifPresent(_ -> batch.report("acl", "", records.size()
+                + " changes of ACLs do not fit into one batch, so none is made: make some of them here.", true));
+    }
+
+    private Set<StandardAcl> valid(SourceAcls source) {
+        Set<StandardAcl> valid = new LinkedHashSet<>();
+        for (AclAdded each : source.getAclsList()) {
+            StandardAcl acl = StandardAcl.of(each);
+            CreateAcls.refuse(acl).ifPresentOrElse(refusal -> leaveOut(acl, refusal), () -> valid.add(acl));
+        }
+        return valid;
+    }
+
+    private void leaveOut(StandardAcl acl, Refusal refusal) {
+        lacksDeny |= !allows(acl);
+        batch.report("acl", acl.toString(), refusal.why()
+                + (allows(acl) ? "" : " No further right is granted here until the source's ACL is corrected."),
+                !allows(acl));
+    }
+
+    private static boolean allows(StandardAcl acl) {
+        return acl.permissionType() == AclPermissionType.ALLOW.code();
+    }
+
+    private Uuid id(StandardAcl acl) {
+        return new Uuid(mark, hash(CreateAcls.added(acl, Uuid.ZERO_UUID).toByteArray()));
+    }
+
+    private static long mark(String mirror) {
+        return hash(mirror.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static long hash(byte[] bytes) {
+        UUID digest = UUID.nameUUIDFromBytes(bytes);
+        return digest.getMostSignificantBits() ^ digest.getLeastSignificantBits();
+    }
+}

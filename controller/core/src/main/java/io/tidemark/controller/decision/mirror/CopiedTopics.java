@@ -1,0 +1,149 @@
+package io.tidemark.controller.decision.mirror;
+
+import io.tidemark.common.config.key.TopicKeys;
+import io.tidemark.common.id.RestoredTopic;
+import io.tidemark.common.metadata.image.ConfigImage;
+import io.tidemark.common.metadata.image.ConfigResource;
+import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.record.ConfigEntry;
+import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.MirrorChanged;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.common.mirror.SourceTopicDefinition;
+import io.tidemark.controller.decision.BoundedBatch;
+import io.tidemark.controller.decision.DecisionContext;
+import io.tidemark.controller.decision.Refusal;
+import io.tidemark.controller.decision.config.IncrementalAlterConfigs;
+import io.tidemark.controller.decision.topic.CreatePartitions;
+import io.tidemark.controller.decision.topic.CreateTopics;
+import org.apache.kafka.common.internals.Topic;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.common.config.ConfigResource.Type;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
+import org.jspecify.annotations.Nullable;
+
+/** Creates and updates a mirror's topics, through the decisions that serve clients. Not thread-safe. */
+final class CopiedTopics {
+    /** Bounds the time for which one decision occupies the controller. */
+    static final int MAX_CHANGES = 1_000;
+
+    private static final int FIRST_ERA = 1;
+
+    /** A copy has no remote storage. */
+    private static final Set<String> IGNORED_CONFIGS = Set.of(TopicKeys.REMOTE_STORAGE_ENABLE.name(),
+            RestoredTopic.CONFIG);
+
+    private static final String POSTPONED = "Too much has changed at once: it follows in a later synchronization.";
+
+    private final MirrorBatch batch;
+    private final MirrorChanged mirror;
+    private final DecisionContext context;
+    private int changesLeft = MAX_CHANGES;
+
+    CopiedTopics(MirrorBatch batch, MirrorChanged mirror, DecisionContext context) {
+        this.batch = batch;
+        this.mirror = mirror;
+        this.context = context;
+    }
+
+    void apply(SourceTopicDefinition source) {
+        TopicImage topic = batch.image().topics().topic(source.getName());
+        MirroredTopicChanged state = topic == null ? null : batch.image().mirrors().topic(topic.id());
+        if (Topic.isInternal(source.getName())) {
+            batch.report("topic", source.getName(), "An internal topic is not copied.", false);
+        } else if (topic == null) {
+            attempt("topic", source, () -> create(source));
+        } else if (state == null || !state.getMirror().equals(mirror.getName())) {
+            batch.report("topic", source.getName(), "A topic of this name exists here, and does not belong to"
+                    + " this mirror: delete it, or exclude it from the mirror.", true);
+        } else if (!state.getPromoted() && state.getSourceTopicId().equals(source.getId())) {
+            if (hasOtherConfigs(source))
+                attempt("config", source, () -> configure(source));
+            if (source.getPartitionCount() > topic.partitions().size())
+                attempt("topic", source, () -> grow(source, topic.partitions().size()));
+        }
+    }
+
+    /** @param change returns why it has failed, if it has */
+    private void attempt(String kind, SourceTopicDefinition source, Supplier<Optional<String>> change) {
+        Optional<String> problem = changesLeft > 0 ? change.get() : Optional.of(POSTPONED);
+        problem.ifPresent(why -> batch.report(kind, source.getName(), why, true));
+    }
+
+    /** A topic with an invalid config is not created: a default in its place might delete records. */
+    private Optional<String> create(SourceTopicDefinition source) {
+        CreatableTopic topic = new CreatableTopic().setName(source.getName())
+                .setNumPartitions(Math.clamp(source.getPartitionCount(), 0, BoundedBatch.MAX_NEW_PARTITIONS))
+                .setReplicationFactor((short) (mirror.getReplicationFactor() == 0 ? -1 : mirror.getReplicationFactor()));
+        configs(source).filter(ConfigEntry::hasValue).forEach(
+                each -> topic.configs().add(new CreatableTopicConfig().setName(each.getKey()).setValue(each.getValue())));
+        CreateTopicsRequestData request = new CreateTopicsRequestData();
+        request.topics().add(topic);
+        var decided = new CreateTopics().decide(batch.image(), request, context);
+        CreatableTopicResult result = decided.response().topics().iterator().next();
+        List<MetadataRecord> records = new ArrayList<>(CreatePartitions.inEra(FIRST_ERA, decided.records()));
+        records.addAll(TopicTransitions.records(batch.image(),
+                MirroredTopicChanged.newBuilder().setTopicId(UuidValues.of(result.topicId()))
+                        .setMirror(mirror.getName()).setSourceTopicId(source.getId()).setEra(FIRST_ERA).build()));
+        return add(result.errorMessage(), records).or(() -> missingPartitions(source, topic.numPartitions()));
+    }
+
+    private Optional<String> grow(SourceTopicDefinition source, int present) {
+        int count = Math.min(source.getPartitionCount(), present + BoundedBatch.MAX_NEW_PARTITIONS);
+        CreatePartitionsRequestData request = new CreatePartitionsRequestData();
+        request.topics().add(new CreatePartitionsTopic().setName(source.getName()).setCount(count).setAssignments(null));
+        var decided = CreatePartitions.forMirror().decide(batch.image(), request, context);
+        return add(decided.response().results().getFirst().errorMessage(), decided.records())
+                .or(() -> missingPartitions(source, count));
+    }
+
+    private static Optional<String> missingPartitions(SourceTopicDefinition source, int present) {
+        return present < source.getPartitionCount() ? Optional.of(POSTPONED) : Optional.empty();
+    }
+
+    private boolean hasOtherConfigs(SourceTopicDefinition source) {
+        ConfigImage own = batch.image().configs().of(ConfigResource.topic(source.getName()));
+        return configs(source)
+                .anyMatch(each -> !Objects.equals(own.value(each.getKey()), each.hasValue() ? each.getValue() : null));
+    }
+
+    private Optional<String> configure(SourceTopicDefinition source) {
+        AlterConfigsResource resource = new AlterConfigsResource().setResourceType(Type.TOPIC.id())
+                .setResourceName(source.getName());
+        configs(source).forEach(each -> resource.configs().add(new AlterableConfig().setName(each.getKey())
+                .setValue(each.getValue()).setConfigOperation((each.hasValue() ? OpType.SET : OpType.DELETE).id())));
+        IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
+        request.resources().add(resource);
+        var decided = new IncrementalAlterConfigs().decide(batch.image(), request, context);
+        return add(decided.response().responses().getFirst().errorMessage(), decided.records());
+    }
+
+    private static Stream<ConfigEntry> configs(SourceTopicDefinition source) {
+        return source.getConfigsList().stream().filter(each -> !IGNORED_CONFIGS.contains(each.getKey()));
+    }
+
+    /** Adds the records of a decision, unless that has ended with an error. */
+    private Optional<String> add(@Nullable String error, List<MetadataRecord> records) {
+        if (error != null || records.isEmpty())
+            return Optional.ofNullable(error);
+        Optional<Refusal> full = batch.add(records);
+        changesLeft = full.isPresent() ? 0 : changesLeft - 1;
+        return full.map(_ -> POSTPONED);
+    }
+}

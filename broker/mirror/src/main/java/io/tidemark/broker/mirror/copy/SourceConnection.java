@@ -1,6 +1,5 @@
 package io.tidemark.broker.mirror.copy;
 
-import com.alipay.sofa.jraft.util.timer.Timer;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.record.MirrorChanged;

@@ -10,6 +10,7 @@ import io.tidemark.cli.consume.ConsumeCommand;
 import io.tidemark.cli.elect.ElectCommand;
 import io.tidemark.cli.features.FeaturesCommand;
 import io.tidemark.cli.groups.GroupsCommand;
+import io.tidemark.cli.mirror.MirrorCommand;
 import io.tidemark.cli.perf.PerfCommand;
 import io.tidemark.cli.produce.ProduceCommand;
 import io.tidemark.cli.quorum.QuorumCommand;
@@ -53,6 +54,7 @@ final class Commands {
         commands.put("topics", TopicsCommand.class);
         commands.put("records", RecordsCommand.class);
         commands.put("tier", TierCommand.class);
+        commands.put("mirror", MirrorCommand.class);
         commands.put("produce", ProduceCommand.class);
         commands.put("consume", ConsumeCommand.class);
         commands.put("schemas", SchemasCommand.class);

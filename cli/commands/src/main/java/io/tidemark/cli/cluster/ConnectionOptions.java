@@ -14,13 +14,22 @@ public class ConnectionOptions {
     private static final String BOOTSTRAP_VARIABLE = "TIDEMARK_BOOTSTRAP";
     private static final String DEFAULT_BOOTSTRAP = "127.0.0.1:9092";
 
+    public static final String SERVERS_DESCRIPTION = "The bootstrap servers (default: $" + BOOTSTRAP_VARIABLE + ", else " + DEFAULT_BOOTSTRAP + ").";
+
     @Option(names = {"-b",
-        "--bootstrap-server"}, paramLabel = "HOST:PORT[,..]", description = "The bootstrap servers (default: $"
-                + BOOTSTRAP_VARIABLE + ", else " + DEFAULT_BOOTSTRAP + ").")
+        "--bootstrap-server"}, paramLabel = "HOST:PORT[,..]", description = SERVERS_DESCRIPTION)
     private @Nullable String bootstrapServers;
 
     @Option(names = "--command-config", paramLabel = "FILE", description = "Properties for Kafka's client, such as its security settings.")
     private @Nullable Path commandConfig;
+
+    /** Returns the options of a command that has other names for them. */
+    public static ConnectionOptions of(@Nullable String bootstrapServers, @Nullable Path commandConfig) {
+        ConnectionOptions options = new ConnectionOptions();
+        options.bootstrapServers = bootstrapServers;
+        options.commandConfig = commandConfig;
+        return options;
+    }
 
     /** Connects to the cluster. */
     public ClusterClient connect() throws CommandException {

@@ -1,6 +1,7 @@
 package io.tidemark.deploy.security;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.show.PemBlock;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -21,7 +22,6 @@ final class Pem {
     static final String KEY_ALGORITHM = "EC";
     private static final String CERTIFICATE = "CERTIFICATE";
     private static final String PRIVATE_KEY = "PRIVATE KEY";
-    private static final int LINE_CHARS = 64;
     private static final Pattern KEY = Pattern
             .compile("-----BEGIN " + PRIVATE_KEY + "-----([\\sA-Za-z0-9+/=]+)-----END " + PRIVATE_KEY
                     + "-----");
@@ -30,19 +30,14 @@ final class Pem {
 
     static String of(X509Certificate certificate) {
         try {
-            return block(CERTIFICATE, certificate.getEncoded());
+            return PemBlock.of(CERTIFICATE, certificate.getEncoded());
         } catch (CertificateEncodingException e) {
             throw new IllegalStateException("a certificate that was parsed or signed has an encoding", e);
         }
     }
 
     static String of(PrivateKey key) {
-        return block(PRIVATE_KEY, key.getEncoded());
-    }
-
-    private static String block(String type, byte[] content) {
-        return "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(type,
-                Base64.getMimeEncoder(LINE_CHARS, new byte[] {'\n'}).encodeToString(content));
+        return PemBlock.of(PRIVATE_KEY, key.getEncoded());
     }
 
     /** Returns the first certificate of a text. */

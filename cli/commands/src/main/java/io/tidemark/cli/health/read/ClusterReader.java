@@ -10,6 +10,8 @@ import io.tidemark.cli.health.ObservedFeature;
 import io.tidemark.cli.health.ObservedNode;
 import io.tidemark.cli.health.ObservedPartition;
 import io.tidemark.cli.health.ObservedQuorum;
+import io.tidemark.common.mirror.MirrorRequest;
+import io.tidemark.common.mirror.MirrorTopicFilter;
 import io.tidemark.common.status.NodeStatusRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,7 +87,9 @@ public final class ClusterReader {
 
     private static NodeStatusRequest request(@Nullable Collection<String> topics) {
         NodeStatusRequest.Builder request = NodeStatusRequest.newBuilder().setIncludeCluster(true);
-        return topics == null ? request.build() : request.addAllTopics(topics).build();
+        if (topics != null)
+            return request.addAllTopics(topics).build();
+        return request.setMirror(MirrorRequest.newBuilder().setDescribe(MirrorTopicFilter.getDefaultInstance())).build();
     }
 
     private static List<ObservedNode> nodes(Map<Node, NodeStatusResult> statuses,

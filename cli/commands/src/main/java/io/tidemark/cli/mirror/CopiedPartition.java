@@ -1,0 +1,45 @@
+package io.tidemark.cli.mirror;
+
+import io.tidemark.cli.health.MirrorFindings;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.common.mirror.CopyProgress;
+import io.tidemark.common.mirror.CopyState;
+import java.util.Locale;
+import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * A read-only partition.
+ *
+ * @param progress empty if no leader has reported it
+ */
+record CopiedPartition(TopicPartition id, MirroredTopicChanged topic, Optional<CopyProgress> progress) {
+    String state() {
+        return progress.map(each -> each.getState().name().toLowerCase(Locale.ROOT)).orElse("unknown");
+    }
+
+    boolean isCopying() {
+        return progress.filter(each -> each.getState() == CopyState.COPYING).isPresent();
+    }
+
+    boolean isHalted() {
+        return progress.filter(MirrorFindings::isHalted).isPresent();
+    }
+
+    String problem() {
+        return progress.map(CopyProgress::getProblem).orElse("No leader here reports it; see 'tidemark cluster status'.");
+    }
+
+    /** Describes the state, with cause and remedy if something is wrong. */
+    String text() {
+        return id + " is " + state() + (problem().isEmpty() ? "" : ": " + problem());
+    }
+
+    Optional<Long> lagRecords() {
+        return progress.filter(CopyProgress::hasLagRecords).map(CopyProgress::getLagRecords);
+    }
+
+    Optional<Long> lagMs() {
+        return progress.filter(CopyProgress::hasLagMs).map(CopyProgress::getLagMs);
+    }
+}

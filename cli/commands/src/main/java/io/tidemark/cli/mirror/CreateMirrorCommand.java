@@ -1,0 +1,31 @@
+package io.tidemark.cli.mirror;
+
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.common.metadata.record.MirrorChanged;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Creates a mirror. */
+@Command(name = "create", description = "Checks a source, and starts to copy its topics, groups, ACLs and quotas. "
+        + "The topics are read-only here until they are promoted.", footer = {"", "Example:",
+            "  tidemark mirror create old --from kafka-1:9092 --topics 'orders.*'"})
+final class CreateMirrorCommand extends MirrorChangeCommand {
+    @Mixin
+    private SourceOptions source;
+
+    @Mixin
+    private DefinitionOptions options;
+
+    @Override
+    int run(ClusterClient cluster, MirrorClient mirrors) throws CommandException {
+        MirrorChanged definition = source.applyTo(options.applyTo(DefinitionOptions.defaults(name)));
+        SourceCheck check = mirrors.check(definition);
+        check.print(out());
+        if (!dryRun)
+            mirrors.create(definition.toBuilder().setSourceClusterId(check.sourceClusterId()).build(), List.of());
+        conclude("created");
+        return 0;
+    }
+}

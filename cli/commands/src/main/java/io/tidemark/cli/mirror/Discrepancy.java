@@ -1,0 +1,28 @@
+package io.tidemark.cli.mirror;
+
+import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.mirror.MirrorFinding;
+import java.io.PrintWriter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Something that is not copied, or is different here, as commands print it. */
+record Discrepancy(String kind, String name, String message, boolean blocking) {
+    static Discrepancy of(MirrorFinding finding) {
+        return new Discrepancy(finding.getKind(), finding.getName(), finding.getMessage(), finding.getBlocking());
+    }
+
+    /** Returns each finding once, the blocking ones first. */
+    static List<Discrepancy> all(Stream<MirrorFinding> findings) {
+        return findings.map(Discrepancy::of).distinct().sorted(Comparator.comparing(each -> !each.blocking())).toList();
+    }
+
+    String text() {
+        return kind + (name.isEmpty() ? "" : " '" + name + "'") + ": " + message;
+    }
+
+    void print(PrintWriter out) {
+        out.println((blocking ? "blocking  " : "notice    ") + ConsoleText.sanitize(text()));
+    }
+}

@@ -1,0 +1,46 @@
+package io.tidemark.cli.mirror;
+
+import org.apache.kafka.common.Node;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.PollingPause;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.NodeStatusResult;
+import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.status.NodeStatusRequest;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+
+/** The brokers and the time, as the commands for mirrors use them. Tests replace it. */
+interface MirrorTransport {
+    Collection<Node> brokers() throws CommandException;
+
+    Map<Node, NodeStatusResult> ask(Collection<Node> brokers, NodeStatusRequest request, Duration timeout) throws CommandException;
+
+    long monotonicMs();
+
+    void pause(long ms) throws CommandException;
+
+    /** Uses a running cluster and the system's clock. */
+    record Connected(ClusterClient cluster) implements MirrorTransport {
+        @Override
+        public Collection<Node> brokers() throws CommandException {
+            return cluster.brokers();
+        }
+
+        @Override
+        public Map<Node, NodeStatusResult> ask(Collection<Node> brokers, NodeStatusRequest request, Duration timeout) throws CommandException {
+            return cluster.nodeStatusClient().ask(brokers, request, timeout);
+        }
+
+        @Override
+        public long monotonicMs() {
+            return SystemClock.INSTANCE.monotonicMs();
+        }
+
+        @Override
+        public void pause(long ms) throws CommandException {
+            PollingPause.ofMillis(ms);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.tidemark.cli.mirror;
+
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.Durations;
+import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.Progress;
+import io.tidemark.cli.show.Table;
+import io.tidemark.common.port.SystemClock;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Makes mirrored topics writable once they are equal to the source's. */
+@Command(name = "promote", description = "Waits until the source's writers have stopped and everything is copied, then makes the "
+        + "topics writable. It can be started before the writers stop. Without --topics the mirror ends.", footer = {"", "Examples:",
+            "  tidemark mirror promote old --dry-run", "  tidemark mirror promote old --yes --json > promoted.jsonl"})
+final class PromoteCommand extends MirrorChangeCommand {
+    private static final int MAX_SHOWN_OBSTACLES = 20;
+
+    @Mixin
+    private TopicFilterOption topics;
+
+    @Option(names = "--yes", description = "Confirm that the copying of these topics ends for good.")
+    private boolean isSure;
+
+    @Option(names = "--wait", paramLabel = "TIME", converter = Durations.class, description = "Give up after this time (default: 10m).")
+    private Duration limit = Duration.ofMinutes(10);
+
+    @Option(names = "--quiet-period", paramLabel = "TIME", converter = Durations.class, description = "Writers count as stopped after this time without a write (default: 1s).")
+    private Duration quiet = Duration.ofSeconds(1);
+
+    @Option(names = "--accept-findings", description = "Promote in spite of blocking findings. Lag is never accepted.")
+    private boolean acceptsFindings;
+
+    @Option(names = "--json", description = "One JSON object per line for each partition, with the offset at which writes here begin.")
+    private boolean json;
+
+    @Override
+    int run(ClusterClient cluster, MirrorClient mirrors) throws CommandException {
+        PromotionWait wait = new PromotionWait(mirrors, confirm(mirrors), topics.pattern(), quiet, acceptsFindings);
+        List<PromotionObstacle> obstacles = wait.survey();
+        obstacles.stream().filter(each -> dryRun || each.isLasting()).sorted(Comparator.comparing(each -> !each.isLasting()))
+                .limit(MAX_SHOWN_OBSTACLES).forEach(each -> note((each.isLasting() ? "Blocked: " : "Would wait: ") + each.text()));
+        if (dryRun) {
+            print(wait);
+            return obstacles.stream().anyMatch(PromotionObstacle::isLasting) ? 1 : 0;
+        }
+        try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
+            wait.await(limit, reason -> progress.update("Waiting: " + reason));
+        }
+        mirrors.promote(wait.view(), topics.pattern());
+        print(wait);
+        wait.view().findings().forEach(each -> each.print(err()));
+        requireNoLaterWrites(mirrors, wait);
+        return 0;
+    }
+
+    private MirrorView confirm(MirrorClient mirrors) throws CommandException {
+        MirrorView view = mirrors.describe(name, topics.pattern()).requirePromotable(topics.pattern());
+        if (view.definition().getPaused())
+            throw new CommandException("Mirror '%1$s' is paused; 'tidemark mirror resume %1$s' lets it catch up".formatted(name));
+        if (!dryRun && !isSure)
+            throw new CommandException("Nothing was promoted: %s would become writable, and no longer be copied; add --yes to confirm"
+                    .formatted(ConsoleText.count(view.readOnlyTopics().size(), "topic")));
+        return view;
+    }
+
+    private void print(PromotionWait wait) {
+        record Line(String topic, int partition, long offset, boolean dryRun) {}
+        List<Line> lines = wait.source().partitions().entrySet().stream()
+                .map(each -> new Line(each.getKey().topic(), each.getKey().partition(), each.getValue().highWatermark(), dryRun)).toList();
+        if (json) {
+            lines.forEach(new JsonLines(out())::write);
+        } else {
+            out().println((dryRun ? "This would promote " : "Promoted ") + ConsoleText.count(wait.view().readOnlyTopics().size(), "topic"));
+            Table table = new Table("TOPIC", "PARTITION", "NEXT OFFSET");
+            lines.forEach(each -> table.row(each.topic(), each.partition(), each.offset()));
+            table.print(out(), "  ");
+        }
+        out().flush();
+    }
+
+    private void requireNoLaterWrites(MirrorClient mirrors, PromotionWait wait) throws CommandException {
+        SourceEnds later;
+        try {
+            later = mirrors.sourceEnds(name, topics.pattern()).of(wait.view().readOnlyNames());
+        } catch (CommandException e) {
+            throw new CommandException("The topics are promoted, but it is unknown whether the source got later writes: " + e.getMessage(), e);
+        }
+        List<TopicPartition> written = later.changedSince(wait.source());
+        written.forEach(each -> note("WARNING: %s was promoted at offset %s, and now ends at %s at the source".formatted(each,
+                OptionalNumbers.number(wait.source().highWatermark(each)), OptionalNumbers.number(later.highWatermark(each)))));
+        if (!written.isEmpty())
+            throw new CommandException("The topics are promoted, but THE SOURCE GOT LATER WRITES, which may be missing here; stop its"
+                    + " writers, and copy those records with 'tidemark consume' and 'tidemark produce'");
+    }
+}

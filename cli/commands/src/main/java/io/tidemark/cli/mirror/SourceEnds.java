@@ -1,0 +1,45 @@
+package io.tidemark.cli.mirror;
+
+import io.tidemark.cli.cluster.TopicPartitions;
+import io.tidemark.common.metadata.record.UuidValue;
+import io.tidemark.common.mirror.SourceReport;
+import io.tidemark.common.mirror.SourceTopic;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+
+/** Where the source's partitions ended at one moment. Their starts are left out, since retention moves them. */
+record SourceEnds(Map<TopicPartition, SourceEnd> partitions) {
+    record SourceEnd(UuidValue topicId, long highWatermark, boolean hasOpenTransaction) {}
+
+    static SourceEnds of(SourceReport report) {
+        Map<TopicPartition, SourceEnd> ends = new TreeMap<>(TopicPartitions.BY_NAME);
+        for (SourceTopic topic : report.getTopicsList())
+            for (int number = 0; number < topic.getHighWatermarksCount(); number++)
+                ends.put(new TopicPartition(topic.getName(), number), new SourceEnd(topic.getId(), topic.getHighWatermarks(number),
+                        topic.getLastStableOffsets(number) < topic.getHighWatermarks(number)));
+        return new SourceEnds(ends);
+    }
+
+    SourceEnds of(Set<String> topics) {
+        Map<TopicPartition, SourceEnd> selected = new LinkedHashMap<>(partitions);
+        selected.keySet().removeIf(each -> !topics.contains(each.topic()));
+        return new SourceEnds(selected);
+    }
+
+    /** Returns the partitions that are different, new or gone. */
+    List<TopicPartition> changedSince(SourceEnds earlier) {
+        return Stream.concat(partitions.keySet().stream(), earlier.partitions.keySet().stream()).distinct()
+                .filter(each -> !Objects.equals(partitions.get(each), earlier.partitions.get(each))).toList();
+    }
+
+    Optional<Long> highWatermark(TopicPartition partition) {
+        return Optional.ofNullable(partitions.get(partition)).map(SourceEnd::highWatermark);
+    }
+}

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-broker</artifactId>
+      <artifactId>tidemark-groups</artifactId>
       <version>${project.version}</version>
     </dependency>
   </dependencies>

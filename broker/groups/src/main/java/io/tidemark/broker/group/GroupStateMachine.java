@@ -55,7 +55,8 @@ public final class GroupStateMachine implements StateMachine<GroupsState, GroupR
         consumers = new ConsumerGroups(metadata, randomness, classic, budgets);
         streams = new StreamsGroups(metadata, classic, budgets);
         shares = new ShareGroups(metadata, classic, states, budgets);
-        offsets = new Offsets(settings, new MembersOfAllKinds(classic, consumers, streams), budgets);
+        offsets = new Offsets(settings, new MembersOfAllKinds(classic, consumers, streams), budgets,
+                topicId -> metadata.get().mirrors().isReadOnly(topicId));
     }
 
     public ClassicGroups classic() {

@@ -73,11 +73,7 @@ public final class NodeLogin implements AutoCloseable {
         JaasContext context = JaasLine.read(config, listener, mechanism);
         LoginPlugins plugins = new LoginPlugins(config, listener, mechanism.label());
         Map<String, Object> settings = NodeLoginSettings.of(plugins, mechanism);
-        Class<? extends Login> login = switch (mechanism) {
-            case PLAIN, SCRAM_SHA_256, SCRAM_SHA_512 -> DefaultLogin.class;
-            case OAUTHBEARER -> OAuthBearerRefreshingLogin.class;
-            case GSSAPI -> KeytabLogin.class;
-        };
+        Class<? extends Login> login = loginClass(mechanism);
         AuthenticateCallbackHandler callbacks = callbacks(plugins, mechanism, context.configurationEntries());
         try {
             return new NodeLogin(mechanism,
@@ -93,10 +89,35 @@ public final class NodeLogin implements AutoCloseable {
         }
     }
 
+    /**
+     * Reads the credentials with which this node is a client of another cluster. May block, as {@link #of}.
+     *
+     * @param settings those of a Kafka client, parsed
+     */
+    public static NodeLogin ofClient(SaslMechanism mechanism, Map<String, ?> settings) throws LoginException {
+        JaasContext context = JaasContext.loadClientContext(settings);
+        return new NodeLogin(mechanism,
+                LoginManager.acquireLoginManager(context, mechanism.label(), loginClass(mechanism), settings),
+                standardCallbacks(mechanism, context.configurationEntries()), mechanism == SaslMechanism.GSSAPI);
+    }
+
+    private static Class<? extends Login> loginClass(SaslMechanism mechanism) {
+        return switch (mechanism) {
+            case PLAIN, SCRAM_SHA_256, SCRAM_SHA_512 -> DefaultLogin.class;
+            case OAUTHBEARER -> OAuthBearerRefreshingLogin.class;
+            case GSSAPI -> KeytabLogin.class;
+        };
+    }
+
     private static AuthenticateCallbackHandler callbacks(LoginPlugins plugins, SaslMechanism mechanism,
             List<AppConfigurationEntry> entries) throws ConfigException {
         if (plugins.className(SecurityKeys.SASL_CLIENT_CALLBACK_HANDLER_CLASS).isPresent())
             return plugins.handler(SecurityKeys.SASL_CLIENT_CALLBACK_HANDLER_CLASS, entries);
+        return standardCallbacks(mechanism, entries);
+    }
+
+    private static AuthenticateCallbackHandler standardCallbacks(SaslMechanism mechanism,
+            List<AppConfigurationEntry> entries) {
         AuthenticateCallbackHandler callbacks = mechanism == SaslMechanism.OAUTHBEARER
                 ? new OAuthBearerSaslClientCallbackHandler() : new SaslClientCallbackHandler();
         callbacks.configure(Map.of(), mechanism.label(), entries);

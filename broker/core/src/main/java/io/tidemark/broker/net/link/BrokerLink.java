@@ -130,7 +130,8 @@ public final class BrokerLink implements RequestLink {
                 .handler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channelToInit) {
-                        DeadPeerDetection.enable(channelToInit);
+                        if (security.profile().isOwnCluster())
+                            DeadPeerDetection.enable(channelToInit);
                         if (security.isEncrypted())
                             security.encrypt(channelToInit, host, address.getPort());
                         else
@@ -171,7 +172,7 @@ public final class BrokerLink implements RequestLink {
             return;
         int correlationId = ++lastCorrelationId;
         pending.add(new Pending(ApiKeys.forId(request.apiKey()), version, correlationId, response));
-        OutgoingFrame frame = encoder.encode(version, correlationId, CLIENT_ID, request);
+        OutgoingFrame frame = encoder.encode(version, correlationId, security.profile().clientId(), request);
         for (SendPart part : frame.parts())
             open.write(((SendPart.Bytes) part).buffer(), open.voidPromise());
         open.flush();
@@ -250,7 +251,7 @@ public final class BrokerLink implements RequestLink {
                 if (handshake.isSuccess())
                     onSecured();
                 else
-                    fail(TlsFailure.of(handshake.cause()).sentence());
+                    fail(security.profile().describe(TlsFailure.of(handshake.cause())));
             }
         }
 

@@ -22,14 +22,15 @@ import org.jspecify.annotations.Nullable;
  * shard; the tokens are computed on an executor, since SCRAM takes some thousand hashes.
  */
 final class LinkLogin {
-    /** How long a login may take. */
-    static final int TIMEOUT_MS = 5_000;
+    
 
     /** The part of a session after which the node logs in again; kafka-clients does it after 85 to 95 %. */
     private static final double REPEAT_AFTER = 0.85;
 
     private static final short HANDSHAKE_VERSION = 1;
-    private static final short AUTHENTICATE_VERSION = 2;
+
+    /** The first with the lifetime of the session; the source of a mirror may have no later one. */
+    private static final short AUTHENTICATE_VERSION = 1;
 
     /** The connection that logs in. */
     interface Link {
@@ -51,6 +52,7 @@ final class LinkLogin {
     private final Shard shard;
     private final Executor executor;
     private final NodeLogin login;
+    private final LinkProfile profile;
     private final String host;
     private final Link link;
     private @Nullable LoginExchange exchange;
@@ -66,10 +68,11 @@ final class LinkLogin {
      * @param executor computes the tokens
      * @param host the other broker's name or address
      */
-    LinkLogin(Shard shard, Executor executor, NodeLogin login, String host, Link link) {
+    LinkLogin(Shard shard, Executor executor, NodeLogin login, LinkProfile profile, String host, Link link) {
         this.shard = shard;
         this.executor = executor;
         this.login = login;
+        this.profile = profile;
         this.host = host;
         this.link = link;
     }
@@ -82,8 +85,8 @@ final class LinkLogin {
     /** Begins to log in. */
     void begin() {
         isRunning = true;
-        timer = shard.schedule(TIMEOUT_MS,
-                () -> link.fail("authentication did not complete within " + TIMEOUT_MS + " ms"));
+        timer = shard.schedule(profile.handshakeMs(),
+                () -> link.fail("authentication did not complete within " + profile.handshakeMs() + " ms"));
         link.request(HANDSHAKE_VERSION,
                 new SaslHandshakeRequestData().setMechanism(login.mechanism().label()),
                 response -> onHandshake((SaslHandshakeResponseData) response));
@@ -91,8 +94,8 @@ final class LinkLogin {
 
     private void onHandshake(SaslHandshakeResponseData response) {
         if (response.errorCode() != Errors.NONE.code()) {
-            link.fail("it does not enable %s, which sasl.mechanism.inter.broker.protocol names, only %s (%s)"
-                    .formatted(login.mechanism(), response.mechanisms(),
+            link.fail("it does not enable %s, which %s names, only %s (%s)"
+                    .formatted(login.mechanism(), profile.mechanismKey(), response.mechanisms(),
                             Errors.forCode(response.errorCode())));
             return;
         }
@@ -140,7 +143,7 @@ final class LinkLogin {
 
     private void onToken(LoginExchange current, SaslAuthenticateResponseData response) {
         if (response.errorCode() != Errors.NONE.code()) {
-            link.fail("it rejected this node's credentials: " + response.errorMessage());
+            link.fail("it rejected " + profile.owner() + " credentials: " + response.errorMessage());
             return;
         }
         sessionMs = response.sessionLifetimeMs();

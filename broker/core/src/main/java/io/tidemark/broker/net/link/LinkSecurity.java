@@ -1,5 +1,6 @@
 package io.tidemark.broker.net.link;
 
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.tidemark.broker.net.security.ConnectionSecurity;
@@ -12,29 +13,46 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Secures the connections to other brokers, as the listener between brokers requires it. Safe on any thread.
+ * Secures the connections to other brokers, as the listener between brokers or the source of a mirror requires it.
+ * Safe on any thread.
  */
 public final class LinkSecurity {
     /** For a listener that speaks PLAINTEXT. */
-    public static final LinkSecurity NONE = new LinkSecurity(null, null, Runnable::run);
+    public static final LinkSecurity NONE = new LinkSecurity(null, null, Runnable::run, LinkProfile.OWN_CLUSTER);
 
-    /** How long a TLS handshake may take; the first ones of two nodes that start take long. */
-    private static final int HANDSHAKE_MS = 5_000;
+    /** Creates the client's side of a TLS connection. */
+    public interface Encryption {
+        SslHandler newHandler(ByteBufAllocator allocator, String host, int port, Executor handshakes);
+    }
 
-    private final @Nullable ListenerTls tls;
+    private final @Nullable Encryption tls;
     private final @Nullable NodeLogin login;
     private final Executor handshakes;
+    private final LinkProfile profile;
 
-    private LinkSecurity(@Nullable ListenerTls tls, @Nullable NodeLogin login, Executor handshakes) {
+    private LinkSecurity(@Nullable Encryption tls, @Nullable NodeLogin login, Executor handshakes, LinkProfile profile) {
         this.tls = tls;
         this.login = login;
         this.handshakes = handshakes;
+        this.profile = profile;
     }
 
     /** Returns the security of the node's listener between brokers. */
     public static LinkSecurity of(Listeners listeners, ConnectionSecurity security) {
-        return new LinkSecurity(security.tls().of(listeners.interBroker()),
-                security.authentication().login(), security.handshakes());
+        ListenerTls tls = security.tls().of(listeners.interBroker());
+        return new LinkSecurity(tls == null ? null
+                : (allocator, host, port, tasks) -> tls.client().newHandler(allocator, host, port, tasks),
+                security.authentication().login(), security.handshakes(), LinkProfile.OWN_CLUSTER);
+    }
+
+    /** Returns the security of a mirror's connections to its source. */
+    public static LinkSecurity ofMirror(String mirror, @Nullable Encryption tls, @Nullable NodeLogin login,
+            Executor handshakes) {
+        return new LinkSecurity(tls, login, handshakes, LinkProfile.ofMirror(mirror));
+    }
+
+    LinkProfile profile() {
+        return profile;
     }
 
     /** Returns whether connections are encrypted. */
@@ -49,9 +67,9 @@ public final class LinkSecurity {
      * @param host the name or the address that the other broker has registered, which its certificate must have
      */
     void encrypt(SocketChannel channel, String host, int port) {
-        SslHandler handler = Objects.requireNonNull(tls).client().newHandler(channel.alloc(), host, port,
+        SslHandler handler = Objects.requireNonNull(tls).newHandler(channel.alloc(), host, port,
                 handshakes);
-        handler.setHandshakeTimeoutMillis(HANDSHAKE_MS);
+        handler.setHandshakeTimeoutMillis(profile.handshakeMs());
         channel.pipeline().addLast(handler);
     }
 
@@ -62,6 +80,6 @@ public final class LinkSecurity {
      */
     @Nullable
     LinkLogin login(Shard shard, String host, LinkLogin.Link link) {
-        return login == null ? null : new LinkLogin(shard, handshakes, login, host, link);
+        return login == null ? null : new LinkLogin(shard, handshakes, login, profile, host, link);
     }
 }

@@ -95,7 +95,7 @@ class LinkLoginTest {
     }
 
     private LinkLogin begin(Link link) {
-        LinkLogin login = new LinkLogin(shard, shard, credentials, "localhost", link);
+        LinkLogin login = new LinkLogin(shard, shard, credentials, LinkProfile.OWN_CLUSTER, "localhost", link);
         shard.run(login::begin);
         return login;
     }
@@ -141,7 +141,7 @@ class LinkLoginTest {
         Link link = new Link(broker("PLAIN", "user_node=\"secret\";"));
         link.isHanging = true;
         begin(link);
-        scheduler.runForMs(LinkLogin.TIMEOUT_MS + 1, MAX_STEPS);
+        scheduler.runForMs(LinkProfile.OWN_CLUSTER.handshakeMs() + 1, MAX_STEPS);
         assertThat(failures).singleElement().asString().contains("did not complete within");
     }
 }

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 
 /**
  * Selects the offsets and groups that have expired (KIP-211). The retention time begins
@@ -24,6 +26,8 @@ import org.apache.kafka.common.TopicPartition;
  * <p>An offset does not expire while the partition has a pending transactional offset, which a tombstone would delete,
  * too.
  *
+ * <p>Nor does it expire while its topic is mirrored: the source may be gone, with the only other copy.
+ *
  * <p>Old clients could set the expiration with the commit.
  */
 final class OffsetRetention implements RecordExpiry.Selection<GroupsState, GroupRecord> {
@@ -31,10 +35,12 @@ final class OffsetRetention implements RecordExpiry.Selection<GroupsState, Group
 
     private final long retentionMs;
     private final GroupMembers members;
+    private final Predicate<Uuid> isMirrored;
 
-    OffsetRetention(long retentionMs, GroupMembers members) {
+    OffsetRetention(long retentionMs, GroupMembers members, Predicate<Uuid> isMirrored) {
         this.retentionMs = retentionMs;
         this.members = members;
+        this.isMirrored = isMirrored;
     }
 
     @Override
@@ -62,7 +68,7 @@ final class OffsetRetention implements RecordExpiry.Selection<GroupsState, Group
         for (Map.Entry<TopicPartition, CommittedOffset> entry : state.offsets(groupId).entrySet()) {
             if (tombstones.size() == maxOffsets)
                 return tombstones;
-            if (isExpired(entry.getValue(), emptySinceMs, nowMs)
+            if (isExpired(entry.getValue(), emptySinceMs, nowMs) && !isMirrored.test(entry.getValue().topicId())
                     && !state.pendingOffsets(groupId).containsKey(entry.getKey())
                     && !(isInUse && members.isSubscribed(groupId, entry.getKey().topic())))
                 tombstones.add(new GroupRecord.OffsetDeleted(groupId, entry.getKey()));

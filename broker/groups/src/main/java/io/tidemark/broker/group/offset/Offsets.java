@@ -7,6 +7,8 @@ import io.tidemark.broker.group.state.GroupMembers;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.GroupsState;
+import java.util.function.Predicate;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -21,12 +23,13 @@ public final class Offsets {
     private final OffsetDeletions deletions;
     private final RecordExpiry<GroupsState, GroupRecord> expiry;
 
-    public Offsets(GroupSettings settings, GroupMembers members, GroupBudgets budgets) {
+    /** @param isMirrored whether the topic with this id is a read-only copy */
+    public Offsets(GroupSettings settings, GroupMembers members, GroupBudgets budgets, Predicate<Uuid> isMirrored) {
         this.members = members;
         this.commits = new OffsetCommits(settings.offsetMetadataMaxBytes(), members, budgets);
         this.deletions = new OffsetDeletions(members);
         this.expiry = new RecordExpiry<>(settings.offsetsRetentionCheckIntervalMs(),
-                new OffsetRetention(settings.offsetsRetentionMs(), members));
+                new OffsetRetention(settings.offsetsRetentionMs(), members, isMirrored));
     }
 
     public OffsetCommits commits() {

@@ -10,7 +10,10 @@ import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.transactional.TransactionalProducer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -32,6 +35,7 @@ final class OffsetsFixture {
     static final int METADATA_MAX = 10;
 
     final FakeMembers members = new FakeMembers();
+    final Set<Uuid> mirrored = new HashSet<>();
     final Offsets offsets;
     SteppedMachine<GroupsState, GroupRecord> runtime;
 
@@ -41,7 +45,7 @@ final class OffsetsFixture {
 
     OffsetsFixture(GroupBudgets budgets) {
         offsets = new Offsets(new GroupSettings(0, 1, 1, 1, METADATA_MAX, RETENTION_MS, CHECK_INTERVAL_MS),
-                members, budgets);
+                members, budgets, mirrored::contains);
         runtime = load(GroupsState.EMPTY, 0);
     }
 

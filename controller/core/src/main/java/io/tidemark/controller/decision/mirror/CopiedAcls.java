@@ -1,6 +1,7 @@
 package io.tidemark.controller.decision.mirror;
 
 import io.tidemark.common.access.StandardAcl;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.AclRemoved;
 import io.tidemark.common.metadata.record.MetadataRecord;
@@ -21,7 +22,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
  * Makes a mirror's ACLs those of its source. The first half of their ids is a hash of the mirror's name, and the second
  * one of the rule: so they are told from local ACLs without any further state. Not thread-safe.
  */
-final class CopiedAcls {
+public final class CopiedAcls {
     private final MirrorBatch batch;
     private final long mark;
 
@@ -36,8 +37,7 @@ final class CopiedAcls {
     void apply(SourceAcls source) {
         Set<StandardAcl> wanted = valid(source);
         Set<StandardAcl> missing = new LinkedHashSet<>(wanted);
-        Set<Long> marks = batch.image().mirrors().byName().keySet().stream().map(CopiedAcls::mark)
-                .collect(Collectors.toSet());
+        Set<Long> marks = marks(batch.image());
         List<MetadataRecord> records = new ArrayList<>();
         for (AclAdded each : batch.image().access().acls()) {
             StandardAcl acl = StandardAcl.of(each);
@@ -52,6 +52,21 @@ final class CopiedAcls {
                 .forEach(each -> records.add(CreateAcls.added(each, id(each))));
         batch.add(records).ifPresent(_ -> batch.report("acl", "", records.size()
                 + " changes of ACLs do not fit into one batch, so none is made: make some of them here.", true));
+    }
+
+    /** Returns whether applying the source's ACLs would change nothing. */
+    public static boolean isCurrent(ClusterImage image, String mirror, Set<StandardAcl> source) {
+        long own = mark(mirror);
+        Set<Long> marks = marks(image);
+        Set<StandardAcl> present = image.access().acls().stream()
+                .filter(each -> each.getId().getHigh() == own
+                        || (!marks.contains(each.getId().getHigh()) && source.contains(StandardAcl.of(each))))
+                .map(StandardAcl::of).collect(Collectors.toSet());
+        return present.equals(source);
+    }
+
+    private static Set<Long> marks(ClusterImage image) {
+        return image.mirrors().byName().keySet().stream().map(CopiedAcls::mark).collect(Collectors.toSet());
     }
 
     private Set<StandardAcl> valid(SourceAcls source) {

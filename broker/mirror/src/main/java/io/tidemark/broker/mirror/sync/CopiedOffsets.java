@@ -1,0 +1,98 @@
+package io.tidemark.broker.mirror.sync;
+
+import io.tidemark.broker.coordinator.CoordinatorStep;
+import io.tidemark.broker.group.committed.CommittedOffset;
+import io.tidemark.broker.group.committed.OffsetTable;
+import io.tidemark.broker.group.state.GroupRecord;
+import io.tidemark.broker.group.state.GroupsState;
+import io.tidemark.common.metadata.image.TopicImage;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartition;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopic;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A group's offsets on their way from the source to a coordinator here.
+ *
+ * @param offsets by the partitions here
+ */
+record CopiedOffsets(String group, Map<TopicIdPartition, OffsetFetchResponsePartition> offsets) {
+    /** Takes the offsets of the topics that have copies. */
+    static CopiedOffsets of(String group, OffsetFetchResponseData response, Map<String, TopicImage> copies) {
+        Errors error = Errors.forCode(response.errorCode());
+        if (error != Errors.NONE)
+            throw new SyncFailure("Failed to read its offsets: " + error + "." + (error == Errors.GROUP_AUTHORIZATION_FAILED
+                    ? " " + SyncFailure.grant("Describe", "--group '*'") : ""));
+        Map<TopicIdPartition, OffsetFetchResponsePartition> offsets = new LinkedHashMap<>();
+        for (OffsetFetchResponseTopic topic : response.topics()) {
+            TopicImage copy = copies.get(topic.name());
+            for (OffsetFetchResponsePartition each : topic.partitions())
+                if (copy != null && each.partitionIndex() >= 0 && each.partitionIndex() < copy.partitions().size()
+                        && (each.committedOffset() >= 0 || each.errorCode() != Errors.NONE.code()))
+                    offsets.put(new TopicIdPartition(copy.id(), each.partitionIndex(), copy.name()), each);
+        }
+        return new CopiedOffsets(group, offsets);
+    }
+
+    boolean isUnstable() {
+        return offsets.values().stream().anyMatch(each -> each.errorCode() == Errors.UNSTABLE_OFFSET_COMMIT.code());
+    }
+
+    /** Lowers offsets to the high watermarks here; after a failover a higher one would skip new records. */
+    CopiedOffsets clamped(Map<TopicIdPartition, Long> highWatermarks, SyncFindings findings) {
+        Map<TopicIdPartition, OffsetFetchResponsePartition> clamped = new LinkedHashMap<>();
+        List<String> ahead = new ArrayList<>();
+        offsets.forEach((partition, offset) -> {
+            long end = highWatermarks.getOrDefault(partition, -1L);
+            if (offset.errorCode() != Errors.NONE.code()) {
+                findings.fail("group", group, "Failed to read its offsets: " + Errors.forCode(offset.errorCode()) + ".");
+            } else if (end < 0) {
+                findings.fail("group", group, "A leader of " + partition.topic() + " here has not reported its end offset.");
+            } else if (offset.committedOffset() > end) {
+                ahead.add("%d in %s, whose copy ends at %d".formatted(offset.committedOffset(), partition.topicPartition(), end));
+                clamped.put(partition, offset.duplicate().setCommittedOffset(end)
+                        .setCommittedLeaderEpoch(CommittedOffset.NO_LEADER_EPOCH));
+            } else {
+                clamped.put(partition, offset);
+            }
+        });
+        if (!ahead.isEmpty())
+            findings.block("group", group, "Its offset at the source is " + ahead.getFirst()
+                    + ". Wait for the copy; if that has no lag, reset the offset at the source.");
+        return new CopiedOffsets(group, clamped);
+    }
+
+    /** Returns the commit of the offsets that differ or are older than {@code refreshMs}. Runs in the step that commits. */
+    OffsetCommitRequestData toCommit(CoordinatorStep<GroupsState, GroupRecord> step, Predicate<Uuid> isReadOnly, long refreshMs) {
+        List<OffsetTable> stored = List.of(step.newest().offsets(group), step.committed().offsets(group));
+        long oldestMs = step.wallMs() - refreshMs;
+        Map<Uuid, OffsetCommitRequestTopic> topics = new LinkedHashMap<>();
+        offsets.forEach((partition, offset) -> {
+            if (isReadOnly.test(partition.topicId())
+                    && !stored.stream().allMatch(table -> isCurrent(table.get(partition.topicPartition()), offset, oldestMs)))
+                topics.computeIfAbsent(partition.topicId(), id -> new OffsetCommitRequestTopic().setTopicId(id).setName(partition.topic()))
+                        .partitions().add(new OffsetCommitRequestPartition().setPartitionIndex(partition.partition())
+                                .setCommittedOffset(offset.committedOffset()).setCommittedMetadata(offset.metadata())
+                                .setCommittedLeaderEpoch(offset.committedLeaderEpoch()));
+        });
+        return new OffsetCommitRequestData().setGroupId(group).setTopics(List.copyOf(topics.values()));
+    }
+
+    private static boolean isCurrent(@Nullable CommittedOffset stored, OffsetFetchResponsePartition wanted, long oldestMs) {
+        return stored != null && stored.offset() == wanted.committedOffset()
+                && stored.leaderEpoch() == wanted.committedLeaderEpoch() && stored.commitTimestampMs() >= oldestMs
+                && stored.metadata().equals(Objects.requireNonNullElse(wanted.metadata(), ""));
+    }
+}

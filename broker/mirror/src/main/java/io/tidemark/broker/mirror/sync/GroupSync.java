@@ -1,0 +1,190 @@
+package io.tidemark.broker.mirror.sync;
+
+import io.tidemark.broker.coordinator.CoordinatorRuntime;
+import io.tidemark.broker.group.state.GroupKeys;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.image.TopicImage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+/** The part of a round that copies the offsets of the groups that this broker coordinates. */
+final class GroupSync {
+    private static final int GROUPS_AT_ONCE = 64;
+    private static final int FIRST_STABLE_VERSION = 7;
+    private static final String OFFSETS_TOPIC = Topic.GROUP_METADATA_TOPIC_NAME;
+    private static final Set<String> IDLE_STATES = Set.of("Empty", "Dead");
+
+    private final SyncRound round;
+    private final SyncFindings findings;
+    private final OwnCluster here;
+    private final Predicate<String> isSelected;
+    private final Map<String, TopicImage> copies = new HashMap<>();
+
+    /** @param mirrored the topics whose offsets to copy */
+    GroupSync(SyncRound round, List<MetadataResponseTopic> mirrored, ClusterImage image) {
+        this.round = round;
+        findings = round.findings();
+        here = round.here();
+        isSelected = MirrorScope.matcher(round.source().mirror().getGroups());
+        mirrored.forEach(each -> copies.computeIfAbsent(each.name(), image.topics()::topic));
+    }
+
+    void run() {
+        if (copies.isEmpty() && !round.isCheck())
+            return;
+        if (!round.isCheck() && ownCoordinators().isEmpty()) {
+            here.broker().topics().createMissing(OFFSETS_TOPIC, null);
+            here.awaitImage(image -> image.topics().topic(OFFSETS_TOPIC) != null);
+        }
+        List<Integer> own = ownCoordinators();
+        List<Integer> ofSource = sourceCoordinators();
+        for (int id : round.source().brokerIds())
+            findings.attempt("group", "", () -> copyFrom(round.source().broker(id)));
+        // No broker lists or copies a group that has no coordinator, or moves to another one meanwhile.
+        if (!round.source().brokerIds().containsAll(ofSource) || !ofSource.equals(sourceCoordinators()))
+            findings.fail("group", "", "Some coordinators of the source are unavailable or have just moved.");
+        if (!round.isCheck() && (own.isEmpty() || own.contains(PartitionImage.NO_LEADER) || !own.equals(ownCoordinators())))
+            findings.fail("group", "", "Some partitions of " + OFFSETS_TOPIC + " here have no leader or have just moved.");
+    }
+
+    private List<Integer> ownCoordinators() {
+        TopicImage topic = here.image().topics().topic(OFFSETS_TOPIC);
+        return topic == null ? List.of()
+                : IntStream.range(0, topic.partitions().size()).mapToObj(i -> topic.partitions().get(i).leader()).toList();
+    }
+
+    /** Returns none if the source does not show the topic. */
+    private List<Integer> sourceCoordinators() {
+        MetadataRequestData request = new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName(OFFSETS_TOPIC)));
+        return round.source().metadata(round.source().anyBroker(), request).topics().stream()
+                .flatMap(each -> each.partitions().stream())
+                .sorted(Comparator.comparing(MetadataResponsePartition::partitionIndex))
+                .map(MetadataResponsePartition::leaderId).toList();
+    }
+
+    /** States are read before offsets, so the offsets of an idle group include its members' last commits. */
+    private void copyFrom(SourceAdmin.Broker broker) {
+        ListGroupsResponseData listed = broker.call(new ListGroupsRequestData(), ListGroupsResponseData.class);
+        SyncFailure.requireSuccess(listed.errorCode(), "groups", "Describe");
+        List<ListedGroup> groups = new ArrayList<>();
+        for (ListedGroup each : listed.groups()) {
+            if (!isSelected.test(each.groupId()) || !(round.isCheck() || isCoordinatedHere(each.groupId())))
+                continue;
+            if (each.protocolType().equals("share"))
+                findings.note("share group", each.groupId(),
+                        "Its progress is not copied: set its start offsets here before its members move.");
+            else
+                groups.add(each);
+        }
+        round.report().setGroupCount(round.report().getGroupCount() + groups.size());
+        groups.stream().gather(Gatherers.windowFixed(GROUPS_AT_ONCE)).forEach(some -> copy(broker, some));
+    }
+
+    private boolean isCoordinatedHere(String group) {
+        TopicImage topic = here.image().topics().topic(OFFSETS_TOPIC);
+        return topic != null && topic.partitions().get(CoordinatorRuntime.partitionOf(group, topic.partitions().size()))
+                .leader() == here.broker().images().brokerId();
+    }
+
+    private void copy(SourceAdmin.Broker broker, List<ListedGroup> groups) {
+        boolean isStable = !round.isCheck() && broker.version(ApiKeys.OFFSET_FETCH) >= FIRST_STABLE_VERSION;
+        var responses = groups.stream().map(each -> fetch(broker, each.groupId(), isStable)).toList();
+        List<CopiedOffsets> found = new ArrayList<>();
+        for (int i = 0; i < groups.size(); i++) {
+            ListedGroup group = groups.get(i);
+            OffsetFetchResponseData response = SyncFailure.await(responses.get(i));
+            findings.attempt("group", group.groupId(), () -> found.add(read(broker, group, response)));
+        }
+        found.removeIf(each -> each.offsets().isEmpty());
+        if (!round.isCheck() && !found.isEmpty())
+            commit(found);
+    }
+
+    private static CompletableFuture<OffsetFetchResponseData> fetch(SourceAdmin.Broker broker, String group, boolean isStable) {
+        return broker.send(new OffsetFetchRequestData().setGroupId(group).setTopics(null).setRequireStable(isStable),
+                OffsetFetchResponseData.class::cast);
+    }
+
+    private CopiedOffsets read(SourceAdmin.Broker broker, ListedGroup group, OffsetFetchResponseData response) {
+        String id = group.groupId();
+        CopiedOffsets offsets = CopiedOffsets.of(id, response, copies);
+        if (!offsets.offsets().isEmpty() && group.groupState().isEmpty())
+            findings.note("group", "", "The source does not report whether its groups have members.");
+        else if (!offsets.offsets().isEmpty() && !IDLE_STATES.contains(group.groupState()))
+            findings.block("active group", id, "It has members at the source: stop them before the promotion.");
+        if (!offsets.isUnstable())
+            return offsets;
+        findings.fail("group", id, "An open transaction at the source may still change its offsets.");
+        // A busy application may have an open transaction in every round, and a failover needs its offsets too.
+        return CopiedOffsets.of(id, SyncFailure.await(fetch(broker, id, false)), copies);
+    }
+
+    private void commit(List<CopiedOffsets> groups) {
+        Map<TopicIdPartition, Long> highest = new HashMap<>();
+        groups.forEach(group -> group.offsets().forEach(
+                (partition, offset) -> highest.merge(partition, Math.max(0, offset.committedOffset()), Math::max)));
+        Map<TopicIdPartition, Long> ends = here.highWatermarks(highest);
+        Map<String, CompletableFuture<Errors>> results = new LinkedHashMap<>();
+        groups.forEach(each -> results.put(each.group(), submit(each.clamped(ends, findings))));
+        results.forEach((group, result) -> {
+            Errors error = SyncFailure.await(result);
+            if (error == Errors.NON_EMPTY_GROUP)
+                findings.note("group", group, "It has members here, so its offsets are not copied.");
+            else if (error != Errors.NONE)
+                findings.fail("group", group, "Failed to commit its offsets here: " + error + ".");
+        });
+    }
+
+    private CompletableFuture<Errors> submit(CopiedOffsets offsets) {
+        CompletableFuture<Errors> result = new CompletableFuture<>();
+        here.groups().<Errors>submit(offsets.group(), (machine, step, done) -> {
+            OffsetCommitRequestData request = offsets.toCommit(step, here.image().mirrors()::isReadOnly, refreshMs());
+            if (here.broker().images().isSessionExpired())
+                // The metadata may lack a promotion.
+                done.accept(Errors.COORDINATOR_NOT_AVAILABLE);
+            else if (step.newest().memberCount(offsets.group()) > 0)
+                done.accept(Errors.NON_EMPTY_GROUP);
+            else if (request.topics().isEmpty())
+                done.accept(Errors.NONE);
+            else
+                machine.offsets().commits().commit(request, response -> done.accept(firstError(response)), step);
+        }, error -> error, result::complete);
+        return result;
+    }
+
+    /** An unchanged offset is committed again at this age, so most of its retention is left at the promotion. */
+    private long refreshMs() {
+        return TimeUnit.MINUTES.toMillis(here.broker().config().get(GroupKeys.OFFSETS_RETENTION_MINUTES)) / 10;
+    }
+
+    private static Errors firstError(OffsetCommitResponseData response) {
+        return response.topics().stream().flatMap(each -> each.partitions().stream())
+                .map(each -> Errors.forCode(each.errorCode())).filter(each -> each != Errors.NONE).findFirst().orElse(Errors.NONE);
+    }
+}

@@ -1,0 +1,77 @@
+package io.tidemark.broker.mirror.sync;
+
+import io.tidemark.common.id.RegistryTopic;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.record.MirrorChanged;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.common.text.ClientPattern;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which topics of the source belong to a mirror. Immutable. */
+final class MirrorScope {
+    /** Kafka does not mark this topic as internal. */
+    private static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
+
+    /** How a topic of the source relates to the one of its name here. */
+    enum Relation {
+        MISSING, MIRRORED, PROMOTED,
+        /** The one here is the copy of an earlier topic of the source. */
+        RECREATED,
+        /** The one here does not belong to the mirror. */
+        CONFLICTING
+    }
+
+    private final String mirror;
+    private final Predicate<String> included;
+    private final Predicate<String> requested;
+
+    /** @param filter an expression that narrows the selection; empty for none */
+    MirrorScope(MirrorChanged mirror, String filter) {
+        this.mirror = mirror.getName();
+        included = matcher(mirror.getTopics()).and(matcher(mirror.getExcludedTopics()).negate());
+        requested = filter.isEmpty() ? _ -> true : matcher(filter);
+    }
+
+    /** An empty expression matches nothing. */
+    static Predicate<String> matcher(String expression) {
+        return expression.isEmpty() ? _ -> false : ClientPattern.compile(expression)::matches;
+    }
+
+    /** Returns the topics that match the mirror's expressions or have a copy already, sorted by name. */
+    List<MetadataResponseTopic> of(MetadataResponseData source, ClusterImage image) {
+        return source.topics().stream().filter(each -> !isInternal(each) && requested.test(each.name()))
+                .filter(each -> included.test(each.name()) || stateOf(each.name(), image) != null)
+                .sorted(Comparator.comparing(MetadataResponseTopic::name)).toList();
+    }
+
+    private static boolean isInternal(MetadataResponseTopic topic) {
+        return (topic.isInternal() && !topic.name().equals(RegistryTopic.NAME)) || Topic.isInternal(topic.name())
+                || topic.name().equals(REMOTE_LOG_METADATA);
+    }
+
+    Relation relation(MetadataResponseTopic topic, ClusterImage image) {
+        MirroredTopicChanged state = stateOf(topic.name(), image);
+        if (state == null)
+            return image.topics().topic(topic.name()) == null ? Relation.MISSING : Relation.CONFLICTING;
+        if (state.getPromoted())
+            return Relation.PROMOTED;
+        Uuid copied = UuidValues.toUuid(state.getSourceTopicId());
+        return copied.equals(topic.topicId()) || copied.equals(Uuid.ZERO_UUID) || topic.topicId().equals(Uuid.ZERO_UUID)
+                ? Relation.MIRRORED : Relation.RECREATED;
+    }
+
+    private @Nullable MirroredTopicChanged stateOf(String name, ClusterImage image) {
+        TopicImage topic = image.topics().topic(name);
+        MirroredTopicChanged state = topic == null ? null : image.mirrors().topic(topic.id());
+        return state != null && state.getMirror().equals(mirror) ? state : null;
+    }
+}

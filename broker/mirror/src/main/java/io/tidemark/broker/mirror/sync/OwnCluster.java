@@ -1,0 +1,90 @@
+package io.tidemark.broker.mirror.sync;
+
+import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.group.lag.EndOffsets;
+import io.tidemark.broker.mirror.port.MirrorController;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.common.metadata.image.BrokerImage;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.mirror.MirrorChange;
+import io.tidemark.common.mirror.MirrorFinding;
+import io.tidemark.common.mirror.MirrorResponse;
+import io.tidemark.common.mirror.SourceMetadata;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.protocol.Errors;
+
+/** This cluster, as a round reads and changes it. Safe on any thread; methods with a result may block. */
+final class OwnCluster {
+    /** How long this node's metadata may take to show a change. */
+    private static final int IMAGE_TIMEOUT_MS = 2_000;
+
+    private final BrokerContext broker;
+    private final GroupCoordinators groups;
+    private final MirrorController controller;
+    private final EndOffsets ends;
+    private final AtomicReference<CompletableFuture<Boolean>> nextImage = new AtomicReference<>(new CompletableFuture<>());
+
+    OwnCluster(BrokerContext broker, GroupCoordinators groups, MirrorController controller) {
+        this.broker = broker;
+        this.groups = groups;
+        this.controller = controller;
+        ends = new EndOffsets(broker.metadataShard(), broker.peers().get(), broker.images());
+    }
+
+    BrokerContext broker() {
+        return broker;
+    }
+
+    GroupCoordinators groups() {
+        return groups;
+    }
+
+    ClusterImage image() {
+        return broker.images().get();
+    }
+
+    long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(broker.clock().monotonicNanos());
+    }
+
+    /** Returns whether this broker is the one that copies topics, configs, ACLs and quotas. */
+    boolean isLowestBroker() {
+        return image().brokers().all().stream().filter(each -> !each.isFenced()).mapToInt(BrokerImage::id).min()
+                .equals(OptionalInt.of(broker.images().brokerId()));
+    }
+
+    void onImage() {
+        nextImage.getAndSet(new CompletableFuture<>()).complete(true);
+    }
+
+    /** Waits a short time for the metadata to meet a condition. */
+    void awaitImage(Predicate<ClusterImage> condition) {
+        long deadlineMs = nowMs() + IMAGE_TIMEOUT_MS;
+        for (var next = nextImage.get(); !condition.test(image()) && nowMs() < deadlineMs; next = nextImage.get())
+            SyncFailure.await(next.copy().completeOnTimeout(false, deadlineMs - nowMs(), TimeUnit.MILLISECONDS));
+    }
+
+    /** Sends changes to the active controller, and returns those that it has refused. */
+    List<MirrorFinding> apply(String mirror, SourceMetadata.Builder changes) {
+        CompletableFuture<MirrorResponse> done = new CompletableFuture<>();
+        controller.submit(mirror, MirrorChange.newBuilder().setApply(changes).build(), done::complete);
+        MirrorResponse response = SyncFailure.await(done);
+        if (response.getErrorCode() != Errors.NONE.code())
+            throw new SyncFailure("The controllers have not applied the changes: " + response.getErrorMessage());
+        return response.getFindingsList();
+    }
+
+    /** See {@link EndOffsets#find}. */
+    Map<TopicIdPartition, Long> highWatermarks(Map<TopicIdPartition, Long> offsets) {
+        CompletableFuture<Map<TopicIdPartition, Long>> found = new CompletableFuture<>();
+        ends.find(offsets, found::complete);
+        return SyncFailure.await(found);
+    }
+}

@@ -1,0 +1,202 @@
+package io.tidemark.broker.mirror.sync;
+
+import io.tidemark.broker.mirror.port.SourceConnector;
+import io.tidemark.common.metadata.record.MirrorChanged;
+import io.tidemark.common.port.Shard;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends admin requests to the brokers of a source, without retries. Kafka's Admin client cannot run in a node: it
+ * allocates the length that a response claims, so a web server on the source's port would exhaust the heap. Blocks; owned
+ * by one thread, except for {@link #close}.
+ */
+final class SourceAdmin implements AutoCloseable {
+    private static final int MAX_PORT = 65_535;
+
+    private record Range(int oldest, int newest) {}
+
+    /** Metadata has the rights on the cluster up to version 10; OffsetFetch tells unstable offsets from 7 on. */
+    private static final Map<ApiKeys, Range> VERSIONS = Map.ofEntries(
+            Map.entry(ApiKeys.METADATA, new Range(4, 10)),
+            Map.entry(ApiKeys.FETCH, new Range(4, 12)),
+            Map.entry(ApiKeys.LIST_OFFSETS, new Range(2, 6)),
+            Map.entry(ApiKeys.LIST_GROUPS, new Range(0, 4)),
+            Map.entry(ApiKeys.OFFSET_FETCH, new Range(2, 7)),
+            Map.entry(ApiKeys.DESCRIBE_CONFIGS, new Range(1, 4)),
+            Map.entry(ApiKeys.DESCRIBE_ACLS, new Range(1, 3)),
+            Map.entry(ApiKeys.DESCRIBE_CLIENT_QUOTAS, new Range(0, 1)),
+            Map.entry(ApiKeys.DESCRIBE_LOG_DIRS, new Range(1, 4)),
+            Map.entry(ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, new Range(0, 0)),
+            Map.entry(ApiKeys.DESCRIBE_DELEGATION_TOKEN, new Range(1, 3)),
+            Map.entry(ApiKeys.LIST_CONFIG_RESOURCES, new Range(1, 1)));
+
+    /** A connection to a broker that has the source's cluster id. */
+    record Broker(RequestPipeline pipeline, ApiVersionsResponseData versions) {
+        /** Returns the newest version that both sides have; -1 if there is none. */
+        short version(ApiKeys key) {
+            Range own = Objects.requireNonNull(VERSIONS.get(key));
+            ApiVersionsResponseData.ApiVersion served = versions.apiKeys().find(key.id);
+            return served == null || served.maxVersion() < own.oldest() || served.minVersion() > own.newest() ? -1
+                    : (short) Math.min(own.newest(), served.maxVersion());
+        }
+
+        boolean supports(ApiKeys key) {
+            return version(key) >= 0;
+        }
+
+        <T> CompletableFuture<T> send(ApiMessage request, Function<ApiMessage, T> reader) {
+            ApiKeys key = ApiKeys.forId(request.apiKey());
+            if (!supports(key))
+                throw new SyncFailure("The source does not support the request " + key.name + ".");
+            return pipeline.send(version(key), request, reader);
+        }
+
+        <R> R call(ApiMessage request, Class<R> response) {
+            return SyncFailure.await(send(request, response::cast));
+        }
+    }
+
+    private final Shard shard;
+    private final SourceConnector connector;
+    private final MirrorChanged mirror;
+    private final Map<Node, RequestPipeline> pipelines = new ConcurrentHashMap<>();
+    private final Map<Node, Broker> verified = new HashMap<>();
+    private final Map<Integer, Node> advertised = new TreeMap<>();
+    private @Nullable Node contact;
+    private String clusterId;
+    private volatile boolean isClosed;
+
+    SourceAdmin(Shard shard, SourceConnector connector, MirrorChanged mirror) {
+        this.shard = shard;
+        this.connector = connector;
+        this.mirror = mirror;
+        clusterId = mirror.getSourceClusterId();
+    }
+
+    MirrorChanged mirror() {
+        return mirror;
+    }
+
+    /** Reads all topics and brokers, and verifies the cluster id. */
+    MetadataResponseData metadata(boolean withTopicRights) {
+        Broker broker = anyBroker();
+        boolean hasRights = broker.version(ApiKeys.METADATA) >= 8;
+        MetadataResponseData metadata = metadata(broker, new MetadataRequestData().setTopics(null)
+                .setIncludeClusterAuthorizedOperations(hasRights)
+                .setIncludeTopicAuthorizedOperations(hasRights && withTopicRights));
+        advertised.clear();
+        metadata.brokers().forEach(each -> advertised.put(each.nodeId(), new Node(each.nodeId(), each.host(), each.port())));
+        for (Node each : pipelines.keySet())
+            if (!each.equals(contact) && !each.equals(advertised.get(each.id())))
+                disconnect(each);
+        if (advertised.isEmpty())
+            throw new SyncFailure("The source has no active broker.");
+        return metadata;
+    }
+
+    MetadataResponseData metadata(Broker broker, MetadataRequestData request) {
+        MetadataResponseData metadata = broker.call(request.setAllowAutoTopicCreation(false), MetadataResponseData.class);
+        String found = Objects.requireNonNullElse(metadata.clusterId(), "");
+        if (!clusterId.isEmpty() && !clusterId.equals(found))
+            throw new SyncFailure("An address of the source leads to the cluster " + found + ", not to " + clusterId
+                    + ": check the mirror's addresses and the source's advertised.listeners.");
+        clusterId = found;
+        return metadata;
+    }
+
+    /** Returns the same broker while it responds, since the defaults of configs may differ between brokers. */
+    Broker anyBroker() {
+        if (contact != null && isConnected(contact))
+            return connect(contact);
+        List<Node> candidates = Stream.concat(mirror.getBootstrapServersList().stream().map(SourceAdmin::parse),
+                advertised.values().stream()).sorted(Comparator.comparing(each -> !isConnected(each))).toList();
+        List<SyncFailure> failures = new ArrayList<>();
+        for (Node each : candidates) {
+            try {
+                contact = each;
+                return connect(each);
+            } catch (SyncFailure e) {
+                failures.add(e);
+            }
+        }
+        throw failures.isEmpty() ? new SyncFailure("The mirror has no address of its source.") : failures.getFirst();
+    }
+
+    private static Node parse(String address) {
+        if (Utils.getHost(address) == null)
+            throw new SyncFailure("The address " + address + " is not of the form HOST:PORT.");
+        return new Node(-1, Utils.getHost(address), Utils.getPort(address));
+    }
+
+    List<Integer> brokerIds() {
+        return List.copyOf(advertised.keySet());
+    }
+
+    Broker broker(int id) {
+        Node node = advertised.get(id);
+        if (node == null)
+            throw new SyncFailure("Broker " + id + " of the source is not active.");
+        return connect(node);
+    }
+
+    private boolean isConnected(Node node) {
+        Broker known = verified.get(node);
+        return known != null && known.pipeline().isOpen();
+    }
+
+    private Broker connect(Node node) {
+        if (!isConnected(node))
+            disconnect(node);
+        return verified.computeIfAbsent(node, this::open);
+    }
+
+    private Broker open(Node node) {
+        if (node.port() <= 0 || node.port() > MAX_PORT)
+            throw new SyncFailure("The source's address " + node.host() + ":" + node.port() + " has no valid port.");
+        RequestPipeline pipeline = new RequestPipeline(shard, connector, mirror, node);
+        pipelines.put(node, pipeline);
+        if (isClosed)
+            pipeline.close();
+        Broker broker = new Broker(pipeline, SyncFailure.await(
+                pipeline.send((short) 0, new ApiVersionsRequestData(), ApiVersionsResponseData.class::cast)));
+        metadata(broker, new MetadataRequestData());
+        return broker;
+    }
+
+    private void disconnect(Node node) {
+        verified.remove(node);
+        Optional.ofNullable(pipelines.remove(node)).ifPresent(RequestPipeline::close);
+    }
+
+    /** Closes the connections until they are needed again. */
+    void disconnect() {
+        pipelines.keySet().forEach(this::disconnect);
+    }
+
+    /** Makes pending and later requests fail. Safe on any thread. */
+    @Override
+    public void close() {
+        isClosed = true;
+        pipelines.values().forEach(RequestPipeline::close);
+    }
+}

@@ -1,0 +1,156 @@
+package io.tidemark.broker.mirror.sync;
+
+import io.tidemark.broker.mirror.sync.MirrorScope.Relation;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.mirror.MirrorFinding;
+import io.tidemark.common.mirror.MirrorResponse;
+import io.tidemark.common.mirror.SourceMetadata;
+import io.tidemark.common.mirror.SourceReport;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.MetadataResponse;
+
+/** One comparison of a source with this cluster. A part that fails does not stop the others. Blocks; used once. */
+final class SyncRound {
+    private final OwnCluster here;
+    private final SourceAdmin source;
+    private final SyncFindings findings;
+    private final boolean isCheck;
+    private final MirrorScope selection;
+    private final MetadataResponseData metadata;
+    private final List<MetadataResponseTopic> topics;
+    private final SourceReport.Builder report = SourceReport.newBuilder();
+
+    private SyncRound(OwnCluster here, SourceAdmin source, String filter, SyncFindings findings, boolean isCheck) {
+        this.here = here;
+        this.source = source;
+        this.findings = findings;
+        this.isCheck = isCheck;
+        selection = new MirrorScope(source.mirror(), filter);
+        metadata = source.metadata(isCheck);
+        topics = selection.of(metadata, here.image());
+        report.setClusterId(Objects.requireNonNullElse(metadata.clusterId(), ""));
+    }
+
+    /** Does this broker's part of the synchronization, for the topics that match a filter. */
+    static SyncFindings synchronize(OwnCluster here, SourceAdmin source, String filter) {
+        SyncFindings findings = new SyncFindings();
+        findings.attempt("source", "", () -> new SyncRound(here, source, filter, findings, false).run());
+        return findings;
+    }
+
+    /** Does the parts of all brokers without applying anything, and measures the source. Throws if it is unreachable. */
+    static MirrorResponse check(OwnCluster here, SourceAdmin source) {
+        SyncRound round = new SyncRound(here, source, "", new SyncFindings(), true);
+        round.run();
+        round.checkRights();
+        round.findings.attempt("source", "", round::measure);
+        return MirrorResponse.newBuilder().setSource(round.report).addAllFindings(round.findings.toList()).build();
+    }
+
+    static MirrorResponse listOffsets(OwnCluster here, SourceAdmin source, String filter) {
+        SyncRound round = new SyncRound(here, source, filter, new SyncFindings(), false);
+        return MirrorResponse.newBuilder().setSource(round.report.addAllTopics(new SourceLogs(source, round.topics).describe())).build();
+    }
+
+    private void run() {
+        if (isCheck || here.isLowestBroker())
+            copyMetadata();
+        // One image for both, so that a partition that appears meanwhile is either reported or gets its offsets.
+        ClusterImage image = here.image();
+        topics.forEach(each -> compare(each, image));
+        if (source.mirror().getGroups().isEmpty())
+            return;
+        if (isDenied(metadata.clusterAuthorizedOperations(), AclOperation.DESCRIBE))
+            findings.note("group", "", "Groups that the mirror may not describe are invisible to it. "
+                    + SyncFailure.grant("Describe", "--cluster"));
+        new GroupSync(this, topics(image, EnumSet.of(Relation.MIRRORED)), image).run();
+    }
+
+    private void copyMetadata() {
+        Set<Relation> copied = EnumSet.of(Relation.MISSING, Relation.MIRRORED);
+        if (source.mirror().getCopiesAccess()) {
+            AccessSync access = new AccessSync(this);
+            if (!findings.attempt("acl", "", access::copyAcls) && !isCheck)
+                copied.remove(Relation.MISSING);
+            findings.attempt("quota", "", access::copyQuotas);
+        }
+        findings.attempt("topic", "", () -> new TopicSync(this).run(topics(here.image(), copied)));
+        new UncopiedState(source.anyBroker(), here.image(), findings).list(source.mirror());
+    }
+
+    private List<MetadataResponseTopic> topics(ClusterImage image, Set<Relation> relations) {
+        return topics.stream().filter(each -> relations.contains(selection.relation(each, image))).toList();
+    }
+
+    private void compare(MetadataResponseTopic topic, ClusterImage image) {
+        int count = TopicSync.partitionCount(topic.name(), image);
+        switch (selection.relation(topic, image)) {
+            case PROMOTED -> {}
+            case CONFLICTING -> findings.block("topic", topic.name(),
+                    "Another topic of this name exists here: delete it, or exclude the name from the mirror.");
+            case RECREATED -> findings.block("topic", topic.name(),
+                    "The source has deleted it and created another one, whose configs and offsets are not copied.");
+            case MISSING, MIRRORED -> {
+                if (topic.partitions().isEmpty())
+                    findings.fail("topic", topic.name(), "The source lists no partitions: " + Errors.forCode(topic.errorCode()) + ".");
+                else if (!isCheck && count < topic.partitions().size())
+                    findings.block("topic", topic.name(), "So far %d of its %d partitions exist here.".formatted(count, topic.partitions().size()));
+            }
+        }
+    }
+
+    private void checkRights() {
+        if (report.getClusterId().equals(here.image().clusterId()))
+            findings.block("source", "", "The source has the id of this cluster: give the address of another one.");
+        if (topics.isEmpty())
+            findings.note("topic", "", "No topic matches, among those that the mirror may describe at the source.");
+        for (MetadataResponseTopic each : topics)
+            if (isDenied(each.topicAuthorizedOperations(), AclOperation.READ))
+                findings.block("topic", each.name(), "The mirror may not read it. " + SyncFailure.grant("Read", "--topic " + each.name()));
+    }
+
+    private static boolean isDenied(int operations, AclOperation operation) {
+        return operations != MetadataResponse.AUTHORIZED_OPERATIONS_OMITTED && (operations & (1 << operation.code())) == 0;
+    }
+
+    private void measure() {
+        SourceLogs logs = new SourceLogs(source, topics);
+        findings.inform("source", logs::readSizes);
+        report.addAllTopics(logs.describe());
+        findings.inform("source", () -> new SourceSample(this).measure(metadata));
+    }
+
+    /** Applies changes, unless this is a check. Returns false if the controllers have refused an essential part. */
+    boolean apply(SourceMetadata.Builder changes) {
+        List<MirrorFinding> refused = isCheck ? List.of() : here.apply(source.mirror().getName(), changes);
+        refused.forEach(findings::add);
+        return refused.stream().noneMatch(MirrorFinding::getBlocking);
+    }
+
+    OwnCluster here() {
+        return here;
+    }
+
+    SourceAdmin source() {
+        return source;
+    }
+
+    SyncFindings findings() {
+        return findings;
+    }
+
+    SourceReport.Builder report() {
+        return report;
+    }
+
+    boolean isCheck() {
+        return isCheck;
+    }
+}

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Serves a node's status as far as the client may know it. Everybody may ask whether the node is ready. The rest needs
  * Describe on the cluster, throttled clients also DescribeConfigs (as quotas do), and a scrub ClusterAction or Alter.
+ * A request about mirrors needs Alter, unless it is for their description.
  * Topics and share groups are shown only to clients that may describe them. Safe on any thread.
  */
 final class GuardedNodeStatus implements NodeStatusHandler {
@@ -64,11 +65,22 @@ final class GuardedNodeStatus implements NodeStatusHandler {
         }
         if (request.hasScrub())
             logScrub(request.getScrub(), client);
+        if (MirrorAccess.needsAlter(request))
+            audit.changed(client, NAME, MirrorAccess.auditLines(request.getMirror(), images.get().topics()));
         ClientAccess quietly = client.quietly();
         boolean mayDescribeCluster = quietly.mayOnCluster(AclOperation.DESCRIBE);
         handler.handle(connection, permitted(request, quietly), completing(responder,
-                response -> new VisibleStatus(quietly, images.get().topics())
-                        .of(mayDescribeCluster ? response : withoutDetails(response, ""))));
+                response -> visible(request, mayDescribeCluster ? response : withoutDetails(response, ""), quietly)));
+    }
+
+    private NodeStatusResponse visible(NodeStatusRequest request, NodeStatusResponse complete, ClientAccess client) {
+        ClusterImage image = images.get();
+        VisibleStatus visible = new VisibleStatus(client, image.topics());
+        NodeStatusResponse rest = visible.of(complete.toBuilder().clearMirror().build());
+        if (!complete.hasMirror())
+            return rest;
+        return rest.toBuilder().setMirror(MirrorAccess.needsAlter(request) ? complete.getMirror()
+                : new MirrorAccess(visible, image.mirrors()).described(complete.getMirror())).build();
     }
 
     private static Responder<ApiMessage> completing(Responder<ApiMessage> responder,
@@ -82,8 +94,10 @@ final class GuardedNodeStatus implements NodeStatusHandler {
         List<AccessRight> needed = new ArrayList<>();
         if (request.hasScrub() && !client.quietly().mayOnCluster(AclOperation.CLUSTER_ACTION))
             needed.add(AccessRight.onCluster(AclOperation.ALTER));
+        if (MirrorAccess.needsAlter(request))
+            needed.add(AccessRight.onCluster(AclOperation.ALTER));
         if (request.getIncludeCluster() || request.getIncludeThrottled() || request.getIncludeTiers()
-                || request.hasScrub())
+                || request.hasScrub() || request.hasMirror())
             needed.add(AccessRight.onCluster(AclOperation.DESCRIBE));
         if (request.getIncludeThrottled())
             needed.add(AccessRight.onCluster(AclOperation.DESCRIBE_CONFIGS));

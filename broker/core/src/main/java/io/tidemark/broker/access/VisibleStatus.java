@@ -42,7 +42,7 @@ record VisibleStatus(ClientAccess client, TopicsImage topics) {
         return visible.build();
     }
 
-    private boolean mayDescribe(String topic) {
+    boolean mayDescribe(String topic) {
         return client.may(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
     }
 
@@ -78,7 +78,7 @@ record VisibleStatus(ClientAccess client, TopicsImage topics) {
     }
 
     /** Looks up each sequence of words, which takes the same time for any number of topics. */
-    private boolean namesHiddenTopic(String text) {
+    boolean namesHiddenTopic(String text) {
         List<MatchResult> words = WORD.matcher(text).results().toList();
         for (int first = 0; first < words.size(); first++) {
             String name = "";

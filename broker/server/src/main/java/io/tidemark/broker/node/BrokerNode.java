@@ -178,7 +178,7 @@ final class BrokerNode {
                                 () -> images.settings().broker(), this::validate, io),
                         tls, security.authentication(), LinkSecurity.of(config.listeners(), security),
                         budgets),
-                network::limit, network.addressQuotas(), () -> isStopping);
+                new MirrorForwarding(shard(), started::forward, images), network::limit, network.addressQuotas(), () -> isStopping);
         services = created;
         created.begin();
         shard().execute(() -> start(started, opened, io, created.replicas()));

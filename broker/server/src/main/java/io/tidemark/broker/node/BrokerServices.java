@@ -8,6 +8,8 @@ import io.tidemark.broker.api.records.RecordService;
 import io.tidemark.broker.api.telemetry.TelemetryService;
 import io.tidemark.broker.coordinator.CoordinatorService;
 import io.tidemark.broker.group.api.GroupService;
+import io.tidemark.broker.mirror.MirrorService;
+import io.tidemark.broker.mirror.port.MirrorController;
 import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.broker.registry.RegistryService;
@@ -45,7 +47,7 @@ final class BrokerServices {
      * @param addresses the quotas on new connections
      * @param isStopping whether the node is being stopped
      */
-    BrokerServices(NodeContext context, Consumer<ConnectionLimits> network, AddressQuotas addresses,
+    BrokerServices(NodeContext context, MirrorController mirrors, Consumer<ConnectionLimits> network, AddressQuotas addresses,
             BooleanSupplier isStopping) {
         this.context = context;
         replicas = new ReplicaService(context);
@@ -58,7 +60,8 @@ final class BrokerServices {
         registry = new RegistryService(broker, context.environment().faults(), heapBytes);
         List<BrokerService> features = List.of(new CoordinatorService(broker), share, groups, transactions,
                 registry,
-                new MemoryService(broker.budgets(), heapBytes, broker.metadataShard(), broker.clock()));
+                new MirrorService(broker, groups.coordinators(), mirrors, context.environment().faults()),
+ new MemoryService(broker.budgets(), heapBytes, broker.metadataShard(), broker.clock()));
         quotas = new QuotaService(context, addresses);
         status = new StatusService(context, replicas, new ThrottleStatus(quotas.requests(), addresses),
                 features, isStopping);

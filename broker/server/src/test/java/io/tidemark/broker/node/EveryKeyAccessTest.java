@@ -91,7 +91,7 @@ class EveryKeyAccessTest {
                         }, BrokerTls.load(config, null),
                         NodeAuthentication.load(config, () -> images.get().access(), environment.clock()),
                         LinkSecurity.NONE, MemoryBudgets.unlimited()),
-                _ -> {}, SimulatedClient.addressQuotas(), () -> false).router();
+                (_, _, _) -> {}, _ -> {}, SimulatedClient.addressQuotas(), () -> false).router();
     }
 
     @AfterEach

@@ -24,8 +24,11 @@ public final class NodeStatusApi {
     public static final short REQUEST_HEADER_VERSION = 1;
     public static final short RESPONSE_HEADER_VERSION = 0;
 
-    /** The size above which a request is not accepted: some hundred names of topics. */
-    public static final int MAX_REQUEST_BYTES = 64 << 10;
+    /** The size above which a request is not accepted: the reversal of a mirror with 20,000 topics. */
+    public static final int MAX_REQUEST_BYTES = 1 << 20;
+
+    /** The same for a request that is not about a mirror: some hundred names of topics. */
+    public static final int MAX_STATUS_REQUEST_BYTES = 64 << 10;
 
     /** The maximum number of partitions in a response. */
     public static final int MAX_PARTITIONS = 1_000;
@@ -46,8 +49,8 @@ public final class NodeStatusApi {
     /** The most places of {@code SharePartitionStatus.deliveries}: no group may deliver a record more often. */
     public static final int MAX_DELIVERIES = 25;
 
-    /** The size above which a response is not accepted. */
-    public static final int MAX_RESPONSE_BYTES = 4 << 20;
+    /** The size above which a response is not accepted: 50,000 mirrored partitions, each with a problem. */
+    public static final int MAX_RESPONSE_BYTES = 32 << 20;
 
     private static final double NEAR_BUDGET = 0.8;
 

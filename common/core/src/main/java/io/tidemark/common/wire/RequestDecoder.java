@@ -1,15 +1,14 @@
 package io.tidemark.common.wire;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.common.status.NodeStatusApi;
-import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.wire.DecodedRequest.NodeStatus;
 import io.tidemark.common.wire.DecodedRequest.Request;
 import io.tidemark.common.wire.DecodedRequest.UnknownApi;
 import io.tidemark.common.wire.DecodedRequest.UnservedApiVersions;
 import io.tidemark.common.wire.DecodedRequest.UnservedVersion;
 import io.tidemark.common.wire.MalformedFrame.Reason;
+import java.io.IOException;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -66,8 +65,8 @@ public final class RequestDecoder {
         RequestHeaderData header = MessageReader.readHeader(new RequestHeaderData(),
                 NodeStatusApi.REQUEST_HEADER_VERSION, new ByteBufReadable(rest, limits));
         try {
-            return new NodeStatus(header.correlationId(), NodeStatusRequest.parseFrom(rest.nioBuffer()));
-        } catch (InvalidProtocolBufferException e) {
+            return new NodeStatus(header.correlationId(), NodeStatusParser.parse(rest.nioBuffer()));
+        } catch (IOException e) {
             throw new MalformedFrame(Reason.CONTENT, "NodeStatus: " + e.getMessage(), e);
         }
     }

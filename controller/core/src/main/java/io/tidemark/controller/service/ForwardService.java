@@ -1,10 +1,12 @@
 package io.tidemark.controller.service;
 
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Outcome.Answered;
 import io.tidemark.common.port.Outcome.NotDone;
 import io.tidemark.common.port.Outcome.Unknown;
+import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.wire.MalformedFrame;
 import io.tidemark.controller.active.ControllerCommand;
 import io.tidemark.controller.active.QuorumController;
@@ -15,6 +17,8 @@ import io.tidemark.controller.call.ForwardResponse;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.Decision;
 import io.tidemark.controller.decision.DecisionContext;
+import io.tidemark.controller.decision.mirror.ChangeMirror;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -44,6 +48,10 @@ public final class ForwardService {
      */
     public void onForward(CallerConnection connection, ForwardRequest request,
             Consumer<ForwardResponse> reply) {
+        if (request.getApiKey() == NodeStatusApi.KEY) {
+            changeMirror(request, reply);
+            return;
+        }
         if (!ForwardedRequest.isKnown(request)) {
             reply.accept(unreadable("Unsupported version " + request.getApiVersion() + " of API key "
                     + request.getApiKey() + "."));
@@ -101,6 +109,16 @@ public final class ForwardService {
         }
     }
 
+    private void changeMirror(ForwardRequest request, Consumer<ForwardResponse> reply) {
+        controller.submit(new ForwardedMirrorChange(request.getBody()), outcome -> reply.accept(
+                completed(outcome.map(this::ofMirror), (error, why) -> ofMirror(ChangeMirror.refused(error, why)))));
+    }
+
+    private ForwardResponse ofMirror(MirrorResponse response) {
+        MirrorResponse body = response.toBuilder().setMetadataEndOffset(controller.committed().endOffset()).build();
+        return ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED).setBody(body.toByteString()).build();
+    }
+
     private void serve(CallerConnection connection, ForwardedRequest forwarded,
             VersionedEndpoint<ApiMessage, ApiMessage> endpoint, Consumer<ForwardResponse> reply) {
         ApiMessage body;
@@ -131,13 +149,18 @@ public final class ForwardService {
     }
 
     private ForwardResponse decided(ForwardedRequest request, Outcome<ForwardResponse> outcome) {
+        return completed(outcome, (error, why) -> refused(request, error, why));
+    }
+
+    private ForwardResponse completed(Outcome<ForwardResponse> outcome,
+            BiFunction<Errors, String, ForwardResponse> refusal) {
         return withLeader(switch (outcome) {
             case Answered<ForwardResponse>(ForwardResponse response) -> response;
             case NotDone<ForwardResponse>(Errors error, String why) when error == Errors.NOT_CONTROLLER ->
                 response(CallStatus.NOT_ACTIVE, why);
             case NotDone<ForwardResponse> later when later.isRetriable() ->
                 response(CallStatus.OVERLOADED, later.reason());
-            case NotDone<ForwardResponse>(Errors error, String why) -> refused(request, error, why);
+            case NotDone<ForwardResponse>(Errors error, String why) -> refusal.apply(error, why);
             case Unknown<ForwardResponse> unknown -> response(CallStatus.OUTCOME_UNKNOWN, unknown.reason());
         });
     }

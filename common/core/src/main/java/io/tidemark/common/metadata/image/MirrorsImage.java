@@ -1,5 +1,6 @@
 package io.tidemark.common.metadata.image;
 
+import com.google.protobuf.UnknownFieldSet;
 import io.tidemark.common.metadata.record.ConfigEntry;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.MirrorRemoved;
@@ -23,7 +24,7 @@ public record MirrorsImage(TreePMap<String, MirrorChanged> byName,
 
     /** Returns a definition as it may be shown: its client configs have keys, but no values. */
     public static MirrorChanged withoutSecrets(MirrorChanged mirror) {
-        MirrorChanged.Builder shown = mirror.toBuilder();
+        MirrorChanged.Builder shown = mirror.toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance());
         shown.getClientConfigsBuilderList().forEach(ConfigEntry.Builder::clearValue);
         return shown.build();
     }

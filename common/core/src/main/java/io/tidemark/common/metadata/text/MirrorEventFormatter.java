@@ -13,8 +13,7 @@ public final class MirrorEventFormatter {
     private MirrorEventFormatter() {}
 
     public static String mirror(MirrorChanged event) {
-        MirrorChanged shown = MirrorsImage.withoutSecrets(event).toBuilder().clearName().build();
-        return "mirror " + event.getName() + " has " + fields(shown);
+        return "mirror " + event.getName() + " has " + settings(event);
     }
 
     public static String state(MirroredTopicChanged event) {
@@ -22,17 +21,19 @@ public final class MirrorEventFormatter {
                 event.getPromoted() ? "promoted from" : "read-only in",
                 event.getMirror().isEmpty() ? "a deleted mirror" : "mirror " + event.getMirror(),
                 event.getEra(), UuidValues.toUuid(event.getSourceTopicId()),
-                event.getBoundsList().stream().map(MirrorEventFormatter::bounds)
+                event.getBoundsList().stream().map(each -> bounds(each.getPartition(), each))
                         .collect(Collectors.joining()));
     }
 
-    private static String bounds(MirrorBounds bounds) {
-        return "; partition " + bounds.getPartition() + " begins at " + bounds.getBaseOffset()
+    public static String bounds(int partition, MirrorBounds bounds) {
+        return "; partition " + partition + " begins at " + bounds.getBaseOffset()
                 + (bounds.hasTruncationOffset() ? " and is truncated to " + bounds.getTruncationOffset()
                         : "");
     }
 
-    private static String fields(MirrorChanged shown) {
+    /** Returns the fields of a definition that do not have their default, except for the name. */
+    public static String settings(MirrorChanged mirror) {
+        MirrorChanged shown = MirrorsImage.withoutSecrets(mirror).toBuilder().clearName().build();
         return TextFormat.printer().emittingSingleLine(true).escapingNonAscii(false).printToString(shown)
                 .strip();
     }

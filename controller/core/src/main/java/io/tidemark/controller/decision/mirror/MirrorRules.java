@@ -20,7 +20,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** Validates the definition of a mirror. No message contains the value of a client config. */
 public final class MirrorRules {
     /** Room for a trust store with all public authorities. */
-    static final int MAX_DEFINITION_BYTES = 1 << 20;
+    static final int MAX_DEFINITION_BYTES = 512 << 10;
 
     static final int MAX_SERVERS = 100;
     static final int MAX_CLIENT_CONFIGS = 100;

@@ -18,7 +18,6 @@ import io.tidemark.common.mirror.CopyAdjustment;
 import io.tidemark.common.mirror.CopyAdjustments;
 import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.config.TopicConfigs;
-import org.apache.kafka.common.internals.Topic;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -29,6 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +71,7 @@ final class TopicTransitions {
         if (Topic.isInternal(topic.name()) || configs.of(topic).get(TopicKeys.REMOTE_STORAGE_ENABLE))
             return invalid("The topic " + topic.name()
                     + " is internal or has remote storage, and cannot become a copy: leave it out.");
-        int era = 0;
+        int era = wanted.getEra();
         for (PartitionImage each : topic.partitions())
             era = Math.max(era, Era.of(each.leaderEpoch()) + 1);
         return change(topic, MirroredTopicChanged.newBuilder().setTopicId(wanted.getTopicId()).setMirror(mirror)

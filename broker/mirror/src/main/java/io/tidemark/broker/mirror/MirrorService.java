@@ -1,0 +1,105 @@
+package io.tidemark.broker.mirror;
+
+import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.mirror.client.SourceClients;
+import io.tidemark.broker.mirror.copy.MirrorCopies;
+import io.tidemark.broker.mirror.port.MirrorController;
+import io.tidemark.broker.mirror.sync.MirrorSynchronizer;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.mirror.MirrorRequest;
+import io.tidemark.common.mirror.MirrorResponse;
+import io.tidemark.common.port.FaultHandler;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The mirrors of a broker. Their parts are created with the first mirror, or the first request about one. */
+public final class MirrorService implements BrokerService {
+    private record Parts(MirrorCopies copies, MirrorSynchronizer synchronizer, MirrorRequests requests,
+            MirrorMetrics metrics) {}
+
+    private final BrokerContext broker;
+    private final GroupCoordinators groups;
+    private final MirrorController controller;
+    private final FaultHandler faults;
+
+    /** Written by the shard that applies the metadata. */
+    private volatile @Nullable Parts parts;
+
+    public MirrorService(BrokerContext broker, GroupCoordinators groups, MirrorController controller, FaultHandler faults) {
+        this.broker = broker;
+        this.groups = groups;
+        this.controller = controller;
+        this.faults = faults;
+    }
+
+    private Parts parts() {
+        Parts existing = parts;
+        if (existing == null) {
+            existing = createParts();
+            parts = existing;
+        }
+        return existing;
+    }
+
+    private Parts createParts() {
+        int brokerId = broker.config().nodeId();
+        SourceClients clients = new SourceClients(faults);
+        MirrorCopies copies = new MirrorCopies(broker.replicas(), brokerId, broker.clock(), clients, controller);
+        MirrorSynchronizer synchronizer = new MirrorSynchronizer(broker, groups, controller, clients,
+                broker.replicas().shards().getLast().shard(), faults);
+        MirrorDescriptions descriptions = new MirrorDescriptions(copies::progress, synchronizer::describe);
+        return new Parts(copies, synchronizer,
+                new MirrorRequests(broker.images(), broker.io(), controller, synchronizer, descriptions),
+                new MirrorMetrics(brokerId, broker.images(), descriptions, copies::copiedBytes));
+    }
+
+    @Override
+    public void onDelta(ClusterDelta delta) {
+        if (parts == null && !delta.mirrorsChanged())
+            return;
+        parts().copies().onDelta(delta);
+        parts().synchronizer().onDelta(delta);
+    }
+
+    @Override
+    public void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
+        if (!request.hasMirror()) {
+            done.run();
+            return;
+        }
+        Consumer<MirrorResponse> respond = result -> {
+            response.setMirror(result);
+            done.run();
+        };
+        MirrorRequest wanted = request.getMirror();
+        if (wanted.hasDescribe() && wanted.getName().isEmpty() && broker.images().get().mirrors().all().isEmpty())
+            respond.accept(MirrorResponse.getDefaultInstance());
+        else
+            broker.metadataShard().dispatch(() -> parts().requests().handle(wanted, respond),
+                    () -> respond.accept(MirrorRequests.BUSY));
+    }
+
+    @Override
+    public List<MetricSource> metrics() {
+        return List.of(page -> {
+            Parts existing = parts;
+            if (existing != null)
+                existing.metrics().addTo(page);
+        });
+    }
+
+    @Override
+    public void close() {
+        Parts existing = parts;
+        if (existing != null) {
+            existing.copies().close();
+            existing.synchronizer().close();
+        }
+    }
+}

@@ -1,6 +1,5 @@
 package io.tidemark.broker.net.link;
 
-import com.alipay.sofa.jraft.util.timer.Timer;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.sasl.LoginExchange;
 import io.tidemark.common.sasl.LoginThreads;

@@ -8,6 +8,7 @@ import io.tidemark.broker.coordinator.RecordExpiry;
 import io.tidemark.broker.coordinator.SteppedMachine.Log;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -23,6 +24,17 @@ class OffsetExpiryTest {
 
     private void leave() {
         offsets.runtime.step(step -> offsets.members.leave("g", step));
+    }
+
+    @Test
+    void offsetsDoNotExpireWhileTheirTopicIsMirrored() {
+        offsets.mirrored.add(Uuid.ZERO_UUID);
+        offsets.committed("g", "t", 0, 5);
+        offsets.runtime.passMs(3 * RETENTION_MS);
+        assertThat(offsets.offset("g", "t", 0)).isEqualTo(5);
+        offsets.mirrored.clear();
+        offsets.runtime.passMs(CHECK_INTERVAL_MS);
+        assertThat(offsets.offset("g", "t", 0)).isEqualTo(-1);
     }
 
     @Test

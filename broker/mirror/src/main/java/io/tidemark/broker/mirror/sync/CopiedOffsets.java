@@ -1,10 +1,7 @@
 package io.tidemark.broker.mirror.sync;
 
-import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.group.committed.CommittedOffset;
 import io.tidemark.broker.group.committed.OffsetTable;
-import io.tidemark.broker.group.state.GroupRecord;
-import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.common.metadata.image.TopicImage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -74,10 +71,8 @@ record CopiedOffsets(String group, Map<TopicIdPartition, OffsetFetchResponsePart
         return new CopiedOffsets(group, clamped);
     }
 
-    /** Returns the commit of the offsets that differ or are older than {@code refreshMs}. Runs in the step that commits. */
-    OffsetCommitRequestData toCommit(CoordinatorStep<GroupsState, GroupRecord> step, Predicate<Uuid> isReadOnly, long refreshMs) {
-        List<OffsetTable> stored = List.of(step.newest().offsets(group), step.committed().offsets(group));
-        long oldestMs = step.wallMs() - refreshMs;
+    /** Returns the commit of the offsets that differ in one of the tables, or were committed before {@code oldestMs}. */
+    OffsetCommitRequestData toCommit(List<OffsetTable> stored, Predicate<Uuid> isReadOnly, long oldestMs) {
         Map<Uuid, OffsetCommitRequestTopic> topics = new LinkedHashMap<>();
         offsets.forEach((partition, offset) -> {
             if (isReadOnly.test(partition.topicId())

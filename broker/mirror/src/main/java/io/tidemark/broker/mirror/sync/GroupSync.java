@@ -161,10 +161,13 @@ final class GroupSync {
         });
     }
 
+    /** Checks for a promotion and for members in the same step that commits. */
     private CompletableFuture<Errors> submit(CopiedOffsets offsets) {
         CompletableFuture<Errors> result = new CompletableFuture<>();
         here.groups().<Errors>submit(offsets.group(), (machine, step, done) -> {
-            OffsetCommitRequestData request = offsets.toCommit(step, here.image().mirrors()::isReadOnly, refreshMs());
+            OffsetCommitRequestData request = offsets.toCommit(
+List.of(step.newest().offsets(offsets.group()), step.committed().offsets(offsets.group())),
+here.image().mirrors()::isReadOnly, step.wallMs() - refreshMs());
             if (here.broker().images().isSessionExpired())
                 // The metadata may lack a promotion.
                 done.accept(Errors.COORDINATOR_NOT_AVAILABLE);

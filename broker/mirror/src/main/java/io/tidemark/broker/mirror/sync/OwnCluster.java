@@ -3,31 +3,41 @@ package io.tidemark.broker.mirror.sync;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.group.lag.EndOffsets;
 import io.tidemark.broker.mirror.port.MirrorController;
+import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.mirror.SourceMetadata;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** This cluster, as a round reads and changes it. Safe on any thread; methods with a result may block. */
 final class OwnCluster {
     /** How long this node's metadata may take to show a change. */
     private static final int IMAGE_TIMEOUT_MS = 2_000;
+    private static final int PEER_TIMEOUT_MS = 5_000;
 
     private final BrokerContext broker;
     private final GroupCoordinators groups;
     private final MirrorController controller;
+    private final Peers peers;
     private final EndOffsets ends;
     private final AtomicReference<CompletableFuture<Boolean>> nextImage = new AtomicReference<>(new CompletableFuture<>());
 
@@ -35,7 +45,8 @@ final class OwnCluster {
         this.broker = broker;
         this.groups = groups;
         this.controller = controller;
-        ends = new EndOffsets(broker.metadataShard(), broker.peers().get(), broker.images());
+        peers = broker.peers().get();
+        ends = new EndOffsets(broker.metadataShard(), peers, broker.images());
     }
 
     BrokerContext broker() {
@@ -58,6 +69,25 @@ final class OwnCluster {
     boolean isLowestBroker() {
         return image().brokers().all().stream().filter(each -> !each.isFenced()).mapToInt(BrokerImage::id).min()
                 .equals(OptionalInt.of(broker.images().brokerId()));
+    }
+
+    int replicationFactor(MirrorChanged mirror) {
+        return mirror.getReplicationFactor() > 0 ? mirror.getReplicationFactor()
+                : broker.config().get(ReplicationKeys.DEFAULT_REPLICATION_FACTOR);
+    }
+
+    /** Returns the free space of all unfenced brokers. */
+    long freeBytes() {
+        return image().brokers().all().stream().filter(each -> !each.isFenced()).mapToLong(this::freeBytes).sum();
+    }
+
+    private long freeBytes(BrokerImage peer) {
+        CompletableFuture<Optional<ApiMessage>> done = new CompletableFuture<>();
+        peers.send(peer.id(), ApiKeys.DESCRIBE_LOG_DIRS.latestVersion(false), new DescribeLogDirsRequestData(),
+                PEER_TIMEOUT_MS, response -> done.complete(Optional.ofNullable(response)));
+        if (SyncFailure.await(done).orElse(null) instanceof DescribeLogDirsResponseData response && !response.results().isEmpty())
+            return response.results().stream().mapToLong(each -> Math.max(0, each.usableBytes())).sum();
+        throw new SyncFailure("Broker " + peer.id() + " here has not reported its free space.");
     }
 
     void onImage() {

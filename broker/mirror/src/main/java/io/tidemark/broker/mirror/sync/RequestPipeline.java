@@ -1,6 +1,5 @@
 package io.tidemark.broker.mirror.sync;
 
-import com.alipay.sofa.jraft.util.timer.Timer;
 import io.tidemark.broker.mirror.port.SourceConnector;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;

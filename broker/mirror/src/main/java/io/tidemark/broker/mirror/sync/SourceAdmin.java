@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 final class SourceAdmin implements AutoCloseable {
     private static final int MAX_PORT = 65_535;
 
+    /** How many brokers are tried after the mirror's own addresses; each may cost a timeout. */
+    private static final int MAX_FALLBACKS = 3;
+
     private record Range(int oldest, int newest) {}
 
     /** Metadata has the rights on the cluster up to version 10; OffsetFetch tells unstable offsets from 7 on. */
@@ -129,7 +132,7 @@ final class SourceAdmin implements AutoCloseable {
         if (contact != null && isConnected(contact))
             return connect(contact);
         List<Node> candidates = Stream.concat(mirror.getBootstrapServersList().stream().map(SourceAdmin::parse),
-                advertised.values().stream()).sorted(Comparator.comparing(each -> !isConnected(each))).toList();
+                advertised.values().stream().limit(MAX_FALLBACKS)).sorted(Comparator.comparing(each -> !isConnected(each))).toList();
         List<SyncFailure> failures = new ArrayList<>();
         for (Node each : candidates) {
             try {

@@ -6,6 +6,7 @@ import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.mirror.SourceMetadata;
 import io.tidemark.common.mirror.SourceReport;
+import io.tidemark.common.mirror.SourceTopic;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -125,6 +126,16 @@ final class SyncRound {
         findings.inform("source", logs::readSizes);
         report.addAllTopics(logs.describe());
         findings.inform("source", () -> new SourceSample(this).measure(metadata));
+        findings.inform("disk", this::checkSpace);
+    }
+
+    private void checkSpace() {
+        long needed = report.getTopicsList().stream().filter(each -> here.image().topics().topic(each.getName()) == null)
+                .mapToLong(SourceTopic::getBytes).sum() * here.replicationFactor(source.mirror());
+        long free = here.freeBytes();
+        if (needed > free)
+            findings.block("disk", "", "The copies need %d MiB, and %d MiB are free here: add disks, or mirror fewer topics."
+                    .formatted(needed >> 20, free >> 20));
     }
 
     /** Applies changes, unless this is a check. Returns false if the controllers have refused an essential part. */

@@ -1,11 +1,11 @@
 package io.tidemark.broker.mirror.sync;
 
-import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.ConfigEntry;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.mirror.SourceMetadata;
 import io.tidemark.common.mirror.SourceTopicDefinition;
@@ -95,7 +95,11 @@ final class TopicSync {
             return Optional.empty();
         SourceTopicDefinition.Builder definition = SourceTopicDefinition.newBuilder().setName(topic.name())
                 .setPartitionCount(topic.partitions().size()).addAllConfigs(changes);
-        if (!topic.topicId().equals(Uuid.ZERO_UUID))
+        TopicImage copy = image.topics().topic(topic.name());
+        MirroredTopicChanged state = copy == null ? null : image.mirrors().topic(copy.id());
+        // A source that is upgraded gives ids to topics whose copies have none.
+        if (!topic.topicId().equals(Uuid.ZERO_UUID)
+                && (state == null || !UuidValues.toUuid(state.getSourceTopicId()).equals(Uuid.ZERO_UUID)))
             definition.setId(UuidValues.of(topic.topicId()));
         return Optional.of(definition.build());
     }
@@ -109,7 +113,6 @@ final class TopicSync {
             PartitionImage first = topic.partitions().get(0);
             return first.replicas().size() - first.addingReplicas().size();
         }
-        int chosen = round.source().mirror().getReplicationFactor();
-        return chosen > 0 ? chosen : round.here().broker().config().get(ReplicationKeys.DEFAULT_REPLICATION_FACTOR);
+        return round.here().replicationFactor(round.source().mirror());
     }
 }

@@ -10,7 +10,6 @@ import io.tidemark.common.metrics.ValuesUnavailableException;
 import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.mirror.CopyState;
 import io.tidemark.common.mirror.MirrorDescription;
-import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.mirror.MirroredTopicDescription;
 import java.util.EnumSet;
 import java.util.List;
@@ -53,7 +52,7 @@ record MirrorMetrics(int brokerId, Supplier<ClusterImage> images, MirrorDescript
                 "Time since this broker last copied its part of the source's metadata; NaN if it never has.", "mirror")
                 .add(mirror.hasSynchronizedAgoMs() ? mirror.getSynchronizedAgoMs() / MS_PER_SECOND : Double.NaN, name);
         page.gauge("tidemark_mirror_blocking_findings", "Topics, offsets or restrictions that are not copied.", "mirror")
-                .add(mirror.getFindingsList().stream().filter(MirrorFinding::getBlocking).count(), name);
+                .add(mirror.getFindingsList().stream().filter(each -> each.getBlocking() && !each.getPending()).count(), name);
         for (CopyState state : EnumSet.complementOf(EnumSet.of(CopyState.UNRECOGNIZED)))
             page.gauge("tidemark_mirror_partitions", "Read-only partitions that this broker leads.", "mirror", "state")
                     .add(mirror.getPartitionsList().stream().filter(each -> each.getState() == state).count(), name,

@@ -3,7 +3,6 @@ package io.tidemark.cli.health;
 import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.mirror.CopyState;
 import io.tidemark.common.mirror.MirrorDescription;
-import io.tidemark.common.mirror.MirrorFinding;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -35,7 +34,7 @@ public final class MirrorFindings {
         return stopped("mirrorHalted", name, "has halted in ", copies.stream().filter(MirrorFindings::isHalted).toList())
                 .or(() -> stopped("mirrorDisconnected", name, "cannot fetch ", copies.stream()
                         .filter(each -> each.getState() == CopyState.CONNECTING && !each.getProblem().isEmpty()).toList()))
-                .or(() -> parts.stream().flatMap(each -> each.getFindingsList().stream()).filter(MirrorFinding::getBlocking).findFirst()
+                .or(() -> parts.stream().flatMap(each -> each.getFindingsList().stream()).filter(each -> each.getBlocking() && !each.getPending()).findFirst()
                         .map(each -> finding("mirrorIncomplete", Severity.NOTICE, name, "does not copy everything", each.getMessage())));
     }
 

@@ -1,7 +1,6 @@
 package io.tidemark.cli.mirror;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +20,7 @@ final class AlterMirrorCommand extends MirrorChangeCommand {
     private DefinitionOptions options;
 
     @Override
-    int run(ClusterClient cluster, MirrorClient mirrors) throws CommandException {
+    int run(MirrorClient mirrors) throws CommandException {
         List<Integer> fields = new ArrayList<>(options.fields());
         if (fields.isEmpty() && source == null)
             throw usageError("Specify what to change, such as --topics, --throttle or --from");

@@ -1,7 +1,6 @@
 package io.tidemark.cli.mirror;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.show.JsonLines;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,12 +25,12 @@ final class CheckMirrorCommand extends TargetCommand {
     private boolean json;
 
     @Override
-    int run(ClusterClient cluster, MirrorClient mirrors) throws CommandException {
+    int run(MirrorClient mirrors) throws CommandException {
         SourceCheck check = mirrors.check(source.applyTo(options.applyTo(DefinitionOptions.defaults(name))));
         if (json)
             new JsonLines(out()).write(check);
         else
             check.print(out());
-        return check.findings().stream().anyMatch(Discrepancy::blocking) ? 1 : 0;
+        return check.findings().stream().anyMatch(Discrepancy::needsOperator) ? 1 : 0;
     }
 }

@@ -1,7 +1,6 @@
 package io.tidemark.cli.mirror;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -19,7 +18,7 @@ final class CreateMirrorCommand extends MirrorChangeCommand {
     private DefinitionOptions options;
 
     @Override
-    int run(ClusterClient cluster, MirrorClient mirrors) throws CommandException {
+    int run(MirrorClient mirrors) throws CommandException {
         MirrorChanged definition = source.applyTo(options.applyTo(DefinitionOptions.defaults(name)));
         SourceCheck check = mirrors.check(definition);
         check.print(out());

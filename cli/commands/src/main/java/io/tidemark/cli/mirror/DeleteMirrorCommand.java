@@ -1,7 +1,6 @@
 package io.tidemark.cli.mirror;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorDeletion;
@@ -18,7 +17,7 @@ final class DeleteMirrorCommand extends MirrorChangeCommand {
     private boolean isSure;
 
     @Override
-    int run(ClusterClient cluster, MirrorClient mirrors) throws CommandException {
+    int run(MirrorClient mirrors) throws CommandException {
         List<MirroredTopicDescription> readOnly = mirrors.describe(name, "").readOnlyTopics();
         if (!readOnly.isEmpty())
             throw new CommandException(("Mirror '%s' has %s, such as '%s'; keep them with 'tidemark mirror promote' or 'failover',"

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Something that is not copied, or is different here, as commands print it. */
-record Discrepancy(String kind, String name, String message, boolean blocking) {
+record Discrepancy(String kind, String name, String message, boolean blocking, boolean pending) {
     static Discrepancy of(MirrorFinding finding) {
-        return new Discrepancy(finding.getKind(), finding.getName(), finding.getMessage(), finding.getBlocking());
+        return new Discrepancy(finding.getKind(), finding.getName(), finding.getMessage(), finding.getBlocking(), finding.getPending());
     }
 
     /** Returns each finding once, the blocking ones first. */
@@ -18,11 +18,15 @@ record Discrepancy(String kind, String name, String message, boolean blocking) {
         return findings.map(Discrepancy::of).distinct().sorted(Comparator.comparing(each -> !each.blocking())).toList();
     }
 
+    boolean needsOperator() {
+        return blocking && !pending;
+    }
+
     String text() {
         return kind + (name.isEmpty() ? "" : " '" + name + "'") + ": " + message;
     }
 
     void print(PrintWriter out) {
-        out.println((blocking ? "blocking  " : "notice    ") + ConsoleText.sanitize(text()));
+        out.println((pending ? "pending   " : blocking ? "blocking  " : "notice    ") + ConsoleText.sanitize(text()));
     }
 }

@@ -1,7 +1,6 @@
 package io.tidemark.cli.mirror;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.health.Wording;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
@@ -25,7 +24,7 @@ final class FailoverCommand extends MirrorChangeCommand {
     private boolean json;
 
     @Override
-    int run(ClusterClient cluster, MirrorClient mirrors) throws CommandException {
+    int run(MirrorClient mirrors) throws CommandException {
         MirrorView view = mirrors.describe(name, topics.pattern()).requirePromotable(topics.pattern());
         if (json)
             new JsonLines(out()).write(MirrorReport.of(view));

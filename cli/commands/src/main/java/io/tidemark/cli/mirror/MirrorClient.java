@@ -1,6 +1,5 @@
 package io.tidemark.cli.mirror;
 
-import org.apache.kafka.common.Node;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.NodeStatusResult;
@@ -24,19 +23,21 @@ import io.tidemark.common.status.NodeStatusRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the requests for mirrors. */
 record MirrorClient(MirrorTransport transport) {
-    static final long POLL_MS = 100;
-
+    private static final long POLL_MS = 100;
     private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(10);
 
     /** For requests that wait for the source or the controllers; the nodes give up earlier. */
@@ -85,11 +86,10 @@ record MirrorClient(MirrorTransport transport) {
      * @param topics the pattern that has selected them; if it is empty, the mirror ends
      */
     void promote(MirrorView view, String topics) throws CommandException {
-        Set<String> names = view.readOnlyNames();
         change(view.name(), MirrorChange.newBuilder().setPromote(MirrorPromotion.newBuilder().setEnds(topics.isEmpty())
                 .addAllTopicIds(view.readOnlyTopics().stream().map(each -> each.getState().getTopicId()).toList())));
         long deadlineMs = transport.monotonicMs() + PROPAGATION_TIMEOUT_MS;
-        while (mayRefuseWrites(view.name(), topics, names)) {
+        while (mayRefuseWrites(view, topics)) {
             if (transport.monotonicMs() > deadlineMs)
                 throw new CommandException("The topics are promoted, but not all brokers have confirmed it, and the source was"
                         + " not read again; see 'tidemark cluster status'");
@@ -97,9 +97,13 @@ record MirrorClient(MirrorTransport transport) {
         }
     }
 
-    private boolean mayRefuseWrites(String name, String topics, Set<String> promoted) {
+    /** A broker's replicas get their new epochs some time after its metadata has the promotion. */
+    private boolean mayRefuseWrites(MirrorView before, String topics) {
+        Map<TopicPartition, Integer> readOnlyEpochs = new HashMap<>();
+        before.partitions().forEach(copy -> copy.progress().ifPresent(each -> readOnlyEpochs.put(copy.id(), each.getLeaderEpoch())));
         try {
-            return describe(name, topics).isAnyReadOnly(promoted);
+            return describe(before.name(), topics).isAnyReadOnly(before.readOnlyNames())
+                    || !Collections.disjoint(transport.leaderEpochs(readOnlyEpochs.keySet()).entrySet(), readOnlyEpochs.entrySet());
         } catch (CommandException unknown) {
             return true;
         }

@@ -40,11 +40,10 @@ record MirrorReport(String name, String state, boolean healthy, Optional<Long> l
 
     static MirrorReport of(MirrorView view) {
         List<CopiedPartition> copies = view.partitions();
-        // Until the first synchronization, the source may have topics that are not here yet.
-        boolean hasAllTopics = view.synchronizedAgoMs().isPresent();
+        boolean hasAllTopics = view.hasAllTopics();
         boolean isCopying = hasAllTopics && copies.stream().allMatch(CopiedPartition::isCopying);
         boolean isHealthy = isCopying && !view.definition().getPaused() && copies.stream().allMatch(each -> each.problem().isEmpty())
-                && view.findings().stream().noneMatch(Discrepancy::blocking);
+                && view.findings().stream().noneMatch(Discrepancy::needsOperator);
         return new MirrorReport(view.name(), state(view.definition(), copies, isCopying), isHealthy || view.definition().getEnded(),
                 OptionalNumbers.sum(copies.stream().map(CopiedPartition::lagRecords)).filter(_ -> hasAllTopics && !copies.isEmpty()),
                 OptionalNumbers.max(copies.stream().map(CopiedPartition::lagMs)).filter(_ -> hasAllTopics && !copies.isEmpty()),
@@ -82,7 +81,7 @@ record MirrorReport(String name, String state, boolean healthy, Optional<Long> l
         promotedTopics.forEach(each -> table.row(each, null, "promoted", null, null, null, null));
         table.print(out, "  ");
         if (!partitions.isEmpty())
-            out.println("Last copy of configs, offsets and access: "
+            out.println("Last complete copy of configs, offsets and access: "
                     + (synchronizedAgoMs.isPresent() ? Wording.duration(synchronizedAgoMs.getAsLong()) + " ago" : "unknown"));
         findings.forEach(each -> each.print(out));
         unanswered.forEach(each -> out.println(ConsoleText.sanitize(each)));

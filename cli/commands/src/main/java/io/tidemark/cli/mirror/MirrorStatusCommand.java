@@ -1,7 +1,6 @@
 package io.tidemark.cli.mirror;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.show.JsonLines;
 import java.time.Duration;
@@ -32,7 +31,7 @@ final class MirrorStatusCommand extends TargetCommand {
     private boolean json;
 
     @Override
-    int run(ClusterClient cluster, MirrorClient mirrors) throws CommandException {
+    int run(MirrorClient mirrors) throws CommandException {
         long deadlineMs = mirrors.transport().monotonicMs() + limit.toMillis();
         List<MirrorReport> reports = read(mirrors);
         while (!areHealthy(reports) && mirrors.transport().monotonicMs() < deadlineMs) {

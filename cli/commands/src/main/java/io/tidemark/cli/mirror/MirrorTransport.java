@@ -1,6 +1,5 @@
 package io.tidemark.cli.mirror;
 
-import org.apache.kafka.common.Node;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.PollingPause;
 import io.tidemark.cli.cluster.ClusterClient;
@@ -10,12 +9,20 @@ import io.tidemark.common.status.NodeStatusRequest;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 
 /** The brokers and the time, as the commands for mirrors use them. Tests replace it. */
 interface MirrorTransport {
     Collection<Node> brokers() throws CommandException;
 
     Map<Node, NodeStatusResult> ask(Collection<Node> brokers, NodeStatusRequest request, Duration timeout) throws CommandException;
+
+    /** Returns the epochs in which the leaders serve these partitions. */
+    Map<TopicPartition, Integer> leaderEpochs(Set<TopicPartition> partitions) throws CommandException;
 
     long monotonicMs();
 
@@ -31,6 +38,13 @@ interface MirrorTransport {
         @Override
         public Map<Node, NodeStatusResult> ask(Collection<Node> brokers, NodeStatusRequest request, Duration timeout) throws CommandException {
             return cluster.nodeStatusClient().ask(brokers, request, timeout);
+        }
+
+        @Override
+        public Map<TopicPartition, Integer> leaderEpochs(Set<TopicPartition> partitions) throws CommandException {
+            Map<TopicPartition, OffsetSpec> ends = partitions.stream().collect(Collectors.toMap(each -> each, _ -> OffsetSpec.latest()));
+            return cluster.await(cluster.admin().listOffsets(ends).all()).entrySet().stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().leaderEpoch().orElse(-1)));
         }
 
         @Override

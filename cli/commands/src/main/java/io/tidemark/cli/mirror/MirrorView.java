@@ -4,6 +4,7 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.mirror.MirrorDescription;
+import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.mirror.MirroredTopicDescription;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -23,6 +25,9 @@ import org.apache.kafka.common.TopicPartition;
  * @param unanswered why each of the others is missing
  */
 record MirrorView(List<MirrorDescription> parts, List<String> unanswered) {
+    private static final MirrorFinding HIDDEN_TOPICS = MirrorFinding.newBuilder().setKind("topic")
+            .setMessage("You may not describe some of the topics, so the mirror's state is unknown.").build();
+
     MirrorChanged definition() {
         return parts.getFirst().getDefinition();
     }
@@ -53,13 +58,28 @@ record MirrorView(List<MirrorDescription> parts, List<String> unanswered) {
             throw new CommandException("Mirror '" + name() + "' is already promoted");
         if (!pattern.isEmpty() && readOnlyTopics().isEmpty())
             throw new CommandException("No read-only topic matches '%s'; 'tidemark mirror status %s' lists them".formatted(pattern, name()));
+        return requireAllVisible();
+    }
+
+    MirrorView requireAllVisible() throws CommandException {
+        if (parts.getFirst().getHasHiddenTopics())
+            throw new CommandException("Mirror '" + name() + "' has topics that you may not describe; this needs Describe on all of them");
         return this;
+    }
+
+    /**
+     * Returns whether each broker has listed the source's topics, and shows all. A pending finding proves the former too:
+     * under constant transactions no synchronization may be complete.
+     */
+    boolean hasAllTopics() {
+        return unanswered.isEmpty() && parts.stream().allMatch(part -> !part.getHasHiddenTopics()
+                && (part.hasSynchronizedAgoMs() || part.getFindingsList().stream().anyMatch(MirrorFinding::getPending)));
     }
 
     /** Returns whether some broker may still treat one of these topics as read-only. */
     boolean isAnyReadOnly(Set<String> names) {
-        return !unanswered.isEmpty() || parts.stream().anyMatch(part -> part.getPartitionsList().stream().anyMatch(each -> names.contains(each.getTopic()))
-                || part.getTopicsList().stream().anyMatch(each -> !each.getState().getPromoted() && names.contains(each.getName())));
+        return !unanswered.isEmpty() || parts.stream().flatMap(each -> each.getTopicsList().stream())
+                .anyMatch(each -> !each.getState().getPromoted() && names.contains(each.getName()));
     }
 
     /** Returns all read-only partitions, in order. Of two leaders' reports, that of the later epoch counts. */
@@ -73,7 +93,8 @@ record MirrorView(List<MirrorDescription> parts, List<String> unanswered) {
     }
 
     List<Discrepancy> findings() {
-        return Discrepancy.all(parts.stream().flatMap(each -> each.getFindingsList().stream()));
+        return Discrepancy.all(Stream.concat(parts.stream().flatMap(each -> each.getFindingsList().stream()),
+                parts.getFirst().getHasHiddenTopics() ? Stream.of(HIDDEN_TOPICS) : Stream.empty()));
     }
 
     /** Returns the age of the oldest of the brokers' last complete synchronizations; empty if one is unknown. */

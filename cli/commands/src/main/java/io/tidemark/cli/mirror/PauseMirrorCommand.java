@@ -1,14 +1,13 @@
 package io.tidemark.cli.mirror;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import picocli.CommandLine.Command;
 
 /** Suspends a mirror. */
 @Command(name = "pause", description = "Suspends all copying. The topics stay read-only, and the source's retention goes on.", footer = {"", "Example:", "  tidemark mirror pause old"})
 final class PauseMirrorCommand extends MirrorChangeCommand {
     @Override
-    int run(ClusterClient cluster, MirrorClient mirrors) throws CommandException {
+    int run(MirrorClient mirrors) throws CommandException {
         mirrors.describe(name, "").requirePromotable("");
         if (!dryRun)
             mirrors.setPaused(name, true);

@@ -1,7 +1,6 @@
 package io.tidemark.cli.mirror;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
@@ -42,7 +41,7 @@ final class PromoteCommand extends MirrorChangeCommand {
     private boolean json;
 
     @Override
-    int run(ClusterClient cluster, MirrorClient mirrors) throws CommandException {
+    int run(MirrorClient mirrors) throws CommandException {
         PromotionWait wait = new PromotionWait(mirrors, confirm(mirrors), topics.pattern(), quiet, acceptsFindings);
         List<PromotionObstacle> obstacles = wait.survey();
         obstacles.stream().filter(each -> dryRun || each.isLasting()).sorted(Comparator.comparing(each -> !each.isLasting()))

@@ -50,8 +50,8 @@ record PromotionObstacle(String text, boolean isLasting) {
         view.unanswered().forEach(each -> obstacles.add(lasting(each)));
         boolean isComplete = view.synchronizedAgoMs().orElse(Long.MAX_VALUE) <= requestedAgoMs;
         if (!acceptsFindings || !isComplete)
-            view.findings().stream().filter(Discrepancy::blocking).forEach(each -> obstacles.add(lasting(each.text())));
-        if (!isComplete)
+            view.findings().stream().filter(Discrepancy::blocking).forEach(each -> obstacles.add(new PromotionObstacle(each.text(), each.needsOperator())));
+        if (!isComplete && obstacles.isEmpty())
             obstacles.add(lasting("not all brokers have copied the latest configs and offsets"));
         return obstacles;
     }

@@ -13,8 +13,7 @@ import org.apache.kafka.common.TopicPartition;
  * of the source's offsets, so it has seen the source's final state.
  */
 final class PromotionWait {
-    /** The pause after a failure or a synchronization, which costs the source many requests. */
-    private static final long BACKOFF_MS = 500;
+    private static final long POLL_MS = 250;
 
     private final MirrorClient mirrors;
     private final MirrorTransport transport;
@@ -63,7 +62,7 @@ final class PromotionWait {
             if (transport.monotonicMs() >= deadlineMs)
                 throw new CommandException("Nothing was promoted within the time of --wait: " + PromotionObstacle.summary(obstacles));
             waitingFor.accept(PromotionObstacle.summary(obstacles));
-            transport.pause(obstacles.stream().anyMatch(PromotionObstacle::isLasting) ? BACKOFF_MS : MirrorClient.POLL_MS);
+            transport.pause(POLL_MS);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.tidemark.cli.mirror;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.metadata.record.MirrorBounds;
@@ -31,7 +30,7 @@ final class ResumeMirrorCommand extends MirrorChangeCommand {
     private boolean isSure;
 
     @Override
-    int run(ClusterClient cluster, MirrorClient mirrors) throws CommandException {
+    int run(MirrorClient mirrors) throws CommandException {
         if (!discards && !topics.pattern().isEmpty())
             throw usageError("--topics needs --discard: a mirror is paused and resumed as a whole");
         MirrorView view = mirrors.describe(name, topics.pattern()).requirePromotable(topics.pattern());

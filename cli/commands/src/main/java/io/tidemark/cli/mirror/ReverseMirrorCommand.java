@@ -31,17 +31,17 @@ final class ReverseMirrorCommand extends MirrorChangeCommand {
     private boolean isSure;
 
     @Override
-    int run(ClusterClient cluster, MirrorClient mirrors) throws CommandException {
+    int run(MirrorClient mirrors) throws CommandException {
         MirrorView forward;
         MirrorChanged definition;
         try (ClusterClient other = source.connect()) {
-            forward = MirrorClient.of(other).describe(name, "");
+            forward = MirrorClient.of(other).describe(name, "").requireAllVisible();
             definition = source.applyTo(options.applyTo(opposite(forward, clusterId(other))));
         }
-        if (!forward.definition().getSourceClusterId().equals(clusterId(cluster)))
+        if (!forward.definition().getSourceClusterId().equals(clusterId(cluster())))
             throw new CommandException("Mirror '%s' at --from has copied cluster %s, but this is %s; name its former source with --bootstrap-server"
-                    .formatted(name, forward.definition().getSourceClusterId(), clusterId(cluster)));
-        Map<String, MirroredTopicChanged> reversed = originals(cluster, selected(forward, definition));
+                    .formatted(name, forward.definition().getSourceClusterId(), clusterId(cluster())));
+        Map<String, MirroredTopicChanged> reversed = originals(selected(forward, definition));
         mirrors.check(definition).requireSourceOf(definition);
         out().println("Read-only here after the reversal: " + String.join(", ", reversed.keySet()));
         if (!dryRun && !isSure)
@@ -72,15 +72,15 @@ final class ReverseMirrorCommand extends MirrorChangeCommand {
     }
 
     /** Finds the topics here from which the promoted ones were copied. */
-    private Map<String, MirroredTopicChanged> originals(ClusterClient cluster, List<MirroredTopicDescription> promoted) throws CommandException {
-        Map<String, TopicDescription> here = cluster.existingTopics(promoted.stream().map(MirroredTopicDescription::getName).toList(), null);
+    private Map<String, MirroredTopicChanged> originals(List<MirroredTopicDescription> promoted) throws CommandException {
+        Map<String, TopicDescription> here = cluster().existingTopics(promoted.stream().map(MirroredTopicDescription::getName).toList(), null);
         Map<String, MirroredTopicChanged> originals = new TreeMap<>();
         for (MirroredTopicDescription copy : promoted) {
             TopicDescription own = here.get(copy.getName());
             MirroredTopicChanged state = copy.getState();
             if (own != null && UuidValues.of(own.topicId()).equals(state.getSourceTopicId()))
                 originals.put(own.name(), MirroredTopicChanged.newBuilder().setMirror(name).setTopicId(state.getSourceTopicId())
-                        .setSourceTopicId(state.getTopicId()).build());
+                        .setSourceTopicId(state.getTopicId()).setEra(state.getEra() + 1).build());
             else if (own != null)
                 note("'" + own.name() + "' was recreated here, and stays as it is; delete it to have it copied");
         }

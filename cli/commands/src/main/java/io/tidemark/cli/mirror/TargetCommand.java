@@ -8,6 +8,7 @@ import io.tidemark.cli.cluster.ConnectionOptions;
 import io.tidemark.cli.show.ConsoleText;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -22,15 +23,23 @@ abstract class TargetCommand extends ConsoleCommand implements OptionHints {
     @Option(names = "--target-config", paramLabel = "FILE", description = "Client properties for this cluster. They are never sent to the source.")
     private @Nullable Path targetConfig;
 
+    private @Nullable ClusterClient connected;
+
     /** Returns the exit code. */
-    abstract int run(ClusterClient cluster, MirrorClient mirrors) throws CommandException;
+    abstract int run(MirrorClient mirrors) throws CommandException;
 
     @Override
     public final Integer call() throws CommandException {
         try (ClusterClient cluster = ConnectionOptions.of(servers, targetConfig).connect()) {
             logIn(cluster);
-            return run(cluster, MirrorClient.of(cluster));
+            connected = cluster;
+            return run(MirrorClient.of(cluster));
         }
+    }
+
+    /** The connection to this cluster, during {@link #run}. */
+    final ClusterClient cluster() {
+        return Objects.requireNonNull(connected);
     }
 
     private static void logIn(ClusterClient cluster) throws CommandException {

@@ -66,7 +66,7 @@ record CopiedOffsets(String group, Map<TopicIdPartition, OffsetFetchResponsePart
             }
         });
         if (!ahead.isEmpty())
-            findings.block("group", group, "Its offset at the source is " + ahead.getFirst()
+            findings.delay("group", group, "Its offset at the source is " + ahead.getFirst()
                     + ". Wait for the copy; if that has no lag, reset the offset at the source.");
         return new CopiedOffsets(group, clamped);
     }

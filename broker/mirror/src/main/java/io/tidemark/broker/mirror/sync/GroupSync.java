@@ -137,10 +137,11 @@ final class GroupSync {
         if (!offsets.offsets().isEmpty() && group.groupState().isEmpty())
             findings.note("group", "", "The source does not report whether its groups have members.");
         else if (!offsets.offsets().isEmpty() && !IDLE_STATES.contains(group.groupState()))
-            findings.block("active group", id, "It has members at the source: stop them before the promotion.");
+            findings.delay("active group", id, "It has members at the source: stop them before the promotion.");
         if (!offsets.isUnstable())
             return offsets;
-        findings.fail("group", id, "An open transaction at the source may still change its offsets.");
+        findings.markIncomplete();
+        findings.delay("group", id, "An open transaction at the source may still change its offsets.");
         // A busy application may have an open transaction in every round, and a failover needs its offsets too.
         return CopiedOffsets.of(id, SyncFailure.await(fetch(broker, id, false)), copies);
     }

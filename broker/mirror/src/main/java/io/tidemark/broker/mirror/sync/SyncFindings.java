@@ -16,29 +16,38 @@ final class SyncFindings {
 
     static final int MAX_CHARS = 600;
 
-    private record Category(String kind, boolean isBlocking) {}
+    private record Category(String kind, boolean isBlocking, boolean isPending) {}
 
     private final Set<MirrorFinding> kept = new LinkedHashSet<>();
     private final Map<Category, Integer> counts = new LinkedHashMap<>();
     private boolean isComplete = true;
 
     void note(String kind, String name, String message) {
-        add(new Category(kind, false), name, message);
+        add(new Category(kind, false, false), name, message);
     }
 
     /** Adds a reason not to promote. */
     void block(String kind, String name, String message) {
-        add(new Category(kind, true), name, message);
+        add(new Category(kind, true, false), name, message);
+    }
+
+    /** Adds a reason not to promote that ends when the source's clients have stopped and the copy has caught up. */
+    void delay(String kind, String name, String message) {
+        add(new Category(kind, true, true), name, message);
+    }
+
+    void markIncomplete() {
+        isComplete = false;
     }
 
     /** Adds something that could not be read or applied, which makes the round incomplete. */
     void fail(String kind, String name, String message) {
-        isComplete = false;
+        markIncomplete();
         block(kind, name, message);
     }
 
     void add(MirrorFinding finding) {
-        add(new Category(finding.getKind(), finding.getBlocking()), finding.getName(), finding.getMessage());
+        add(new Category(finding.getKind(), finding.getBlocking(), finding.getPending()), finding.getName(), finding.getMessage());
     }
 
     /** Runs a part of the round, and returns whether it has succeeded. */
@@ -68,7 +77,7 @@ final class SyncFindings {
     }
 
     private static MirrorFinding finding(Category category, String name, String message) {
-        return MirrorFinding.newBuilder().setKind(category.kind()).setBlocking(category.isBlocking())
+        return MirrorFinding.newBuilder().setKind(category.kind()).setBlocking(category.isBlocking()).setPending(category.isPending())
                 .setName(Printable.of(name, MAX_CHARS)).setMessage(Printable.of(message, MAX_CHARS)).build();
     }
 

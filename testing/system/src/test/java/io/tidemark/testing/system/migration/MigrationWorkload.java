@@ -227,7 +227,7 @@ final class MigrationWorkload implements AutoCloseable {
         }));
     }
 
-    private void stopWriters() throws Exception {
+    void stopWriters() throws Exception {
         for (RepeatedStep writer : writers)
             writer.stop();
         writers.clear();

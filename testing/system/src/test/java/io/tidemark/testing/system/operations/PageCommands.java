@@ -13,15 +13,15 @@ import java.util.regex.Pattern;
  * end with the comment {@code # exit code N}; each other one must succeed. The script prints each block's line before
  * it runs the block.
  */
-record PageCommands(List<Block> blocks) {
+public record PageCommands(List<Block> blocks) {
     /** @param line the line of the page on which the block begins */
-    record Block(int line, String text) {}
+    public record Block(int line, String text) {}
 
     private static final String BEGIN = "```sh";
     private static final String END = "```";
     private static final Pattern EXPECTED_FAILURE = Pattern.compile("(?m)^(.*\\S)\\s+# exit code (\\d+).*$");
 
-    static PageCommands read(Path page) throws IOException {
+    public static PageCommands read(Path page) throws IOException {
         List<String> lines = Files.readAllLines(page);
         List<Block> blocks = new ArrayList<>();
         for (int begin = lines.indexOf(BEGIN); begin >= 0; begin = next(lines, BEGIN, begin)) {

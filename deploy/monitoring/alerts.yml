@@ -191,3 +191,33 @@ groups:
         annotations:
           summary: "The group {{ $labels.consumergroup }} is {{ $value | humanizeDuration }} late with {{ $labels.topic }}"
           description: "'tidemark explain group GROUP' says whether it has no members, rebalances, or does not make progress."
+
+  - name: tidemark-mirrors
+    rules:
+      - alert: TidemarkMirrorHalted
+        expr: sum by (mirror, state) (tidemark_mirror_partitions{job="tidemark", state=~"diverged|overtaken|deleted|recreated|failed"}) > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The mirror {{ $labels.mirror }} has {{ $value }} partitions in the state {{ $labels.state }}"
+          description: "Their records are not copied. 'tidemark mirror status {{ $labels.mirror }}' has the cause and the remedy."
+
+      # "unless" also selects NaN, which stands for unknown.
+      - alert: TidemarkMirrorLate
+        expr: count by (mirror) (tidemark_mirror_lag_seconds{job="tidemark"} unless tidemark_mirror_lag_seconds{job="tidemark"} <= 300) unless on (mirror) tidemark_mirror_paused{job="tidemark"} == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The mirror {{ $labels.mirror }} is late by more than five minutes, or by an unknown time"
+          description: "A failover would lose these records. 'tidemark mirror status {{ $labels.mirror }}' shows whether the source is unreachable, or the mirror throttled."
+
+      - alert: TidemarkMirrorNotSynchronized
+        expr: count by (mirror) ((tidemark_mirror_synchronization_age_seconds{job="tidemark"} unless tidemark_mirror_synchronization_age_seconds{job="tidemark"} <= 300) or tidemark_mirror_blocking_findings{job="tidemark"} > 0) unless on (mirror) tidemark_mirror_paused{job="tidemark"} == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The mirror {{ $labels.mirror }} lacks topics, configs, offsets or ACLs of its source"
+          description: "'tidemark mirror status {{ $labels.mirror }}' lists what is not copied, and why."

@@ -219,3 +219,43 @@ tests:
             value: 1
       - expr: ALERTS{alertname=~"TidemarkCertificate.*", instance="a"}
         eval_time: 15m
+
+  # An unknown lag counts as a long one, unless the mirror is paused.
+  - interval: 4m
+    input_series:
+      - series: 'tidemark_mirror_lag_seconds{job="tidemark", instance="a", mirror="well"}'
+        values: 1 1 1
+      - series: 'tidemark_mirror_synchronization_age_seconds{job="tidemark", instance="a", mirror="well"}'
+        values: 5 5 5
+      - series: 'tidemark_mirror_partitions{job="tidemark", instance="a", mirror="well", state="copying"}'
+        values: 4 4 4
+      - series: 'tidemark_mirror_partitions{job="tidemark", instance="a", mirror="halted", state="diverged"}'
+        values: 1 1 1
+      - series: 'tidemark_mirror_lag_seconds{job="tidemark", instance="a", mirror="late"}'
+        values: 400 400 400
+      - series: 'tidemark_mirror_lag_seconds{job="tidemark", instance="a", mirror="unknown"}'
+        values: NaN NaN NaN
+      - series: 'tidemark_mirror_synchronization_age_seconds{job="tidemark", instance="a", mirror="unknown"}'
+        values: NaN NaN NaN
+      - series: 'tidemark_mirror_blocking_findings{job="tidemark", instance="a", mirror="blocked"}'
+        values: 1 1 1
+      - series: 'tidemark_mirror_lag_seconds{job="tidemark", instance="a", mirror="paused"}'
+        values: NaN NaN NaN
+      - series: 'tidemark_mirror_synchronization_age_seconds{job="tidemark", instance="a", mirror="paused"}'
+        values: 900 900 900
+      - series: 'tidemark_mirror_paused{job="tidemark", instance="a", mirror="paused"}'
+        values: 1 1 1
+    promql_expr_test:
+      - expr: count by (alertname, mirror) (ALERTS{alertname=~"TidemarkMirror.*", alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - labels: '{alertname="TidemarkMirrorHalted", mirror="halted"}'
+            value: 1
+          - labels: '{alertname="TidemarkMirrorLate", mirror="late"}'
+            value: 1
+          - labels: '{alertname="TidemarkMirrorLate", mirror="unknown"}'
+            value: 1
+          - labels: '{alertname="TidemarkMirrorNotSynchronized", mirror="unknown"}'
+            value: 1
+          - labels: '{alertname="TidemarkMirrorNotSynchronized", mirror="blocked"}'
+            value: 1

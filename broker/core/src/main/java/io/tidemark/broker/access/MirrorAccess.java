@@ -14,6 +14,7 @@ import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.text.Printable;
+import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
@@ -22,6 +23,8 @@ import org.apache.kafka.common.resource.ResourceType;
 record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
     private static final String WITHHELD = "(withheld: it names something that you may not describe)";
     private static final int MAX_NAME_CHARS = 100;
+    private static final MirrorFinding HIDDEN_TOPICS = MirrorFinding.newBuilder().setKind("topic")
+            .setMessage("Topics that you may not describe are left out, so the whole lag is unknown.").build();
 
     /** Each operation except a description changes the cluster, or makes the node connect to another one. */
     static boolean needsAlter(NodeStatusRequest request) {
@@ -74,6 +77,8 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
     /** The mark of hidden topics does not depend on the request's filter, by which a client could find their names. */
     private MirrorDescription description(MirrorDescription complete) {
         MirrorChanged mirror = complete.getDefinition();
+        boolean hasHiddenTopics = mirrors.topicsOf(mirror.getName()).stream()
+                .anyMatch(each -> !visible.mayDescribe(name(each.getTopicId(), visible.topics())));
         return complete.toBuilder().clearTopics().clearPartitions().clearFindings()
                 .setDefinition(mirror.toBuilder().setTopics(pattern(mirror.getTopics()))
                         .setExcludedTopics(pattern(mirror.getExcludedTopics()))
@@ -81,8 +86,7 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
                 .addAllTopics(complete.getTopicsList().stream().filter(each -> visible.mayDescribe(each.getName())).toList())
                 .addAllPartitions(complete.getPartitionsList().stream().filter(each -> visible.mayDescribe(each.getTopic())).toList())
                 .addAllFindings(complete.getFindingsList().stream().map(this::finding).toList())
-                .setHasHiddenTopics(mirrors.topicsOf(mirror.getName()).stream()
-                        .anyMatch(each -> !visible.mayDescribe(name(each.getTopicId(), visible.topics()))))
+                .addAllFindings(hasHiddenTopics ? List.of(HIDDEN_TOPICS) : List.of()).setHasHiddenTopics(hasHiddenTopics)
                 .build();
     }
 
@@ -93,7 +97,7 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
 
     private MirrorFinding finding(MirrorFinding finding) {
         boolean isVisible = switch (finding.getKind()) {
-            case "topic", "config" -> visible.mayDescribe(finding.getName());
+            case "topic" -> visible.mayDescribe(finding.getName());
             case "group" -> visible.client().may(AclOperation.DESCRIBE, ResourceType.GROUP, finding.getName());
             case "quota" -> visible.client().mayOnCluster(AclOperation.DESCRIBE_CONFIGS);
             default -> true;

@@ -25,6 +25,11 @@ public final class Era {
         return era << EPOCH_BITS;
     }
 
+    /** Returns the era in which a producer id is issued. */
+    public static int ofProducerId(long producerId) {
+        return (int) (producerId >> PRODUCER_ID_BITS);
+    }
+
     /** Returns the least producer id that a cluster issues once one of its topics is in an era. */
     public static long firstProducerId(int era) {
         return (long) era << PRODUCER_ID_BITS;

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.wire.DecodedRequest.NodeStatus;
 import io.tidemark.common.wire.MalformedFrame.Reason;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +28,25 @@ class NodeStatusWireTest {
     private static ByteBuf frame(int version, byte[] body) {
         return Unpooled.buffer().writeShort(NodeStatusApi.KEY).writeShort(version).writeInt(7).writeShort(1)
                 .writeByte('c').writeBytes(body);
+    }
+
+    @Test
+    void theReversalOfTwentyThousandTopicsFits() {
+        UuidValue id = UuidValue.newBuilder().setHigh(-1).setLow(-1).build();
+        NodeStatusRequest request = reversal(20_000, MirroredTopicChanged.newBuilder().setTopicId(id).setSourceTopicId(id).setEra(2).build());
+        assertThat(decoder.decode(frame(0, request.toByteArray()))).isEqualTo(new NodeStatus(7, request));
+    }
+
+    @Test
+    void aLargeRequestMustBeAboutAMirrorAndHaveFewObjects() {
+        assertMalformed(frame(0, reversal(NodeStatusParser.MAX_OBJECTS, MirroredTopicChanged.getDefaultInstance()).toByteArray()), Reason.FRAME_TOO_LARGE);
+        assertMalformed(frame(0, REQUEST.toBuilder().addTopics("x".repeat(NodeStatusApi.MAX_STATUS_REQUEST_BYTES)).build().toByteArray()), Reason.FRAME_TOO_LARGE);
+    }
+
+    private static NodeStatusRequest reversal(int topics, MirroredTopicChanged each) {
+        NodeStatusRequest.Builder request = NodeStatusRequest.newBuilder();
+        request.getMirrorBuilder().getChangeBuilder().getCreateBuilder().addAllReversedTopics(Collections.nCopies(topics, each));
+        return request.build();
     }
 
     @Test

@@ -5,8 +5,10 @@ import io.tidemark.cli.record.RecordJson.HeaderJson;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.JsonLines.OmitNull;
+import io.tidemark.common.metadata.image.MirrorsImage;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.RecordCodec;
 import io.tidemark.controller.inspect.MetadataEntrySink.EntryPosition;
 import io.tidemark.controller.inspect.MetadataLogReplay.ReplayResult;
@@ -86,7 +88,7 @@ final class JsonDump implements DumpSink, EventSink {
                 @OmitNull Optional<Map<String, Object>> event) {}
         MetadataRecord record = batch.getRecords(index);
         Optional<Message> event = record.getAllFields().values().stream().findFirst()
-                .map(Message.class::cast);
+                .map(each -> each instanceof MirrorChanged mirror ? MirrorsImage.withoutSecrets(mirror) : (Message) each);
         String fate = switch (replayResult) {
             case ReplayResult.Replayed _ -> "replayed";
             case ReplayResult.Ignored _ -> "ignored";

@@ -172,6 +172,10 @@ public final class ReplicatedSchemaLog implements SchemaLog {
                     throw RegistryError.STORE_FAILED.exception(result.problem());
                 return Appended.REFUSED;
             });
+        if (topic.isMirrored())
+            return CompletableFuture.failedFuture(RegistryError.NOT_PERMITTED.exception(
+                    "The registry is read-only while a mirror copies " + SchemaTopic.NAME
+                            + ". Make the change at the source, or run 'tidemark mirror promote' first."));
         if (!topic.isOnlyCompacted())
             return CompletableFuture.failedFuture(RegistryError.STORE_FAILED.exception(
                     "Retention would delete schemas from " + SchemaTopic.NAME

@@ -76,6 +76,12 @@ final class SchemaTopic {
         return Optional.empty();
     }
 
+    /** Returns whether only a mirror may write to it. */
+    boolean isMirrored() {
+        TopicImage topic = image();
+        return topic != null && context.images().get().mirrors().isReadOnly(topic.id());
+    }
+
     /** Returns whether retention leaves its records alone. */
     boolean isOnlyCompacted() {
         return !context.images().settings().of(NAME).get(TopicKeys.CLEANUP_POLICY)

@@ -93,6 +93,8 @@ public final class ProducerIdBlocks {
     /** The end of the last block: later blocks must not begin below it. */
     private long allocatedEnd;
 
+    private long leastId;
+
     /**
      * Creates an instance without ids; the first call of {@link #next} requests the first block.
      *
@@ -113,6 +115,15 @@ public final class ProducerIdBlocks {
      */
     public void next(LongConsumer callback) {
         shard.dispatch(() -> give(callback), () -> callback.accept(NONE));
+    }
+
+    /** Gives up the blocks below an id, also one that is still on its way. */
+    void skipBelow(long id) {
+        leastId = id;
+        if (current.next < id)
+            current = new Block(0, 0);
+        if (following != null && following.next < id)
+            following = null;
     }
 
     private void give(LongConsumer callback) {
@@ -168,7 +179,7 @@ public final class ProducerIdBlocks {
             throw new IllegalStateException("a block of " + size + " producer ids from " + first
                     + ", after one that ended at " + allocatedEnd);
         isFailing = false;
-        following = new Block(first, size);
+        following = first < leastId ? null : new Block(first, size);
         allocatedEnd = first + size;
         for (int i = waiting.size(); i > 0 && !waiting.isEmpty() && hasIds(); i--) {
             Waiting request = waiting.remove();

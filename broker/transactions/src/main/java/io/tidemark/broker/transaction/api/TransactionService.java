@@ -14,6 +14,8 @@ import io.tidemark.broker.transaction.partition.TransactionVerifier;
 import io.tidemark.broker.transactional.TransactionVerification;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.InternalTopicKeys;
+import io.tidemark.common.id.Era;
+import io.tidemark.common.metadata.image.ClusterDelta;
 import java.util.List;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
@@ -44,6 +46,13 @@ public final class TransactionService implements BrokerService {
         transactions = new TransactionCoordinators(config, context.replicas(), images, context.clock(),
                 context.io(),
                 new MarkerSender(images, context.peers().get()), producerIds::next, context.budgets());
+    }
+
+    /** A mirror's producers bring the ids of earlier eras with them. */
+    @Override
+    public void onDelta(ClusterDelta delta) {
+        if (delta.mirrorsChanged())
+            producerIds.skipBelow(Era.firstProducerId(Era.ofProducerId(delta.after().producerIds().nextProducerId())));
     }
 
     /** Returns the verifier of transactional batches. */

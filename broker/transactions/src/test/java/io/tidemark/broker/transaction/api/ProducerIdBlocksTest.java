@@ -88,6 +88,22 @@ class ProducerIdBlocksTest {
     }
 
     @Test
+    void idsOfAnEarlierEraAreGivenUpEvenIfTheyArriveLate() {
+        takeIds(BLOCK - 1);
+        controller.allocate();
+        run();
+        received.clear();
+        shard.run(() -> blocks.skipBelow(2 * BLOCK));
+        takeIds(1);
+        controller.allocate();
+        run();
+        assertEquals(List.of(), received);
+        controller.allocate();
+        run();
+        assertEquals(List.of(2L * BLOCK), received);
+    }
+
+    @Test
     void requestWaitsForTheFirstBlock() {
         takeIds(3);
         assertEquals(List.of(), received);

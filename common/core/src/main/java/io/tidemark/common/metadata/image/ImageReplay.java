@@ -309,6 +309,8 @@ public final class ImageReplay {
     }
 
     private void mirror(MetadataRecord record) {
+        if (record.hasMirroredTopicChanged())
+            topics.requireExists(record.getMirroredTopicChanged().getTopicId(), "is mirrored");
         mirrors = switch (record.getEventCase()) {
             case MIRROR_CHANGED -> mirrors.changed(record.getMirrorChanged());
             case MIRROR_REMOVED -> mirrors.removed(record.getMirrorRemoved());

@@ -95,6 +95,10 @@ final class TopicsReplay {
         }
     }
 
+    void requireExists(UuidValue id, String what) {
+        require(id, what);
+    }
+
     boolean has(String name) {
         return names.get(name) != null;
     }

@@ -2,12 +2,14 @@ package io.tidemark.common.metadata.tree;
 
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.MirrorsImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.RecordCodec;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.metadata.record.VoterAdded;
 import io.tidemark.common.metadata.text.FieldFormatter;
+import io.tidemark.common.metadata.text.MirrorEventFormatter;
 import io.tidemark.common.metadata.text.ValueRedactor;
 import java.time.Instant;
 import java.util.Objects;
@@ -22,11 +24,24 @@ public final class ImageTree {
     public static TreeNode of(ClusterImage image, ValueRedactor valueRedactor) {
         return new TreeNode("cluster",
                 "%s, offset %d, epoch %d".formatted(image.clusterId(), image.endOffset(), image.epoch()),
-                () -> Stream.of(quorum(image), features(image), brokers(image), topics(image),
+                () -> Stream.concat(Stream.of(quorum(image), features(image), brokers(image), topics(image),
                         configs(image, valueRedactor), quotas(image), users(image), acls(image),
                         tokens(image),
                         TreeNode.leaf("producer-ids", "next " + image.producerIds().nextProducerId()),
-                        unknown(image)));
+                        unknown(image)), mirrors(image)));
+    }
+
+    /** Only a cluster that has or had mirrored topics, or has a mirror, gets these folders. */
+    private static Stream<TreeNode> mirrors(ClusterImage image) {
+        MirrorsImage mirrors = image.mirrors();
+        if (mirrors.all().isEmpty() && mirrors.byTopicId().isEmpty())
+            return Stream.empty();
+        return Stream.of(
+                TreeNode.folder("mirrors", () -> mirrors.all().stream()
+                        .map(each -> TreeNode.leaf(each.getName(), MirrorEventFormatter.settings(each)))),
+                TreeNode.folder("mirrored-topics", () -> mirrors.byTopicId().entrySet().stream()
+                        .map(each -> TreeNode.leaf(Objects.requireNonNull(image.topics().topic(each.getKey())).name(),
+                                MirrorEventFormatter.state(each.getValue())))));
     }
 
     private static TreeNode quorum(ClusterImage image) {

@@ -18,6 +18,8 @@ import io.tidemark.common.metadata.record.EpochBarrier;
 import io.tidemark.common.metadata.record.FeatureLevelChanged;
 import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.MirrorChanged;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.PartitionCreated;
 import io.tidemark.common.metadata.record.ProducerIdsAllocated;
 import io.tidemark.common.metadata.record.QuotaEntityPart;
@@ -180,5 +182,17 @@ public final class Events {
 
     private static UnknownFieldSet.Field field(long value) {
         return UnknownFieldSet.Field.newBuilder().addVarint(value).build();
+    }
+
+    /** Returns a valid definition, with the password "hunter2". */
+    public static MirrorChanged.Builder mirror(String name) {
+        return MirrorChanged.newBuilder().setName(name).addBootstrapServers("source:9092").setSourceClusterId("source")
+                .setTopics(".*").setCopiesAccess(true)
+                .addClientConfigs(ConfigEntry.newBuilder().setKey("ssl.key.password").setValue("hunter2"));
+    }
+
+    public static MetadataRecord mirrored(Uuid topicId, String mirror, boolean isPromoted) {
+        return record().setMirroredTopicChanged(MirroredTopicChanged.newBuilder().setTopicId(UuidValues.of(topicId))
+                .setMirror(mirror).setEra(1).setPromoted(isPromoted)).build();
     }
 }

@@ -85,6 +85,7 @@ class RandomHistoriesTest {
         assertThat(delta.changed.features).containsAll(compared.changed.features);
         assertThat(delta.changed.producerIds || !compared.changed.producerIds).isTrue();
         assertThat(delta.quorumChanged() || !compared.quorumChanged()).isTrue();
+        assertThat(delta.mirrorsChanged() || !compared.mirrorsChanged()).isTrue();
         assertThat(delta.isEmpty()).isFalse();
     }
 
@@ -100,7 +101,7 @@ class RandomHistoriesTest {
         RandomHistory history = new RandomHistory(new SeededRandomness(seed));
         ClusterImage image = ClusterImage.EMPTY;
         for (int i = 0; i < EVENTS; i++) {
-            for (MetadataRecord each : history.next(image)) {
+            for (MetadataRecord each : history.nextWithMirrors(image)) {
                 image = image.replay(each);
                 records.add(each);
             }

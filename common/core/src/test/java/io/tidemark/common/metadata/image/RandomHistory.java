@@ -10,6 +10,8 @@ import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.DelegationTokenChanged;
 import io.tidemark.common.metadata.record.DelegationTokenRemoved;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.MirrorRemoved;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.NoOp;
 import io.tidemark.common.metadata.record.PartitionCreated;
 import io.tidemark.common.metadata.record.ProducerIdsAllocated;
@@ -50,6 +52,18 @@ public final class RandomHistory {
             marked.add(oneIn(10) ? Events.withUnknownField(each, 500 + random.nextInt(3), random.nextInt(100))
                     : each);
         return marked;
+    }
+
+    /** As {@link #next}, with events of mirrors. */
+    public List<MetadataRecord> nextWithMirrors(ClusterImage image) {
+        if (!oneIn(8))
+            return next(image);
+        String name = "mirror-" + random.nextInt(3);
+        if (image.mirrors().mirror(name) == null || oneIn(5))
+            return List.of(Events.record().setMirrorChanged(Events.mirror(name).setPaused(oneIn(2))).build());
+        if (oneIn(2) && image.mirrors().topicsOf(name).stream().allMatch(MirroredTopicChanged::getPromoted))
+            return List.of(Events.record().setMirrorRemoved(MirrorRemoved.newBuilder().setName(name)).build());
+        return pick(image.topics().all(), topic -> Events.mirrored(topic.id(), name, oneIn(2)));
     }
 
     private List<MetadataRecord> draw(ClusterImage image) {

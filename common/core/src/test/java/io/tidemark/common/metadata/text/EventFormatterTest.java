@@ -192,7 +192,7 @@ class EventFormatterTest {
         RandomHistory history = new RandomHistory(random);
         image = ClusterImage.EMPTY;
         for (int i = 0; i < 500; i++) {
-            for (MetadataRecord each : history.next(image)) {
+            for (MetadataRecord each : history.nextWithMirrors(image)) {
                 assertThat(of(each)).isNotBlank().doesNotContain("secret");
                 assertThat(withoutImage(each)).isNotBlank();
                 assertThat(of(damaged(each, random))).isNotBlank();

@@ -83,7 +83,7 @@ class ImageTreeTest {
         RandomHistory history = new RandomHistory(new SeededRandomness(3));
         ClusterImage image = ClusterImage.EMPTY;
         for (int i = 0; i < 300; i++) {
-            for (MetadataRecord each : history.next(image))
+            for (MetadataRecord each : history.nextWithMirrors(image))
                 image = image.replay(each);
         }
         assertThat(lines(ImageTree.of(image, (key, value) -> value), 9)).hasSizeGreaterThan(100)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.common.tls.TestAuthority;
 import io.tidemark.testing.cluster.FreePorts;
 import io.tidemark.testing.cluster.Pause;
+import io.tidemark.testing.cluster.SystemCommand;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.io.IOException;
 import java.net.URI;
@@ -57,9 +58,11 @@ class MonitoringFilesIT {
         int port = FreePorts.take(1).getFirst();
         try (TidemarkCluster cluster = TidemarkCluster.create(home, LAUNCHER, 1,
                 "metrics.listener=127.0.0.1:" + port + "\nremote.log.storage.url=" + home.toUri() + "\n"
-                        + authority.settings(home, authority.issue("CN=node")) + SETTINGS)) {
+                        + authority.settings(home, authority.issue("CN=node")) + SETTINGS);
+                TidemarkCluster source = TidemarkCluster.create(Files.createDirectory(home.resolve("source")), LAUNCHER, 1, "")) {
             cluster.startAll();
             commitOffset(cluster.bootstrapServers());
+            mirrorTopic(source, cluster);
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
             while (!familiesAt(port).containsAll(used) && System.nanoTime() < end)
                 Pause.ms(POLL_MS);
@@ -74,6 +77,15 @@ class MonitoringFilesIT {
             admin.alterConsumerGroupOffsets("billing",
                     Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0))).all().get();
         }
+    }
+
+    private static void mirrorTopic(TidemarkCluster source, TidemarkCluster target) throws Exception {
+        source.startAll();
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", source.bootstrapServers()))) {
+            admin.createTopics(List.of(new NewTopic("copied", 1, (short) 1))).all().get();
+        }
+        assertThat(SystemCommand.failureOf(List.of(LAUNCHER.toString(), "mirror", "create", "old", "--from",
+                source.bootstrapServers(), "--bootstrap-server", target.bootstrapServers()))).isNull();
     }
 
     private static Set<String> metricsOf(String file) throws IOException {

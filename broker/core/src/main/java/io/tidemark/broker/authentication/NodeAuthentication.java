@@ -49,7 +49,7 @@ public final class NodeAuthentication implements AutoCloseable {
         NodeAuthentication loaded = new NodeAuthentication();
         try {
             for (Listener each : config.listeners().ofClients())
-                loaded.add(config, each, access, clock);
+                loaded.add(new DynamicBrokerConfig(config, Map.of(), Map.of()), each, access, clock);
             return loaded;
         } catch (ConfigException e) {
             loaded.close();
@@ -66,24 +66,22 @@ public final class NodeAuthentication implements AutoCloseable {
     public static NodeAuthentication ofTools(NodeConfig config, Listener listener,
             Supplier<AccessImage> access, Clock clock) throws IOException {
         NodeAuthentication loaded = new NodeAuthentication();
-        if (!WITH_SASL.contains(listener.protocol()))
-            return loaded;
         Map<String, String> mechanism = Map.of(
                 ListenerOverrides.PREFIX + listener.name().toLowerCase(Locale.ROOT) + "."
                         + SecurityKeys.SASL_ENABLED_MECHANISMS.name(),
                 config.get(SecurityKeys.SASL_MECHANISM_CONTROLLER_PROTOCOL));
         try {
-            loaded.listeners.put(listener.name(), new ListenerAuthentication(
-                    new DynamicBrokerConfig(config, mechanism, Map.of()), listener.name(), access, clock));
+            loaded.add(new DynamicBrokerConfig(config, mechanism, Map.of()), listener, access, clock);
             return loaded;
         } catch (ConfigException e) {
             throw new IOException(e.getMessage(), e);
         }
     }
 
-    private void add(NodeConfig config, Listener listener, Supplier<AccessImage> access, Clock clock)
+    private void add(DynamicBrokerConfig settings, Listener listener, Supplier<AccessImage> access,
+            Clock clock)
             throws ConfigException {
-        DynamicBrokerConfig settings = new DynamicBrokerConfig(config, Map.of(), Map.of());
+        NodeConfig config = settings.file();
         if (!WITH_SASL.contains(listener.protocol())) {
             PrincipalPlugin.of(settings, listener.name())
                     .ifPresent(plugin -> principalPlugins.put(listener.name(), plugin));

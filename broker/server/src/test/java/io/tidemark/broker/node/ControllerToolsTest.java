@@ -13,9 +13,12 @@ import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.common.tls.TestAuthority;
 import io.tidemark.sim.FailingFaultHandler;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringReader;
+import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +34,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
@@ -48,11 +53,16 @@ import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
+import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.CreateAclsRequest;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.AuthenticationContext;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -169,6 +179,50 @@ class ControllerToolsTest {
         superUser.deleteAcls(List.of(AclBindingFilter.ANY)).all().get();
         assertThatThrownBy(() -> ann.createAcls(List.of(ANN_ALTERS)).all().get())
                 .hasCauseInstanceOf(ClusterAuthorizationException.class);
+    }
+
+    /** Gives every client the same name. */
+    public static final class Guests extends DefaultKafkaPrincipalBuilder {
+        public Guests() {
+            super(null, null);
+        }
+
+        @Override
+        public KafkaPrincipal build(AuthenticationContext context) {
+            return new KafkaPrincipal(KafkaPrincipal.USER_TYPE, "guest");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PLAINTEXT", "SSL", "SASL_SSL"})
+    void thePrincipalBuilderNamesATool(String protocol) throws Exception {
+        start(1, secured(protocol) + "principal.builder.class=" + Guests.class.getName());
+
+        assertThatThrownBy(() -> admin(client(protocol, "root", "secret")).describeCluster().nodes().get())
+                .hasMessageContaining("User:guest may not");
+    }
+
+    @Test
+    void aCertificateWithoutPrincipalDoesNotActAsAnonymous() throws Exception {
+        start(1, secured("SSL"));
+        Admin admin = admin(client("SSL", "root", "secret"));
+        admin.describeCluster().nodes().get();
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(authority.issue("O=unmapped").toKeyManagerFactory().getKeyManagers(),
+                new TrustManager[] {authority.trustManager()}, null);
+        ByteArrayOutputStream requests = new ByteArrayOutputStream();
+        requests.write(RawClient.frame(ApiKeys.API_VERSIONS, (short) 0, 1, new ApiVersionsRequestData()));
+        requests.write(RawClient.frame(ApiKeys.CREATE_ACLS, (short) 3, 2,
+                new CreateAclsRequestData()
+                        .setCreations(List.of(CreateAclsRequest.aclCreation(ANN_ALTERS)))));
+
+        try (Socket socket = tls.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(),
+                ports.getFirst())) {
+            requests.writeTo(socket.getOutputStream());
+            assertThat(socket.getInputStream().readAllBytes()).isEmpty();
+        }
+
+        assertThat(admin.deleteAcls(List.of(AclBindingFilter.ANY)).all().get()).isEmpty();
     }
 
     @Test

@@ -77,7 +77,7 @@ final class MirrorRequests {
     private Optional<Refusal> refuse(MirrorRequest request) {
         ClusterImage image = images.get();
         if (request.hasChange() || request.hasCheck())
-            return MirrorRules.refuseLevel(image).or(() -> refuseChange(request.getChange()));
+            return MirrorRules.refuseLevel(image).or(() -> request.hasCheck() ? MirrorRules.refuseCheck(request.getCheck()) : refuseChange(request.getChange()));
         boolean isOfAll = request.hasDescribe() && request.getName().isEmpty();
         return isOfAll || image.mirrors().mirror(request.getName()) != null ? Optional.empty()
                 : Optional.of(MirrorRules.unknown(request.getName()));

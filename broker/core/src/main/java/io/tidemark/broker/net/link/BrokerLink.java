@@ -34,6 +34,7 @@ import java.util.Deque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLHandshakeException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
@@ -275,7 +276,7 @@ public final class BrokerLink implements RequestLink {
                 for (ByteBuf frame = next(); frame != null; frame = next())
                     complete(frame);
             } catch (MalformedFrame e) {
-                fail("invalid response: " + e.getMessage());
+                fail(security.profile().withRemedy("invalid response: " + e.getMessage()));
             }
         }
 
@@ -308,7 +309,9 @@ public final class BrokerLink implements RequestLink {
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             OutOfMemory.escalate(cause);
-            fail(cause.toString());
+            // With TLS 1.3, a certificate is rejected after the client's handshake is complete.
+            fail(cause.getCause() instanceof SSLHandshakeException ? security.profile().describe(TlsFailure.of(cause))
+                    : cause.toString());
         }
     }
 

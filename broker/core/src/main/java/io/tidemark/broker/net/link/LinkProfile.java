@@ -19,7 +19,11 @@ record LinkProfile(boolean isOwnCluster, String clientId, int handshakeMs, Strin
 
     String describe(TlsFailure failure) {
         return isOwnCluster ? failure.sentence()
-                : failure.cause().replace("this node", "the mirror")
-                        + "; compare the mirror's security.protocol and ssl.* settings with the source's listener";
+                : withRemedy(failure.cause().replace("this node", "the mirror"));
+    }
+
+    String withRemedy(String problem) {
+        return isOwnCluster ? problem : problem
+                        + "; compare the mirror's port, security.protocol and ssl.* settings with the source's listener";
     }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.broker.mirror.client;
 
-import org.apache.kafka.common.errors.InvalidConfigurationException;
 import io.netty.handler.ssl.SslHandler;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.common.metadata.record.ConfigEntry;
@@ -22,6 +21,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler;
@@ -117,6 +117,8 @@ final class SourceSettings {
         if (!MODULES.contains(entry.getLoginModuleName()))
             throw refusal(JAAS, "names " + Printable.of(entry.getLoginModuleName()) + ", which is not among " + MODULES
                     + ". For Kerberos leave it out, and add a section KafkaClient to the brokers' JAAS file");
+        if (mechanism().equals(Optional.of(SaslMechanism.GSSAPI)))
+            throw refusal(SaslConfigs.SASL_MECHANISM, "is missing or GSSAPI: name the mechanism of " + JAAS);
         for (String option : entry.getOptions().keySet())
             if (!OPTION.matcher(option).matches())
                 throw refusal(JAAS, "has the option " + Printable.of(option) + ", which is not allowed: remove it");

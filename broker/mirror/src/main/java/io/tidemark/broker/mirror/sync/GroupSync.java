@@ -140,8 +140,7 @@ final class GroupSync {
             findings.delay("active group", id, "It has members at the source: stop them before the promotion.");
         if (!offsets.isUnstable())
             return offsets;
-        findings.markIncomplete();
-        findings.delay("group", id, "An open transaction at the source may still change its offsets.");
+        findings.unstable(id);
         // A busy application may have an open transaction in every round, and a failover needs its offsets too.
         return CopiedOffsets.of(id, SyncFailure.await(fetch(broker, id, false)), copies);
     }

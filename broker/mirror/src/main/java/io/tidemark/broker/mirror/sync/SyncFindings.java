@@ -21,6 +21,7 @@ final class SyncFindings {
     private final Set<MirrorFinding> kept = new LinkedHashSet<>();
     private final Map<Category, Integer> counts = new LinkedHashMap<>();
     private boolean isComplete = true;
+    private boolean isStable = true;
 
     void note(String kind, String name, String message) {
         add(new Category(kind, false, false), name, message);
@@ -36,14 +37,18 @@ final class SyncFindings {
         add(new Category(kind, true, true), name, message);
     }
 
-    void markIncomplete() {
-        isComplete = false;
-    }
+    
 
     /** Adds something that could not be read or applied, which makes the round incomplete. */
     void fail(String kind, String name, String message) {
-        markIncomplete();
+        isComplete = false;
         block(kind, name, message);
+    }
+
+    /** Adds a group whose committed offsets were read, but may be outdated at any moment. */
+    void unstable(String group) {
+        isStable = false;
+        delay("group", group, "An open transaction at the source may still change its offsets.");
     }
 
     void add(MirrorFinding finding) {
@@ -83,6 +88,11 @@ final class SyncFindings {
 
     boolean isComplete() {
         return isComplete;
+    }
+
+    /** Returns whether a promotion may rely on the round. */
+    boolean isFinal() {
+        return isComplete && isStable;
     }
 
     List<MirrorFinding> toList() {

@@ -87,7 +87,8 @@ final class SyncWorker {
         Result result = new Result(findings.isComplete() ? OptionalLong.of(beganMs) : last.completeAtMs(), findings.toList());
         if (filter.isEmpty() && isActive(admin))
             publish(result, findings.isComplete());
-        return result;
+        LOG.debug("Synchronized mirror {} in {} ms with {} findings", mirror().getName(), here.nowMs() - beganMs, result.findings().size());
+        return findings.isFinal() ? result : new Result(OptionalLong.empty(), result.findings());
     }
 
     /** An incomplete round may not have reached what is merely listed, so that stays. */
@@ -101,7 +102,7 @@ final class SyncWorker {
                 ofCompleteRound.stream().filter(each -> !each.getBlocking())).distinct().toList());
     }
 
-    /** Queues a round, and describes that one. */
+    /** Queues a round, and describes that one; without an age if a promotion must not rely on it. */
     CompletableFuture<MirrorDescription> synchronize(String filter) {
         return submit(admin -> describe(run(admin, filter)));
     }

@@ -29,8 +29,9 @@ record UncopiedState(SourceAdmin.Broker source, ClusterImage image, SyncFindings
             findings.inform("group config", () -> listGroupConfigs(MirrorScope.matcher(mirror.getGroups())));
     }
 
+    /** An empty list asks for all users. So does null, but Kafka then sends no response if the right is missing. */
     private void listUsers() {
-        var response = source.call(new DescribeUserScramCredentialsRequestData().setUsers(null),
+        var response = source.call(new DescribeUserScramCredentialsRequestData(),
                 DescribeUserScramCredentialsResponseData.class);
         SyncFailure.requireSuccess(response.errorCode(), "SCRAM users", "Describe");
         Set<String> here = image.access().scram().keySet().stream().map(ScramKey::user).collect(Collectors.toSet());

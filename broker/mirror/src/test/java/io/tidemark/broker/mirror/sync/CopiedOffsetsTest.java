@@ -46,7 +46,7 @@ class CopiedOffsetsTest {
     }
 
     @Test
-    void anUnstableOffsetMakesTheRoundIncomplete() {
+    void anOffsetWithAnErrorMakesTheRoundIncomplete() {
         offset.setErrorCode(Errors.UNSTABLE_OFFSET_COMMIT.code());
         assertThat(offsets.isUnstable()).isTrue();
         assertThat(committedUpTo(Map.of(PARTITION, 10L))).isEmpty();

@@ -10,6 +10,13 @@ class SyncFindingsTest {
     private final SyncFindings findings = new SyncFindings();
 
     @Test
+    void noPromotionReliesOnARoundWithUnstableOffsets() {
+        findings.unstable("shop");
+        assertThat(findings.isFinal()).isFalse();
+        assertThat(findings.toList()).singleElement().matches(MirrorFinding::getBlocking);
+    }
+
+    @Test
     void surplusFindingsAreCountedAndDisplaceNoBlockingOne() {
         for (int i = 0; i < SyncFindings.MAX_PER_KIND + 7; i++)
             findings.note("group", "g" + i, "listed");

@@ -73,6 +73,12 @@ public final class MirrorRules {
                 .or(() -> refusePattern("topics that follow deletions", mirror.getFollowDeletes()));
     }
 
+    /** Applies the limits of a definition to that of a check, which has no cluster id yet and may have no name. */
+    public static Optional<Refusal> refuseCheck(MirrorChanged mirror) {
+        return refuse(mirror.toBuilder().setSourceClusterId("unknown").build(), "")
+                .or(() -> mirror.getName().isEmpty() ? Optional.empty() : refuseName(mirror.getName()));
+    }
+
     private static Optional<Refusal> refuseServers(List<String> servers) {
         return !servers.isEmpty() && servers.size() <= MAX_SERVERS && servers.stream().allMatch(MirrorRules::isAddress)
                 ? Optional.empty()

@@ -23,6 +23,7 @@ import io.tidemark.cli.status.ExplainCommand;
 import io.tidemark.cli.topics.TopicsCommand;
 import io.tidemark.cli.users.UsersCommand;
 import io.tidemark.cli.verify.VerifyCommand;
+import io.tidemark.deploy.adopt.AdoptCommand;
 import io.tidemark.deploy.log.LogCommand;
 import io.tidemark.deploy.metadata.MetadataCommand;
 import io.tidemark.deploy.node.NodeCommand;
@@ -76,6 +77,7 @@ final class Commands {
     private static void addForNodes(SequencedMap<String, Class<?>> commands) {
         commands.put("security", SecurityCommand.class);
         commands.put("node", NodeCommand.class);
+        commands.put("adopt", AdoptCommand.class);
         commands.put("quickstart", QuickstartCommand.class);
         commands.put("log", LogCommand.class);
         commands.put("metadata", MetadataCommand.class);

@@ -29,7 +29,6 @@ class CommandRulesTest {
 
     /** Commands that show something and have no {@code --json}, each with the reason. */
     private static final Map<String, String> WITHOUT_JSON = Map.of( //
-            "tidemark node", "runs until it is stopped, and has a log", //
             "tidemark quickstart", "a demonstration for people", //
             "tidemark groups export", "its output is always JSON", //
             "tidemark schemas export", "its output is always JSON", //

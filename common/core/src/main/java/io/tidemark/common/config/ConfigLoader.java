@@ -23,7 +23,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Reads a node's {@code server.properties}. Blocks on the disk; safe on any thread. */
@@ -54,6 +56,14 @@ public final class ConfigLoader {
      */
     public record Loaded(NodeConfig config, List<String> warnings) {}
 
+/**
+ * All that was found in a file, valid or not.
+ *
+ * @param entries its lines, with their secrets and placeholders
+ * @param ignored the names that the node itself does not read
+ */
+public record Checked(Map<String, String> entries, Set<String> ignored, List<String> problems, List<String> warnings) {}
+
     /** Reads a file. Throws an exception with all problems of an invalid one. */
     public Loaded load(Path file) throws ConfigException {
         return load(file, Map.of());
@@ -68,7 +78,18 @@ public final class ConfigLoader {
         return read(PropertiesText.parse(bytes(file)).with(overrides));
     }
 
-    /** Parses the content of a file. */
+    /** Reads a file as {@link #load(Path, Map)} does, and returns its problems instead of throwing them. */
+public Checked check(Path file, Map<String, String> overrides) {
+try {
+PropertiesText text = PropertiesText.parse(bytes(file)).with(overrides);
+ParseState state = validate(text).state();
+return new Checked(text.entries(), Set.copyOf(state.unread), state.problems, bounded(state.warnings));
+} catch (ConfigException e) {
+return new Checked(Map.of(), Set.of(), e.problems(), List.of());
+}
+}
+
+/** Parses the content of a file. */
     public Loaded parse(ByteBuffer text) throws ConfigException {
         return read(PropertiesText.parse(text));
     }
@@ -106,11 +127,24 @@ public final class ConfigLoader {
     }
 
     private Loaded read(PropertiesText text) throws ConfigException {
+Validated file = validate(text);
+ParseState state = file.state();
+if (!state.problems.isEmpty())
+throw new ConfigException(Stream.concat(state.problems.stream(), state.suspicious.stream()).toList());
+return new Loaded(file.config().get(), bounded(state.warnings));
+}
+
+/** @param config may be called if there are no problems */
+private record Validated(ParseState state, Supplier<NodeConfig> config) {}
+
+private Validated validate(PropertiesText text) throws ConfigException {
         ConfigProviders providers = new ConfigProviders(text.entries(), environment);
         ParseState state = new ParseState(providers);
         text.repeated().forEach(name -> state.warnings
                 .add(ConfigKey.quote(name) + " is set more than once: the last value is used."));
-        text.entries().forEach(state::line);
+        if (ZooKeeperFile.matches(text.entries().keySet()))
+state.suspicious.add(ZooKeeperFile.EXPLANATION);
+text.entries().forEach(state::line);
         state.resolveNodeId();
         ConfigValues values = new ConfigValues(state.set, installation);
         List<String> crossProblems = new ArrayList<>();
@@ -121,14 +155,9 @@ public final class ConfigLoader {
         if (crossProblems.isEmpty() && state.hasValidListenerKeys())
             state.refuseIgnoredRestrictions(values, listeners);
         new DirectoryNameCheck(disk).check(values, state.problems, state.warnings);
-        if (!state.problems.isEmpty())
-            throw new ConfigException(
-                    Stream.concat(state.problems.stream(), state.suspicious.stream()).toList());
-        state.finish(values, listeners);
-        return new Loaded(
-                new NodeConfig(values, listeners, voters, state.overrides, providers),
-                bounded(state.warnings));
-    }
+state.finish(values, listeners);
+return new Validated(state, () -> new NodeConfig(values, listeners, voters, state.overrides, providers));
+}
 
     private static List<String> bounded(List<String> warnings) {
         if (warnings.size() <= MAX_WARNINGS)
@@ -271,9 +300,11 @@ public final class ConfigLoader {
             warnOfUnmatchableSuperUsers(values.get(SecurityKeys.SUPER_USERS));
             unread.forEach(name -> warnings.add(UnknownKey.message(name)));
             for (String name : overriddenListeners) {
-                if (!listeners.isKnown(ListenerOverrides.listenerOf(name)))
+                if (!listeners.isKnown(ListenerOverrides.listenerOf(name))) {
+unread.add(name);
                     warnings.add(
                             ConfigKey.quote(name) + " has no effect: there is no listener of that name.");
+}
             }
             withoutEffect(Status.ACCEPTED, "These keys are validated, but have no effect yet: ");
             withoutEffect(Status.NO_EFFECT,

@@ -32,7 +32,7 @@ public final class ControllerHandshake implements Handshake {
     @Override
     public HelloRequest hello() {
         return HelloRequest.newBuilder().setClusterId(self.clusterId()).setNodeId(self.nodeId())
-                .setDirectoryId(DirectoryIds.of(self.directoryId())).build();
+                .setDirectoryId(DirectoryIds.of(self.directoryId())).setAdoptionId(self.adoptionId()).build();
     }
 
     @Override

@@ -62,12 +62,15 @@ public final class HelloHandler {
 
     /** The reason to refuse a hello; empty if it is accepted. */
     private String refusal(HelloRequest hello, Uuid known) {
-        if (isForeign(hello.getClusterId()))
+        if (differ(hello.getClusterId(), self.clusterId()))
             return "Node %d belongs to cluster %s, but controller %d to cluster %s: correct the addresses in %s, or"
                     .formatted(hello.getNodeId(), hello.getClusterId(), self.nodeId(), self.clusterId(),
                             "controller.quorum.voters")
                     + " use the directories of that cluster.";
-        Uuid directory = DirectoryIds.toUuid(hello.getDirectoryId());
+        if (differ(hello.getAdoptionId(), self.adoptionId()))
+return "Controllers %d and %d were adopted from different reports: run 'tidemark adopt' again with the same ones."
+.formatted(hello.getNodeId(), self.nodeId());
+Uuid directory = DirectoryIds.toUuid(hello.getDirectoryId());
         if (directory.equals(Uuid.ZERO_UUID))
             return "";
         if (hello.getNodeId() == self.nodeId() && !directory.equals(self.directoryId()))
@@ -78,8 +81,8 @@ public final class HelloHandler {
         return lostDirectory(hello.getNodeId(), known, directory);
     }
 
-    private boolean isForeign(String clusterId) {
-        return !clusterId.isEmpty() && !self.clusterId().isEmpty() && !clusterId.equals(self.clusterId());
+    private static boolean differ(String id, String own) {
+return !id.isEmpty() && !own.isEmpty() && !id.equals(own);
     }
 
     /** The refusal of a voter with another directory. */

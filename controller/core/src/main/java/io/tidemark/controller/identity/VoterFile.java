@@ -33,18 +33,24 @@ import org.slf4j.LoggerFactory;
  * @param nodeId the node whose votes are in the directory
  * @param directoryId generated with the directory
  * @param clusterId empty while it is not known
+ * @param adoptionId identifies the first snapshot if it was converted from Kafka's metadata; otherwise empty
  */
-public record VoterFile(int nodeId, Uuid directoryId, String clusterId) {
+public record VoterFile(int nodeId, Uuid directoryId, String clusterId, String adoptionId) {
     private static final Logger LOG = LoggerFactory.getLogger(VoterFile.class);
     private static final int MAX_BYTES = 64 << 10;
     private static final String VERSION = "version";
     private static final String NODE_ID = "node.id";
     private static final String CLUSTER_ID = "cluster.id";
     private static final String DIRECTORY_ID = "directory.id";
+private static final String ADOPTION_ID = "adoption.id";
     private static final String SEGMENT = ".log";
     private static final String SNAPSHOTS = "snapshots";
     private static final String REMEDY = " Restore the missing files, or check that the right disk is mounted. Only if they are"
             + " gone for good: remove this node from the voters, and add it again with an empty directory.";
+
+public VoterFile(int nodeId, Uuid directoryId, String clusterId) {
+this(nodeId, directoryId, clusterId, "");
+}
 
     /**
      * Reads the file, or creates it in a new directory. Makes the directory private to its owner. Blocks.
@@ -115,13 +121,14 @@ public record VoterFile(int nodeId, Uuid directoryId, String clusterId) {
 
     /** Returns a copy with the cluster id. */
     VoterFile of(String cluster) {
-        return new VoterFile(nodeId, directoryId, cluster);
+        return new VoterFile(nodeId, directoryId, cluster, adoptionId);
     }
 
     /** Replaces the file durably. */
-    void write(Disk disk, Path directory) throws IOException {
+    public void write(Disk disk, Path directory) throws IOException {
+String adoption = adoptionId.isEmpty() ? "" : ADOPTION_ID + "=" + adoptionId + "\n";
         String cluster = clusterId.isEmpty() ? "" : CLUSTER_ID + "=" + clusterId + "\n";
-        new AtomicFile(disk, directory.resolve(MetaProperties.FILE_NAME)).write(cluster + DIRECTORY_ID + "="
+        new AtomicFile(disk, directory.resolve(MetaProperties.FILE_NAME)).write(adoption + cluster + DIRECTORY_ID + "="
                 + directoryId + "\n" + NODE_ID + "=" + nodeId + "\n" + VERSION + "=1\n");
     }
 
@@ -146,6 +153,6 @@ public record VoterFile(int nodeId, Uuid directoryId, String clusterId) {
         if (Uuid.RESERVED.contains(directoryId))
             throw new IllegalArgumentException("directory id " + directoryId);
         return new VoterFile(Integer.parseInt(properties.getProperty(NODE_ID, "")), directoryId,
-                properties.getProperty(CLUSTER_ID, ""));
+                properties.getProperty(CLUSTER_ID, ""), properties.getProperty(ADOPTION_ID, ""));
     }
 }

@@ -25,8 +25,10 @@ import org.jspecify.annotations.Nullable;
  * {@link NodeOptions#setServiceFactory}; JRaft uses it when the node starts.
  */
 public final class RaftStorage implements JRaftServiceFactory {
-    private static final String META = "raft-meta";
-    private static final String SNAPSHOTS = "snapshots";
+    public static final String META = "raft-meta";
+/** JRaft's file in {@link #META}. */
+public static final String VOTES = "raft_meta";
+    public static final String SNAPSHOTS = "snapshots";
 
     private final Path directory;
     private final LogEnvironment environment;

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class VoteStorage extends LocalRaftMetaStorage {
     private static final Logger LOG = LoggerFactory.getLogger(VoteStorage.class);
-    private static final String FILE = "raft_meta";
+    private static final String FILE = RaftStorage.VOTES;
     private static final int MAX_BYTES = 4096;
 
     private final AtomicFile file;

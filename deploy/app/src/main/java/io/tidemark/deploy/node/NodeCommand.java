@@ -2,6 +2,7 @@ package io.tidemark.deploy.node;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
+import io.tidemark.cli.show.JsonLines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -11,7 +12,7 @@ import picocli.CommandLine.Parameters;
 
 /** Runs one node until SIGTERM or SIGINT, or until a fatal error. */
 @Command(name = NodeCommand.NAME, description = "Runs one node in the foreground, from a server.properties in Kafka's format.", footer = {
-    "", "Example:", "  tidemark node config/server.properties"})
+    "", "Example:", "  tidemark node config/server.properties", "  tidemark node --check config/server.properties"})
 public final class NodeCommand extends ConsoleCommand {
     public static final String NAME = "node";
 
@@ -21,9 +22,28 @@ public final class NodeCommand extends ConsoleCommand {
     @Option(names = "--override", paramLabel = "KEY=VALUE", description = "Overrides a value of the file; may be repeated.")
     private Map<String, String> overrides = Map.of();
 
+@Option(names = "--check", description = "Shows what each key of the file would do, and starts nothing. Exits with 1 if a node would refuse the file.")
+private boolean isCheck;
+
+@Option(names = "--json", description = "With --check: prints the result as one line of JSON.")
+private boolean isJson;
+
     @Override
     public Integer call() throws CommandException, IOException, InterruptedException {
-        new NodeProcess(file, overrides, out()).run();
+        if (isCheck)
+return check();
+if (isJson)
+throw usageError("--json needs --check");
+new NodeProcess(file, overrides, out()).run();
         return 0;
     }
+
+private int check() {
+FileCheck check = FileCheck.of(NodeProcess.configLoader().check(file, overrides));
+if (isJson)
+new JsonLines(out()).write(check);
+else
+check.print(out());
+return check.valid() ? 0 : 1;
+}
 }

@@ -94,8 +94,7 @@ public final class NodeProcess {
 
     private NodeConfig config() throws CommandException {
         try {
-            ConfigLoader.Loaded loaded = new ConfigLoader(OsDisk.INSTANCE,
-                    installation().orElse(Path.of("").toAbsolutePath())).load(file, overrides);
+            ConfigLoader.Loaded loaded = configLoader().load(file, overrides);
             loaded.warnings().forEach(LOG::warn);
             return loaded.config();
         } catch (ConfigException e) {
@@ -103,7 +102,12 @@ public final class NodeProcess {
         }
     }
 
-    /** The installation directory; empty if the process was not started by the launcher. */
+    /** Returns the loader with which a node reads its file. */
+public static ConfigLoader configLoader() {
+return new ConfigLoader(OsDisk.INSTANCE, installation().orElse(Path.of("").toAbsolutePath()));
+}
+
+/** The installation directory; empty if the process was not started by the launcher. */
     public static Optional<Path> installation() {
         return Optional.ofNullable(System.getProperty("tidemark.home"))
                 .map(home -> Path.of(home).toAbsolutePath());

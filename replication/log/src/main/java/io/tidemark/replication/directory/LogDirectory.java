@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * directories continue. Thread-safe; checkpoints are written under a lock that no shard ever takes.
  */
 public final class LogDirectory implements AutoCloseable {
-    static final String LOCK_FILE = ".lock";
+    public static final String LOCK_FILE = ".lock";
 
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectory.class);
 

@@ -74,8 +74,12 @@ public record MetaProperties(int nodeId, String clusterId, @Nullable Uuid direct
 
     /** Writes the file into a log directory; returns when it is synced to disk. */
     public void write(Disk disk, Path logDirectory) throws IOException {
+write(disk, logDirectory, "1");
+}
+
+void write(Disk disk, Path logDirectory, String version) throws IOException {
         Properties properties = new Properties();
-        properties.setProperty(VERSION, "1");
+        properties.setProperty(VERSION, version);
         properties.setProperty(NODE_ID, Integer.toString(nodeId));
         properties.setProperty(CLUSTER_ID, clusterId);
         if (directoryId != null)
@@ -104,7 +108,7 @@ public record MetaProperties(int nodeId, String clusterId, @Nullable Uuid direct
             Properties properties = new Properties();
             properties.load(new StringReader(text));
             String version = required(properties, VERSION);
-            if (!version.equals("1"))
+            if (!version.equals("1") && !version.equals(KafkaDirectory.Stage.ADOPTED.version))
                 throw new IllegalArgumentException("version '" + version + "', not 1");
             return new MetaProperties(nodeId(properties), required(properties, CLUSTER_ID),
                     directoryId(properties), formerDirectoryIds(properties),
@@ -155,7 +159,7 @@ public record MetaProperties(int nodeId, String clusterId, @Nullable Uuid direct
                 : Stream.of(ids.split(",", -1)).limit(MAX_FORMER_IDS).map(Uuid::fromString).toList();
     }
 
-    private static String required(Properties properties, String key) {
+    static String required(Properties properties, String key) {
         String value = properties.getProperty(key);
         if (value == null)
             throw new IllegalArgumentException("there is no " + key);

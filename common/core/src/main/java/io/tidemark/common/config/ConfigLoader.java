@@ -56,13 +56,14 @@ public final class ConfigLoader {
      */
     public record Loaded(NodeConfig config, List<String> warnings) {}
 
-/**
- * All that was found in a file, valid or not.
- *
- * @param entries its lines, with their secrets and placeholders
- * @param ignored the names that the node itself does not read
- */
-public record Checked(Map<String, String> entries, Set<String> ignored, List<String> problems, List<String> warnings) {}
+    /**
+     * All that was found in a file, valid or not.
+     *
+     * @param entries its lines, with their secrets and placeholders
+     * @param ignored the names that the node itself does not read
+     */
+    public record Checked(Map<String, String> entries, Set<String> ignored, List<String> problems,
+            List<String> warnings) {}
 
     /** Reads a file. Throws an exception with all problems of an invalid one. */
     public Loaded load(Path file) throws ConfigException {
@@ -79,17 +80,18 @@ public record Checked(Map<String, String> entries, Set<String> ignored, List<Str
     }
 
     /** Reads a file as {@link #load(Path, Map)} does, and returns its problems instead of throwing them. */
-public Checked check(Path file, Map<String, String> overrides) {
-try {
-PropertiesText text = PropertiesText.parse(bytes(file)).with(overrides);
-ParseState state = validate(text).state();
-return new Checked(text.entries(), Set.copyOf(state.unread), state.problems, bounded(state.warnings));
-} catch (ConfigException e) {
-return new Checked(Map.of(), Set.of(), e.problems(), List.of());
-}
-}
+    public Checked check(Path file, Map<String, String> overrides) {
+        try {
+            PropertiesText text = PropertiesText.parse(bytes(file)).with(overrides);
+            ParseState state = validate(text).state();
+            return new Checked(text.entries(), Set.copyOf(state.unread), state.problems,
+                    bounded(state.warnings));
+        } catch (ConfigException e) {
+            return new Checked(Map.of(), Set.of(), e.problems(), List.of());
+        }
+    }
 
-/** Parses the content of a file. */
+    /** Parses the content of a file. */
     public Loaded parse(ByteBuffer text) throws ConfigException {
         return read(PropertiesText.parse(text));
     }
@@ -127,24 +129,25 @@ return new Checked(Map.of(), Set.of(), e.problems(), List.of());
     }
 
     private Loaded read(PropertiesText text) throws ConfigException {
-Validated file = validate(text);
-ParseState state = file.state();
-if (!state.problems.isEmpty())
-throw new ConfigException(Stream.concat(state.problems.stream(), state.suspicious.stream()).toList());
-return new Loaded(file.config().get(), bounded(state.warnings));
-}
+        Validated file = validate(text);
+        ParseState state = file.state();
+        if (!state.problems.isEmpty())
+            throw new ConfigException(
+                    Stream.concat(state.problems.stream(), state.suspicious.stream()).toList());
+        return new Loaded(file.config().get(), bounded(state.warnings));
+    }
 
-/** @param config may be called if there are no problems */
-private record Validated(ParseState state, Supplier<NodeConfig> config) {}
+    /** @param config may be called if there are no problems */
+    private record Validated(ParseState state, Supplier<NodeConfig> config) {}
 
-private Validated validate(PropertiesText text) throws ConfigException {
+    private Validated validate(PropertiesText text) throws ConfigException {
         ConfigProviders providers = new ConfigProviders(text.entries(), environment);
         ParseState state = new ParseState(providers);
         text.repeated().forEach(name -> state.warnings
                 .add(ConfigKey.quote(name) + " is set more than once: the last value is used."));
         if (ZooKeeperFile.matches(text.entries().keySet()))
-state.suspicious.add(ZooKeeperFile.EXPLANATION);
-text.entries().forEach(state::line);
+            state.suspicious.add(ZooKeeperFile.EXPLANATION);
+        text.entries().forEach(state::line);
         state.resolveNodeId();
         ConfigValues values = new ConfigValues(state.set, installation);
         List<String> crossProblems = new ArrayList<>();
@@ -155,9 +158,10 @@ text.entries().forEach(state::line);
         if (crossProblems.isEmpty() && state.hasValidListenerKeys())
             state.refuseIgnoredRestrictions(values, listeners);
         new DirectoryNameCheck(disk).check(values, state.problems, state.warnings);
-state.finish(values, listeners);
-return new Validated(state, () -> new NodeConfig(values, listeners, voters, state.overrides, providers));
-}
+        state.finish(values, listeners);
+        return new Validated(state,
+                () -> new NodeConfig(values, listeners, voters, state.overrides, providers));
+    }
 
     private static List<String> bounded(List<String> warnings) {
         if (warnings.size() <= MAX_WARNINGS)
@@ -301,10 +305,10 @@ return new Validated(state, () -> new NodeConfig(values, listeners, voters, stat
             unread.forEach(name -> warnings.add(UnknownKey.message(name)));
             for (String name : overriddenListeners) {
                 if (!listeners.isKnown(ListenerOverrides.listenerOf(name))) {
-unread.add(name);
+                    unread.add(name);
                     warnings.add(
                             ConfigKey.quote(name) + " has no effect: there is no listener of that name.");
-}
+                }
             }
             withoutEffect(Status.ACCEPTED, "These keys are validated, but have no effect yet: ");
             withoutEffect(Status.NO_EFFECT,

@@ -15,7 +15,9 @@ public final class ZooKeeperFile {
     private ZooKeeperFile() {}
 
     static boolean matches(Set<String> names) {
-        return names.contains("zookeeper.connect") && Stream.of(ListenerKeys.PROCESS_ROLES, QuorumKeys.CONTROLLER_QUORUM_VOTERS,
-                QuorumKeys.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS).noneMatch(key -> names.contains(key.name()));
+        return names.contains("zookeeper.connect") && Stream
+                .of(ListenerKeys.PROCESS_ROLES, QuorumKeys.CONTROLLER_QUORUM_VOTERS,
+                        QuorumKeys.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS)
+                .noneMatch(key -> names.contains(key.name()));
     }
 }

@@ -55,10 +55,10 @@ public final class ControllerIdentity {
         return file.clusterId();
     }
 
-/** As {@link VoterFile#adoptionId}. */
-String adoptionId() {
-return file.adoptionId();
-}
+    /** As {@link VoterFile#adoptionId}. */
+    String adoptionId() {
+        return file.adoptionId();
+    }
 
     /**
      * Writes this node's directory id into the parent directory, once it is certain that the node joins the quorum.

@@ -68,9 +68,9 @@ public final class HelloHandler {
                             "controller.quorum.voters")
                     + " use the directories of that cluster.";
         if (differ(hello.getAdoptionId(), self.adoptionId()))
-return "Controllers %d and %d were adopted from different reports: run 'tidemark adopt' again with the same ones."
-.formatted(hello.getNodeId(), self.nodeId());
-Uuid directory = DirectoryIds.toUuid(hello.getDirectoryId());
+            return "Controllers %d and %d were adopted from different reports: run 'tidemark adopt' again with the same ones."
+                    .formatted(hello.getNodeId(), self.nodeId());
+        Uuid directory = DirectoryIds.toUuid(hello.getDirectoryId());
         if (directory.equals(Uuid.ZERO_UUID))
             return "";
         if (hello.getNodeId() == self.nodeId() && !directory.equals(self.directoryId()))
@@ -82,7 +82,7 @@ Uuid directory = DirectoryIds.toUuid(hello.getDirectoryId());
     }
 
     private static boolean differ(String id, String own) {
-return !id.isEmpty() && !own.isEmpty() && !id.equals(own);
+        return !id.isEmpty() && !own.isEmpty() && !id.equals(own);
     }
 
     /** The refusal of a voter with another directory. */

@@ -42,15 +42,15 @@ public record VoterFile(int nodeId, Uuid directoryId, String clusterId, String a
     private static final String NODE_ID = "node.id";
     private static final String CLUSTER_ID = "cluster.id";
     private static final String DIRECTORY_ID = "directory.id";
-private static final String ADOPTION_ID = "adoption.id";
+    private static final String ADOPTION_ID = "adoption.id";
     private static final String SEGMENT = ".log";
     private static final String SNAPSHOTS = "snapshots";
     private static final String REMEDY = " Restore the missing files, or check that the right disk is mounted. Only if they are"
             + " gone for good: remove this node from the voters, and add it again with an empty directory.";
 
-public VoterFile(int nodeId, Uuid directoryId, String clusterId) {
-this(nodeId, directoryId, clusterId, "");
-}
+    public VoterFile(int nodeId, Uuid directoryId, String clusterId) {
+        this(nodeId, directoryId, clusterId, "");
+    }
 
     /**
      * Reads the file, or creates it in a new directory. Makes the directory private to its owner. Blocks.
@@ -126,10 +126,11 @@ this(nodeId, directoryId, clusterId, "");
 
     /** Replaces the file durably. */
     public void write(Disk disk, Path directory) throws IOException {
-String adoption = adoptionId.isEmpty() ? "" : ADOPTION_ID + "=" + adoptionId + "\n";
+        String adoption = adoptionId.isEmpty() ? "" : ADOPTION_ID + "=" + adoptionId + "\n";
         String cluster = clusterId.isEmpty() ? "" : CLUSTER_ID + "=" + clusterId + "\n";
-        new AtomicFile(disk, directory.resolve(MetaProperties.FILE_NAME)).write(adoption + cluster + DIRECTORY_ID + "="
-                + directoryId + "\n" + NODE_ID + "=" + nodeId + "\n" + VERSION + "=1\n");
+        new AtomicFile(disk, directory.resolve(MetaProperties.FILE_NAME))
+                .write(adoption + cluster + DIRECTORY_ID + "="
+                        + directoryId + "\n" + NODE_ID + "=" + nodeId + "\n" + VERSION + "=1\n");
     }
 
     private static @Nullable VoterFile read(Disk disk, Path directory) throws IOException, IdentityRefused {

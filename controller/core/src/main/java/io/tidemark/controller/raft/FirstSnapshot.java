@@ -42,22 +42,29 @@ public record FirstSnapshot(Disk disk, Path directory) {
     public void write(VoterFile voter, ClusterImage image) throws IOException {
         DurableDirectory.create(disk, directory);
         SecretFiles.protect(disk, directory);
-        Path snapshot = directory.resolve(RaftStorage.SNAPSHOTS).resolve(Snapshot.JRAFT_SNAPSHOT_PREFIX + INDEX);
+        Path snapshot = directory.resolve(RaftStorage.SNAPSHOTS)
+                .resolve(Snapshot.JRAFT_SNAPSHOT_PREFIX + INDEX);
         DurableDirectory.create(disk, snapshot);
         ImageFile.write(disk, snapshot.resolve(ImageFile.NAME), image);
         writeMessage(snapshot.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE), LocalSnapshotPbMeta.newBuilder()
-                .setMeta(SnapshotMeta.newBuilder().setLastIncludedIndex(INDEX).setLastIncludedTerm(TERM).addAllPeers(peers(image)))
-                .addFiles(LocalSnapshotPbMeta.File.newBuilder().setName(ImageFile.NAME).setMeta(LocalFileMeta.getDefaultInstance()))
+                .setMeta(SnapshotMeta.newBuilder().setLastIncludedIndex(INDEX).setLastIncludedTerm(TERM)
+                        .addAllPeers(peers(image)))
+                .addFiles(LocalSnapshotPbMeta.File.newBuilder().setName(ImageFile.NAME)
+                        .setMeta(LocalFileMeta.getDefaultInstance()))
                 .build());
         DurableDirectory.create(disk, directory.resolve(RaftStorage.META));
-        writeMessage(votes(), StablePBMeta.newBuilder().setTerm(TERM).setVotedfor(PeerId.emptyPeer().toString()).build());
+        writeMessage(votes(),
+                StablePBMeta.newBuilder().setTerm(TERM).setVotedfor(PeerId.emptyPeer().toString()).build());
         voter.write(disk, directory);
     }
 
     private static List<String> peers(ClusterImage image) {
         List<Voter> voters = image.quorum().voters().values().stream()
-                .map(each -> new Voter(each.getVoterId(), each.getListeners(0).getHost(), each.getListeners(0).getPort())).toList();
-        return new RaftNames().ofFounders(voters).stream().map(each -> RaftSettings.peer(each).toString()).toList();
+                .map(each -> new Voter(each.getVoterId(), each.getListeners(0).getHost(),
+                        each.getListeners(0).getPort()))
+                .toList();
+        return new RaftNames().ofFounders(voters).stream().map(each -> RaftSettings.peer(each).toString())
+                .toList();
     }
 
     /** JRaft's format: the name of the type and the message, each preceded by its length. */
@@ -74,7 +81,8 @@ public record FirstSnapshot(Disk disk, Path directory) {
         if (content == null)
             return false;
         try {
-            return StablePBMeta.parseFrom(content.position(2 * Integer.BYTES + content.getInt())).getTerm() > TERM;
+            return StablePBMeta.parseFrom(content.position(2 * Integer.BYTES + content.getInt()))
+                    .getTerm() > TERM;
         } catch (BufferUnderflowException | IllegalArgumentException | InvalidProtocolBufferException e) {
             throw new CorruptStateFileException(votes(), "it has no term");
         }

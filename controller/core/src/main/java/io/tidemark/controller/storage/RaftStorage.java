@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftStorage implements JRaftServiceFactory {
     public static final String META = "raft-meta";
-/** JRaft's file in {@link #META}. */
-public static final String VOTES = "raft_meta";
+    /** JRaft's file in {@link #META}. */
+    public static final String VOTES = "raft_meta";
     public static final String SNAPSHOTS = "snapshots";
 
     private final Path directory;

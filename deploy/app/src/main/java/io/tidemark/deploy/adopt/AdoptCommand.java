@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
 /** Runs one step of an {@link Adoption}. */
 @Command(name = "adopt", description = "Takes over the directories of a stopped Kafka node (KRaft, 3.9 to 4.4), without copying its logs.", footer = {
     "", "Example, each step on all nodes before the next:", "  tidemark adopt server.properties --dry-run",
-    "  tidemark adopt server.properties --reports reports --prepare", "  (copy each node's report to all others)",
+    "  tidemark adopt server.properties --reports reports --prepare",
+    "  (copy each node's report to all others)",
     "  tidemark adopt server.properties --reports reports"})
 public final class AdoptCommand extends FileCommand {
     record Undone(String outcome) {}
@@ -67,10 +68,12 @@ public final class AdoptCommand extends FileCommand {
         }
     }
 
-    private AdoptionResult advance(Adoption adoption) throws IOException, CorruptStateFileException, CommandException {
+    private AdoptionResult advance(Adoption adoption)
+            throws IOException, CorruptStateFileException, CommandException {
         if (isDryRun && (isPrepare || reports == null))
             return adoption.check();
-        ReportFolder folder = reports == null ? null : new ReportFolder(OsDisk.INSTANCE, reports.toAbsolutePath());
+        ReportFolder folder = reports == null ? null
+                : new ReportFolder(OsDisk.INSTANCE, reports.toAbsolutePath());
         return isPrepare && folder != null ? adoption.prepare(folder) : adoption.adopt(folder, isDryRun);
     }
 

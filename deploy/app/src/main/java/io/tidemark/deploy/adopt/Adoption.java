@@ -25,26 +25,31 @@ record Adoption(Disk disk, NodeConfig config) {
     AdoptionResult check() throws IOException, CorruptStateFileException, CommandException {
         try (NodeDirectories directories = new NodeDirectories(disk, config)) {
             NodeReport own = inspect(directories, List.of());
-            return AdoptionResult.of(own, own.image(), null, "Nothing on this node prevents an adoption. Nothing was changed.");
+            return AdoptionResult.of(own, own.image(), null,
+                    "Nothing on this node prevents an adoption. Nothing was changed.");
         }
     }
 
-    AdoptionResult prepare(ReportFolder folder) throws IOException, CorruptStateFileException, CommandException {
+    AdoptionResult prepare(ReportFolder folder)
+            throws IOException, CorruptStateFileException, CommandException {
         try (NodeDirectories directories = new NodeDirectories(disk, config)) {
             NodeReport own = lockAndInspect(directories);
             directories.prepare();
             return AdoptionResult.of(own, own.image(), null,
-                    "Prepared: Kafka no longer starts here. Copy " + folder.write(own.forOthers()) + " to all other nodes.");
+                    "Prepared: Kafka no longer starts here. Copy " + folder.write(own.forOthers())
+                            + " to all other nodes.");
         }
     }
 
     /** @param folder null for a cluster of one node */
-    AdoptionResult adopt(@Nullable ReportFolder folder, boolean isDryRun) throws IOException, CorruptStateFileException, CommandException {
+    AdoptionResult adopt(@Nullable ReportFolder folder, boolean isDryRun)
+            throws IOException, CorruptStateFileException, CommandException {
         try (NodeDirectories directories = new NodeDirectories(disk, config)) {
             NodeReport own = lockAndInspect(directories).forOthers();
             List<NodeReport> all = folder == null ? List.of(own) : folder.read();
             if (!all.contains(own))
-                throw new CommandException("The folder has no report of node " + own.nodeId() + " that matches its disks and"
+                throw new CommandException("The folder has no report of node " + own.nodeId()
+                        + " that matches its disks and"
                         + " settings. If Kafka has run since --prepare, prepare all nodes again, and copy the new reports.");
             ClusterReports reports = new ClusterReports(all);
             AdoptionRules.requireNone(AdoptionRules.problems(reports.kafka(), config));
@@ -65,7 +70,8 @@ record Adoption(Disk disk, NodeConfig config) {
         }
     }
 
-    private NodeReport lockAndInspect(NodeDirectories directories) throws IOException, CorruptStateFileException, CommandException {
+    private NodeReport lockAndInspect(NodeDirectories directories)
+            throws IOException, CorruptStateFileException, CommandException {
         directories.lock();
         List<KafkaLogs.End> replicas = new ArrayList<>();
         for (KafkaLogs logs : directories.logs())
@@ -79,8 +85,10 @@ record Adoption(Disk disk, NodeConfig config) {
         NodeReport.Quorum quorum = KafkaMetadataLog.read(disk, directories.kafkaLog(), metadata);
         int minIsr = config.get(ReplicationKeys.MIN_INSYNC_REPLICAS).orElse(KAFKAS_MIN_INSYNC_REPLICAS);
         NodeReport report = new NodeReport(directories.ofMetadata().clusterId(), config.nodeId(), quorum,
-                config.roles().contains(NodeConfig.Role.CONTROLLER) ? voter(directories.ofMetadata().directoryId()) : null,
-                config.roles().contains(NodeConfig.Role.BROKER) ? new NodeReport.Broker(minIsr, directories.ids(), replicas) : null,
+                config.roles().contains(NodeConfig.Role.CONTROLLER)
+                        ? voter(directories.ofMetadata().directoryId()) : null,
+                config.roles().contains(NodeConfig.Role.BROKER)
+                        ? new NodeReport.Broker(minIsr, directories.ids(), replicas) : null,
                 metadata.toRecords());
         List<String> problems = new ArrayList<>(AdoptionRules.problems(report.image(), config));
         for (KafkaLogs logs : directories.logs())
@@ -92,8 +100,9 @@ record Adoption(Disk disk, NodeConfig config) {
     private VoterAdded voter(Uuid directoryId) {
         var bound = config.listeners().ofControllers().getFirst();
         return VoterAdded.newBuilder().setVoterId(config.nodeId()).setDirectoryId(UuidValues.of(directoryId))
-                .addListeners(Listener.newBuilder().setName(bound.name()).setSecurityProtocol(bound.protocol().name)
-                        .setHost(config.asVoter().host()).setPort(config.asVoter().port()))
+                .addListeners(
+                        Listener.newBuilder().setName(bound.name()).setSecurityProtocol(bound.protocol().name)
+                                .setHost(config.asVoter().host()).setPort(config.asVoter().port()))
                 .addAllFeatures(KnownFeatures.OF_CONTROLLERS).build();
     }
 }

@@ -33,10 +33,12 @@ record AdoptionPlan(String id, ClusterImage image) {
         Set<Integer> brokers = reports.brokers().keySet();
         for (MetadataRecord each : reports.source().metadata()) {
             if (each.hasPartitionCreated())
-                replay.replay(MetadataRecord.newBuilder().setPartitionCreated(leaders.choose(each.getPartitionCreated())).build());
+                replay.replay(MetadataRecord.newBuilder()
+                        .setPartitionCreated(leaders.choose(each.getPartitionCreated())).build());
             else if (each.hasBrokerRegistered() && brokers.contains(each.getBrokerRegistered().getBrokerId()))
-                replay.replay(MetadataRecord.newBuilder().setBrokerRegistered(each.getBrokerRegistered().toBuilder()
-                        .setFenced(true).clearFeatures().addAllFeatures(KnownFeatures.ALL)).build());
+                replay.replay(
+                        MetadataRecord.newBuilder().setBrokerRegistered(each.getBrokerRegistered().toBuilder()
+                                .setFenced(true).clearFeatures().addAllFeatures(KnownFeatures.ALL)).build());
             else if (!each.hasBrokerRegistered() && !each.hasFeatureLevelChanged())
                 replay.replay(each);
         }
@@ -48,18 +50,22 @@ record AdoptionPlan(String id, ClusterImage image) {
     /** The features that clients see keep Kafka's levels; {@code metadata.version} has another meaning here. */
     private static List<MetadataRecord.Builder> formation(ClusterReports reports) throws CommandException {
         List<MetadataRecord.Builder> records = new ArrayList<>();
-        records.add(MetadataRecord.newBuilder().setClusterFormed(ClusterFormed.newBuilder().setClusterId(reports.source().clusterId())));
+        records.add(MetadataRecord.newBuilder()
+                .setClusterFormed(ClusterFormed.newBuilder().setClusterId(reports.source().clusterId())));
         reports.voters().forEach(each -> records.add(MetadataRecord.newBuilder().setVoterAdded(each)));
         KnownFeatures.OF_NEW_CLUSTERS.forEach((name, level) -> records.add(KafkaSettings.featureRecord(name,
-                name.equals(KnownFeatures.METADATA_VERSION) ? level : reports.kafka().features().level(name))));
+                name.equals(KnownFeatures.METADATA_VERSION) ? level
+                        : reports.kafka().features().level(name))));
         if (reports.kafka().configs().of(ConfigResource.CLUSTER_DEFAULT).value(MIN_ISR) == null)
-            records.add(KafkaSettings.configRecord(ConfigResource.CLUSTER_DEFAULT, MIN_ISR, minInsyncReplicas(reports)));
+            records.add(KafkaSettings.configRecord(ConfigResource.CLUSTER_DEFAULT, MIN_ISR,
+                    minInsyncReplicas(reports)));
         return records;
     }
 
     /** Our default is higher than Kafka's, and would refuse writes that Kafka accepted. */
     private static String minInsyncReplicas(ClusterReports reports) throws CommandException {
-        List<Integer> values = reports.brokers().values().stream().map(NodeReport.Broker::minInsyncReplicas).distinct().toList();
+        List<Integer> values = reports.brokers().values().stream().map(NodeReport.Broker::minInsyncReplicas)
+                .distinct().toList();
         if (values.size() != 1)
             throw new CommandException("The brokers' files have the values " + values + " of " + MIN_ISR
                     + ": give all the same one, and prepare them again.");

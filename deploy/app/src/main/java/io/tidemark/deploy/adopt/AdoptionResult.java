@@ -14,21 +14,27 @@ import org.jspecify.annotations.Nullable;
  * @param outcome what has changed and what comes next, for the operator
  */
 record AdoptionResult(String clusterId, int sourceNode, int epoch, long endOffset, List<Integer> voters,
-        List<Integer> brokers, int topics, int partitions, int acls, int scramCredentials, int delegationTokens,
+        List<Integer> brokers, int topics, int partitions, int acls, int scramCredentials,
+        int delegationTokens,
         int quotas, @Nullable String adoptionId, String outcome) {
 
-    static AdoptionResult of(NodeReport source, ClusterImage image, @Nullable String adoptionId, String outcome) {
+    static AdoptionResult of(NodeReport source, ClusterImage image, @Nullable String adoptionId,
+            String outcome) {
         NodeReport.Quorum quorum = source.quorum();
         return new AdoptionResult(source.clusterId(), source.nodeId(), quorum.lastEpoch(), quorum.endOffset(),
-                List.copyOf(quorum.voters().keySet()), List.copyOf(image.brokers().byId().keySet()), image.topics().size(),
+                List.copyOf(quorum.voters().keySet()), List.copyOf(image.brokers().byId().keySet()),
+                image.topics().size(),
                 image.topics().partitionCount(), image.access().acls().size(), image.access().scram().size(),
                 image.access().tokens().size(), image.quotas().byEntity().size(), adoptionId, outcome);
     }
 
     void print(PrintWriter out) {
-        out.printf("Cluster %s, from the metadata of node %d (epoch %d, end offset %d)%n", Printable.of(clusterId), sourceNode, epoch, endOffset);
-        out.printf("  voters %s, brokers %s, topics %d, partitions %d%n", voters, brokers, topics, partitions);
-        out.printf("  ACLs %d, SCRAM credentials %d, delegation tokens %d, quotas %d%n", acls, scramCredentials, delegationTokens, quotas);
+        out.printf("Cluster %s, from the metadata of node %d (epoch %d, end offset %d)%n",
+                Printable.of(clusterId), sourceNode, epoch, endOffset);
+        out.printf("  voters %s, brokers %s, topics %d, partitions %d%n", voters, brokers, topics,
+                partitions);
+        out.printf("  ACLs %d, SCRAM credentials %d, delegation tokens %d, quotas %d%n", acls,
+                scramCredentials, delegationTokens, quotas);
         if (adoptionId != null)
             out.printf("Adoption id %s; it must be the same on all nodes.%n", adoptionId);
         out.println(outcome);

@@ -50,10 +50,13 @@ final class AdoptionRules {
     static List<String> problems(ClusterImage kafka, NodeConfig config) {
         AdoptionRules rules = new AdoptionRules(kafka, config);
         rules.checkFeatures();
-        kafka.configs().byResource().forEach((resource, set) -> set.values().forEach((key, value) -> rules.checkConfig(resource, key, value)));
-        TopicDefaults defaults = new TopicDefaults(config, Map.of(), kafka.configs().of(ConfigResource.CLUSTER_DEFAULT).values());
+        kafka.configs().byResource().forEach((resource, set) -> set.values()
+                .forEach((key, value) -> rules.checkConfig(resource, key, value)));
+        TopicDefaults defaults = new TopicDefaults(config, Map.of(),
+                kafka.configs().of(ConfigResource.CLUSTER_DEFAULT).values());
         for (TopicImage topic : kafka.topics().all())
-            rules.checkTopic(topic, defaults.forTopic(kafka.configs().of(ConfigResource.topic(topic.name())).values()));
+            rules.checkTopic(topic,
+                    defaults.forTopic(kafka.configs().of(ConfigResource.topic(topic.name())).values()));
         kafka.access().acls().forEach(rules::checkAcl);
         return rules.problems;
     }
@@ -62,22 +65,30 @@ final class AdoptionRules {
         if (problems.isEmpty())
             return;
         int more = problems.size() - MAX_NAMED_PROBLEMS;
-        throw new CommandException(problems.stream().limit(MAX_NAMED_PROBLEMS).map(each -> Printable.of(each, 1000))
-                .collect(Collectors.joining(" ", "", more > 0 ? " There are " + more + " more problems." : "")));
+        throw new CommandException(
+                problems.stream().limit(MAX_NAMED_PROBLEMS).map(each -> Printable.of(each, 1000))
+                        .collect(Collectors.joining(" ", "",
+                                more > 0 ? " There are " + more + " more problems." : "")));
     }
 
     private void checkFeatures() {
         int version = kafka.features().level(KnownFeatures.METADATA_VERSION);
         if (version < KAFKA_3_9 || version > KAFKA_4_4)
-            problems.add("Kafka's metadata.version is %d, but must be from %d (3.9) to %d (4.4): %s.".formatted(version,
-                    KAFKA_3_9, KAFKA_4_4, version < KAFKA_3_9 ? "raise it with kafka-features.sh upgrade" : "use a mirror"));
+            problems.add("Kafka's metadata.version is %d, but must be from %d (3.9) to %d (4.4): %s."
+                    .formatted(version,
+                            KAFKA_3_9, KAFKA_4_4, version < KAFKA_3_9
+                                    ? "raise it with kafka-features.sh upgrade" : "use a mirror"));
         kafka.features().byName().forEach((name, feature) -> {
-            if (!name.equals(KnownFeatures.METADATA_VERSION) && !(BUILT_IN.contains(name) && feature.getLevel() == 1)
+            if (!name.equals(KnownFeatures.METADATA_VERSION)
+                    && !(BUILT_IN.contains(name) && feature.getLevel() == 1)
                     && !KnownFeatures.isAmong(KnownFeatures.ALL, name, feature.getLevel()))
-                problems.add("Level %d of the feature %s is unknown: lower it, or use a mirror.".formatted(feature.getLevel(), name));
+                problems.add("Level %d of the feature %s is unknown: lower it, or use a mirror."
+                        .formatted(feature.getLevel(), name));
         });
-        if (kafka.topics().topic(Topic.SHARE_GROUP_STATE_TOPIC_NAME) != null && !KnownFeatures.hasShareGroups(kafka))
-            problems.add("There is state of share groups without share.version, as Kafka 4.0 wrote it in another format: use a mirror.");
+        if (kafka.topics().topic(Topic.SHARE_GROUP_STATE_TOPIC_NAME) != null
+                && !KnownFeatures.hasShareGroups(kafka))
+            problems.add(
+                    "There is state of share groups without share.version, as Kafka 4.0 wrote it in another format: use a mirror.");
     }
 
     private void checkConfig(ConfigResource resource, String name, String value) {
@@ -85,34 +96,45 @@ final class AdoptionRules {
         ConfigKey<?> key = keys.find(name).orElse(null);
         Optional<String> problem = key == null ? Optional.of(keys.unknownKeyMessage(name))
                 : keys.notDynamicReason(name, key).or(() -> valueProblem(resource, name, key, value));
-        problem.ifPresent(why -> problems.add("Change or delete a config of " + resource + " with kafka-configs.sh: " + why));
+        problem.ifPresent(why -> problems
+                .add("Change or delete a config of " + resource + " with kafka-configs.sh: " + why));
     }
 
-    private Optional<String> valueProblem(ConfigResource resource, String name, ConfigKey<?> key, String value) {
+    private Optional<String> valueProblem(ConfigResource resource, String name, ConfigKey<?> key,
+            String value) {
         boolean isOfBroker = resource.type() == ConfigResourceType.BROKER;
         if (isOfBroker && Stream.of(TopicKeys.MIN_INSYNC_REPLICAS, TopicKeys.UNCLEAN_LEADER_ELECTION_ENABLE)
                 .anyMatch(each -> each.name().equals(name)))
             return Optional.of(name + " cannot be set for a single broker.");
         return DynamicConfigKeys.problem(name, key, value)
-                .or(() -> isOfBroker || resource.equals(ConfigResource.CLUSTER_DEFAULT) ? Placeholders.dynamicProblem(name, key, value) : Optional.empty())
+                .or(() -> isOfBroker || resource.equals(ConfigResource.CLUSTER_DEFAULT)
+                        ? Placeholders.dynamicProblem(name, key, value) : Optional.empty())
                 .or(() -> resource.equals(ConfigResource.broker(config.nodeId()))
-                        ? new DynamicBrokerConfig(config, Map.of(), Map.of()).ignoredRestriction(name, value) : Optional.empty());
+                        ? new DynamicBrokerConfig(config, Map.of(), Map.of()).ignoredRestriction(name, value)
+                        : Optional.empty());
     }
 
     private void checkTopic(TopicImage topic, TopicConfig configs) {
-        List<PartitionImage> partitions = IntStream.range(0, topic.partitions().size()).mapToObj(topic.partitions()::get).toList();
+        List<PartitionImage> partitions = IntStream.range(0, topic.partitions().size())
+                .mapToObj(topic.partitions()::get).toList();
         if (configs.get(TopicKeys.REMOTE_STORAGE_ENABLE))
-            problems.add("Topic " + topic.name() + " has remote storage, whose layout belongs to Kafka's plug-in: use a mirror.");
+            problems.add("Topic " + topic.name()
+                    + " has remote storage, whose layout belongs to Kafka's plug-in: use a mirror.");
         if (partitions.stream().anyMatch(PartitionImage::isReassigning))
-            problems.add("Topic " + topic.name() + " is being reassigned: let Kafka complete that, or cancel it.");
-        if (configs.get(TopicKeys.UNCLEAN_LEADER_ELECTION_ENABLE) && partitions.stream().anyMatch(each -> each.replicas().size() > 1))
-            problems.add("Topic " + topic.name() + " would be led by the first broker that starts, even if that lacks"
+            problems.add(
+                    "Topic " + topic.name() + " is being reassigned: let Kafka complete that, or cancel it.");
+        if (configs.get(TopicKeys.UNCLEAN_LEADER_ELECTION_ENABLE)
+                && partitions.stream().anyMatch(each -> each.replicas().size() > 1))
+            problems.add("Topic " + topic.name()
+                    + " would be led by the first broker that starts, even if that lacks"
                     + " records: turn unclean.leader.election.enable off until all nodes serve.");
     }
 
     private void checkAcl(AclAdded acl) {
-        if (acl.getHost().contains("/") && kafka.features().level(KnownFeatures.METADATA_VERSION) <= KAFKA_4_3)
-            problems.add("An ACL of %s names the hosts %s, which this Kafka does not match and Tidemark would: delete it."
-                    .formatted(acl.getPrincipal(), acl.getHost()));
+        if (acl.getHost().contains("/")
+                && kafka.features().level(KnownFeatures.METADATA_VERSION) <= KAFKA_4_3)
+            problems.add(
+                    "An ACL of %s names the hosts %s, which this Kafka does not match and Tidemark would: delete it."
+                            .formatted(acl.getPrincipal(), acl.getHost()));
     }
 }

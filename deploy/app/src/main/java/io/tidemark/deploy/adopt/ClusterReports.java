@@ -26,11 +26,14 @@ final class ClusterReports {
 
     ClusterReports(List<NodeReport> reports) throws CommandException {
         for (NodeReport each : reports) {
-            if (!each.clusterId().equals(reports.getFirst().clusterId()) || byNode.put(each.nodeId(), each) != null)
-                throw new CommandException("The reports are of several clusters, or two are of one node: collect them again in an empty folder.");
+            if (!each.clusterId().equals(reports.getFirst().clusterId())
+                    || byNode.put(each.nodeId(), each) != null)
+                throw new CommandException(
+                        "The reports are of several clusters, or two are of one node: collect them again in an empty folder.");
         }
         source = byNode.values().stream().filter(each -> each.voter() != null)
-                .max(Comparator.comparing(NodeReport::quorum, NodeReport.Quorum.BY_PROGRESS).thenComparing(NodeReport::nodeId))
+                .max(Comparator.comparing(NodeReport::quorum, NodeReport.Quorum.BY_PROGRESS)
+                        .thenComparing(NodeReport::nodeId))
                 .orElseThrow(() -> missing("the controllers"));
         kafka = source.image();
         requireAllNodes();
@@ -55,7 +58,8 @@ final class ClusterReports {
 
     SortedMap<Integer, NodeReport.Broker> brokers() {
         SortedMap<Integer, NodeReport.Broker> brokers = new TreeMap<>();
-        byNode.forEach((id, report) -> Optional.ofNullable(report.broker()).ifPresent(each -> brokers.put(id, each)));
+        byNode.forEach((id, report) -> Optional.ofNullable(report.broker())
+                .ifPresent(each -> brokers.put(id, each)));
         return brokers;
     }
 
@@ -63,32 +67,40 @@ final class ClusterReports {
     private void requireAllNodes() throws CommandException {
         SortedSet<Integer> absent = new TreeSet<>(source.quorum().voters().keySet());
         if (absent.isEmpty())
-            throw new CommandException("The metadata log of node " + source.nodeId() + " names no voters: " + RUN_KAFKA_AGAIN);
+            throw new CommandException(
+                    "The metadata log of node " + source.nodeId() + " names no voters: " + RUN_KAFKA_AGAIN);
         voters().forEach(each -> absent.remove(each.getVoterId()));
         Set<Integer> brokers = brokers().keySet();
-        kafka.brokers().all().stream().filter(each -> !each.isFenced() || kafka.topics().replicaCount(each.id()) > 0)
+        kafka.brokers().all().stream()
+                .filter(each -> !each.isFenced() || kafka.topics().replicaCount(each.id()) > 0)
                 .map(BrokerImage::id).filter(id -> !brokers.contains(id)).forEach(absent::add);
         if (!absent.isEmpty())
             throw missing("nodes " + absent);
     }
 
     private static CommandException missing(String nodes) {
-        return new CommandException("The reports of " + nodes + " are missing: run --prepare on each node, with the roles"
-                + " that it had in Kafka, and copy all reports into the folder of --reports.");
+        return new CommandException(
+                "The reports of " + nodes + " are missing: run --prepare on each node, with the roles"
+                        + " that it had in Kafka, and copy all reports into the folder of --reports.");
     }
 
     private void requireCurrent(NodeReport node) throws CommandException {
         int id = node.nodeId();
         if (NodeReport.Quorum.BY_PROGRESS.compare(node.quorum(), source.quorum()) > 0)
-            throw new CommandException("Broker " + id + " has newer metadata than the controllers' reports. Copy their current"
-                    + " reports, or " + RUN_KAFKA_AGAIN);
+            throw new CommandException(
+                    "Broker " + id + " has newer metadata than the controllers' reports. Copy their current"
+                            + " reports, or " + RUN_KAFKA_AGAIN);
         Uuid voted = source.quorum().voters().getOrDefault(id, Uuid.ZERO_UUID);
-        if (node.voter() != null && !voted.equals(Uuid.ZERO_UUID) && !UuidValues.of(voted).equals(node.voter().getDirectoryId()))
-            throw new CommandException("Node %d reports another directory than %s, with which it votes: correct its metadata.log.dir."
-                    .formatted(id, voted));
+        if (node.voter() != null && !voted.equals(Uuid.ZERO_UUID)
+                && !UuidValues.of(voted).equals(node.voter().getDirectoryId()))
+            throw new CommandException(
+                    "Node %d reports another directory than %s, with which it votes: correct its metadata.log.dir."
+                            .formatted(id, voted));
         BrokerImage registered = kafka.brokers().broker(id);
-        if (node.broker() != null && registered != null && !node.broker().directories().containsAll(registered.logDirectories()))
-            throw new CommandException("Broker %d reports the log directories %s, but had %s: correct its log.dirs, and prepare it again."
-                    .formatted(id, node.broker().directories(), registered.logDirectories()));
+        if (node.broker() != null && registered != null
+                && !node.broker().directories().containsAll(registered.logDirectories()))
+            throw new CommandException(
+                    "Broker %d reports the log directories %s, but had %s: correct its log.dirs, and prepare it again."
+                            .formatted(id, node.broker().directories(), registered.logDirectories()));
     }
 }

@@ -18,12 +18,13 @@ import org.apache.kafka.common.Uuid;
 
 /**
  * Decides which replicas may lead first. Kafka's ISR and ELR have all committed records, unless a machine has lost
- * power. Of these only the longest logs stay eligible: so records with acks=1 are kept too, and the order in which the
+ * power. Of these only the longest logs stay eligible: so their records with acks=1 are kept, and the order in which the
  * brokers start does not matter. If all of them stopped uncleanly, the controllers fall back on the last known leader,
  * which is one of them.
  */
 final class FirstLeaders {
-    private static final Comparator<KafkaLogs.End> BY_LENGTH = Comparator.comparingInt(KafkaLogs.End::lastEpoch)
+    private static final Comparator<KafkaLogs.End> BY_LENGTH = Comparator
+            .comparingInt(KafkaLogs.End::lastEpoch)
             .thenComparingLong(KafkaLogs.End::endOffset);
 
     private record Key(int brokerId, Uuid topicId, int partition) {}
@@ -37,9 +38,11 @@ final class FirstLeaders {
             for (KafkaLogs.End end : broker.getValue().replicas()) {
                 PartitionImage partition = topics.partition(end.topicId(), end.partition());
                 if (partition != null && end.lastEpoch() >= partition.leaderEpoch())
-                    throw new CommandException(("Broker %d has records of %s from leader epoch %d, which the controllers do"
-                            + " not know: their reports or their disks are out of date.")
-                            .formatted(broker.getKey(), name(end.topicId(), end.partition()), end.lastEpoch()));
+                    throw new CommandException(
+                            ("Broker %d has records of %s from leader epoch %d, which the controllers do"
+                                    + " not know: their reports or their disks are out of date.")
+                                    .formatted(broker.getKey(), name(end.topicId(), end.partition()),
+                                            end.lastEpoch()));
                 ends.put(new Key(broker.getKey(), end.topicId(), end.partition()), end);
             }
         }

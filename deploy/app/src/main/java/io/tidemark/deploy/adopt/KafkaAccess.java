@@ -60,10 +60,13 @@ final class KafkaAccess {
         if (record.type == KafkaRecord.Type.REMOVE_TOKEN) {
             tokens.remove(record.string());
         } else {
-            DelegationTokenChanged.Builder token = DelegationTokenChanged.newBuilder().setOwner(record.string())
-                    .setRequester(record.string()).addAllRenewers(in.compactArray(record::string)).setIssuedAtMs(in.int64())
+            DelegationTokenChanged.Builder token = DelegationTokenChanged.newBuilder()
+                    .setOwner(record.string())
+                    .setRequester(record.string()).addAllRenewers(in.compactArray(record::string))
+                    .setIssuedAtMs(in.int64())
                     .setRenewableUntilMs(in.int64()).setExpiresAtMs(in.int64()).setTokenId(record.string());
-            tokenSecret.ifPresent(secret -> token.setHmacDigest(TokenSecret.digest(secret.hmac(token.getTokenId()))));
+            tokenSecret.ifPresent(
+                    secret -> token.setHmacDigest(TokenSecret.digest(secret.hmac(token.getTokenId()))));
             tokens.put(token.getTokenId(), token);
         }
         record.tags();
@@ -71,11 +74,14 @@ final class KafkaAccess {
 
     Stream<MetadataRecord.Builder> toRecords() throws CommandException {
         if (!tokens.isEmpty() && tokenSecret.isEmpty())
-            throw new CommandException("The cluster has delegation tokens: set delegation.token.secret.key to Kafka's secret.");
+            throw new CommandException(
+                    "The cluster has delegation tokens: set delegation.token.secret.key to Kafka's secret.");
         Stream.Builder<MetadataRecord.Builder> records = Stream.builder();
         acls.values().forEach(each -> records.add(MetadataRecord.newBuilder().setAclAdded(each)));
-        credentials.values().forEach(each -> records.add(MetadataRecord.newBuilder().setScramCredentialChanged(each)));
-        tokens.values().forEach(each -> records.add(MetadataRecord.newBuilder().setDelegationTokenChanged(each)));
+        credentials.values()
+                .forEach(each -> records.add(MetadataRecord.newBuilder().setScramCredentialChanged(each)));
+        tokens.values()
+                .forEach(each -> records.add(MetadataRecord.newBuilder().setDelegationTokenChanged(each)));
         return records.build();
     }
 }

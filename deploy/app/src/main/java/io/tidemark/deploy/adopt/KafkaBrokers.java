@@ -29,22 +29,27 @@ final class KafkaBrokers {
         if (record.version >= 2)
             in.int8(); // whether it is migrating from ZooKeeper
         broker.setIncarnationId(UuidValues.of(in.uuid())).setBrokerEpoch(in.int64());
-        broker.addAllListeners(in.structures(() -> Listener.newBuilder().setName(record.string()).setHost(record.string())
-                .setPort(Short.toUnsignedInt(in.int16())).setSecurityProtocol(SecurityProtocol.forId(in.int16()).name).build()));
+        broker.addAllListeners(
+                in.structures(() -> Listener.newBuilder().setName(record.string()).setHost(record.string())
+                        .setPort(Short.toUnsignedInt(in.int16()))
+                        .setSecurityProtocol(SecurityProtocol.forId(in.int16()).name).build()));
         broker.addAllFeatures(in.structures(() -> SupportedFeature.newBuilder().setName(record.string())
                 .setMinLevel(in.int16()).setMaxLevel(in.int16()).build()));
         Optional.ofNullable(in.nullableCompactString()).ifPresent(broker::setRack);
         broker.setFenced(in.int8() != 0);
         if (record.version >= 1)
             in.int8(); // whether it is in controlled shutdown
-        record.tags(() -> broker.addAllLogDirectories(record.directories()), /* cordoned */ record::directories);
+        record.tags(() -> broker.addAllLogDirectories(record.directories()),
+                /* cordoned */ record::directories);
         brokers.put(broker.getBrokerId(), broker);
     }
 
     void change(KafkaRecord record) {
         BrokerRegistered.Builder broker = find(record);
-        record.tags(() -> broker.setFenced(record.fields.int8() > 0), /* in controlled shutdown */ record.fields::int8,
-                () -> broker.clearLogDirectories().addAllLogDirectories(record.directories()), /* cordoned */ record::directories);
+        record.tags(() -> broker.setFenced(record.fields.int8() > 0),
+                /* in controlled shutdown */ record.fields::int8,
+                () -> broker.clearLogDirectories().addAllLogDirectories(record.directories()),
+                /* cordoned */ record::directories);
     }
 
     void fence(KafkaRecord record) {
@@ -62,7 +67,8 @@ final class KafkaBrokers {
         long epoch = record.fields.int64();
         BrokerRegistered.Builder broker = brokers.get(id);
         if (broker == null)
-            throw new IllegalArgumentException("broker " + id + " with epoch " + epoch + " is not registered");
+            throw new IllegalArgumentException(
+                    "broker " + id + " with epoch " + epoch + " is not registered");
         return broker;
     }
 
@@ -74,7 +80,8 @@ final class KafkaBrokers {
 
     Stream<MetadataRecord.Builder> toRecords() {
         return Stream.concat(
-                brokers.values().stream().sorted(Comparator.comparingLong(BrokerRegistered.Builder::getBrokerEpoch))
+                brokers.values().stream()
+                        .sorted(Comparator.comparingLong(BrokerRegistered.Builder::getBrokerEpoch))
                         .map(each -> MetadataRecord.newBuilder().setBrokerRegistered(each)),
                 Stream.ofNullable(producerIds).filter(each -> each.getNextProducerId() > 0)
                         .map(each -> MetadataRecord.newBuilder().setProducerIdsAllocated(each)));

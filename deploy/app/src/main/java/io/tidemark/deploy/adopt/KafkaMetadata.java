@@ -59,16 +59,20 @@ final class KafkaMetadata {
             case TOKEN, REMOVE_TOKEN -> access.token(record);
             case ZK_MIGRATION -> usesZooKeeper = !WITHOUT_ZOOKEEPER.contains((int) record.fields.int8());
             case BEGIN_TRANSACTION -> transaction = new ArrayList<>();
-            case END_TRANSACTION, ABORT_TRANSACTION -> throw new IllegalArgumentException("a transaction ends that has not begun");
-            case NO_OP, REGISTER_CONTROLLER, UNREGISTER_CONTROLLER -> {}
+            case END_TRANSACTION, ABORT_TRANSACTION ->
+                throw new IllegalArgumentException("a transaction ends that has not begun");
+            case NO_OP, REGISTER_CONTROLLER, UNREGISTER_CONTROLLER -> {
+            }
         }
     }
 
     /** Returns the state as our records. They still have Kafka's feature levels. */
     List<MetadataRecord> toRecords() throws CommandException {
         if (usesZooKeeper)
-            throw new CommandException("The cluster is being migrated from ZooKeeper: finalize that migration first.");
-        return Stream.of(brokers.toRecords(), partitions.toRecords(), settings.toRecords(), access.toRecords())
+            throw new CommandException(
+                    "The cluster is being migrated from ZooKeeper: finalize that migration first.");
+        return Stream
+                .of(brokers.toRecords(), partitions.toRecords(), settings.toRecords(), access.toRecords())
                 .flatMap(records -> records).map(MetadataRecord.Builder::build).toList();
     }
 }

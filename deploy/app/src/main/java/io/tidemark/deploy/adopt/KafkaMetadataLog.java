@@ -53,7 +53,8 @@ final class KafkaMetadataLog {
     }
 
     /** Replays the records into {@code metadata}. */
-    static NodeReport.Quorum read(Disk disk, Path directory, KafkaMetadata metadata) throws IOException, CorruptStateFileException {
+    static NodeReport.Quorum read(Disk disk, Path directory, KafkaMetadata metadata)
+            throws IOException, CorruptStateFileException {
         KafkaMetadataLog log = new KafkaMetadataLog(disk, directory, metadata);
         log.readSnapshot();
         log.readSegments();
@@ -63,7 +64,8 @@ final class KafkaMetadataLog {
     }
 
     private void readSnapshot() throws IOException, CorruptStateFileException {
-        Matcher newest = disk.names(directory).stream().sorted(Comparator.reverseOrder()).map(SNAPSHOT::matcher)
+        Matcher newest = disk.names(directory).stream().sorted(Comparator.reverseOrder())
+                .map(SNAPSHOT::matcher)
                 .filter(Matcher::matches).findFirst().orElse(null);
         if (newest == null)
             return;
@@ -82,9 +84,11 @@ final class KafkaMetadataLog {
     private void readSegments() throws IOException, CorruptStateFileException {
         NavigableMap<Long, Path> segments = KafkaLogs.segments(disk, directory);
         long snapshotEnd = endOffset;
-        for (var segment : segments.tailMap(Objects.requireNonNullElse(segments.floorKey(snapshotEnd), 0L)).entrySet()) {
+        for (var segment : segments.tailMap(Objects.requireNonNullElse(segments.floorKey(snapshotEnd), 0L))
+                .entrySet()) {
             if (segment.getKey() > endOffset)
-                throw new CorruptStateFileException(segment.getValue(), "the records from offset " + endOffset + " are missing before it");
+                throw new CorruptStateFileException(segment.getValue(),
+                        "the records from offset " + endOffset + " are missing before it");
             scan(segment.getValue(), segment.getKey().equals(segments.lastKey()), batch -> {
                 if (batch.nextOffset() > snapshotEnd)
                     append(batch);
@@ -94,34 +98,41 @@ final class KafkaMetadataLog {
 
     private void append(RecordBatch batch) {
         if (batch.baseOffset() != endOffset || batch.leaderEpoch() < lastEpoch)
-            throw new IllegalArgumentException("it does not continue epoch " + lastEpoch + " at offset " + endOffset);
+            throw new IllegalArgumentException(
+                    "it does not continue epoch " + lastEpoch + " at offset " + endOffset);
         replay(batch);
         endOffset = batch.nextOffset();
         lastEpoch = batch.leaderEpoch();
     }
 
     /** @param mayBeTorn whether the file may end with an interrupted write */
-    private void scan(Path path, boolean mayBeTorn, Consumer<RecordBatch> batches) throws IOException, CorruptStateFileException {
+    private void scan(Path path, boolean mayBeTorn, Consumer<RecordBatch> batches)
+            throws IOException, CorruptStateFileException {
         try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
             int size = Math.clamp(file.size(), 0, Integer.MAX_VALUE);
-            BatchScanner scanner = BatchScanner.ofBatches(file, size, ByteBuffer.allocate(Math.min(size, MAX_BATCH_BYTES)));
+            BatchScanner scanner = BatchScanner.ofBatches(file, size,
+                    ByteBuffer.allocate(Math.min(size, MAX_BATCH_BYTES)));
             try {
                 for (; scanner.peek() == BatchScanner.Found.BATCH; scanner.advance())
                     batches.accept(scanner.batch());
             } catch (RuntimeException e) { // Kafka's decoders throw several types, also this one itself.
                 throw new CorruptStateFileException(path, "the batch at offset %d cannot be converted: %s"
-                        .formatted(scanner.batch().baseOffset(), Objects.requireNonNullElse(e.getMessage(), "a record is truncated")));
+                        .formatted(scanner.batch().baseOffset(),
+                                Objects.requireNonNullElse(e.getMessage(), "a record is truncated")));
             }
             int end = scanner.position();
             if (end < size && (!mayBeTorn || scanner.skipDamage(0, Long.MAX_VALUE)))
-                throw new CorruptStateFileException(path, "the batch at byte " + end + " is damaged: " + scanner.damageReason());
+                throw new CorruptStateFileException(path,
+                        "the batch at byte " + end + " is damaged: " + scanner.damageReason());
         }
     }
 
     private void replay(RecordBatch batch) {
         if (batch.sizeInBytes() > MAX_BATCH_BYTES || batch.codec() != 0)
-            throw new IllegalArgumentException("it is compressed, or larger than " + MAX_BATCH_BYTES + " bytes");
-        for (Record each : MemoryRecords.readableRecords(batch.buffer().slice(batch.position(), batch.sizeInBytes())).records()) {
+            throw new IllegalArgumentException(
+                    "it is compressed, or larger than " + MAX_BATCH_BYTES + " bytes");
+        for (Record each : MemoryRecords
+                .readableRecords(batch.buffer().slice(batch.position(), batch.sizeInBytes())).records()) {
             if (batch.isControl())
                 replayControl(each);
             else
@@ -131,14 +142,16 @@ final class KafkaMetadataLog {
 
     private void replayControl(Record control) {
         switch (ControlRecordType.parse(control.key())) {
-            case LEADER_CHANGE, SNAPSHOT_HEADER, KRAFT_VERSION -> {}
+            case LEADER_CHANGE, SNAPSHOT_HEADER, KRAFT_VERSION -> {
+            }
             case SNAPSHOT_FOOTER -> hasFooter = true;
             case KRAFT_VOTERS -> {
                 voters.clear();
                 for (VotersRecord.Voter voter : ControlRecordUtils.deserializeVotersRecord(control).voters())
                     voters.put(voter.voterId(), voter.voterDirectoryId());
             }
-            case ABORT, COMMIT, UNKNOWN -> throw KafkaRecord.unknown("control record " + ControlRecordType.parseTypeId(control.key()));
+            case ABORT, COMMIT, UNKNOWN ->
+                throw KafkaRecord.unknown("control record " + ControlRecordType.parseTypeId(control.key()));
         }
     }
 

@@ -43,14 +43,17 @@ final class KafkaPartitions {
     void add(KafkaRecord record) {
         FieldReader in = record.fields;
         PartitionCreated.Builder partition = PartitionCreated.newBuilder().setPartition(in.int32())
-                .setTopicId(UuidValues.of(in.uuid())).addAllReplicas(record.brokers()).addAllIsr(record.brokers())
+                .setTopicId(UuidValues.of(in.uuid())).addAllReplicas(record.brokers())
+                .addAllIsr(record.brokers())
                 .addAllRemovingReplicas(record.brokers()).addAllAddingReplicas(record.brokers())
                 .setLeader(in.int32()).setLeaderEpoch(in.int32()).setPartitionEpoch(in.int32());
         if (record.version >= 1)
             record.directories();
-        record.tags(/* recovery state */ in::int8, () -> partition.addAllEligibleLeaderReplicas(record.brokers()),
+        record.tags(/* recovery state */ in::int8,
+                () -> partition.addAllEligibleLeaderReplicas(record.brokers()),
                 /* last known ELR */ record::brokers);
-        topic(UuidValues.toUuid(partition.getTopicId())).partitions().put(partition.getPartition(), partition);
+        topic(UuidValues.toUuid(partition.getTopicId())).partitions().put(partition.getPartition(),
+                partition);
     }
 
     /** A change has no epochs: it raises the partition epoch, and the leader epoch if it names a leader. */
@@ -62,7 +65,8 @@ final class KafkaPartitions {
             throw new IllegalArgumentException("topic " + topic.name() + " has no partition " + number);
         partition.setPartitionEpoch(partition.getPartitionEpoch() + 1);
         record.tags(() -> partition.clearIsr().addAllIsr(record.brokers()),
-                () -> partition.setLeader(record.fields.int32()).setLeaderEpoch(partition.getLeaderEpoch() + 1),
+                () -> partition.setLeader(record.fields.int32())
+                        .setLeaderEpoch(partition.getLeaderEpoch() + 1),
                 () -> partition.clearReplicas().addAllReplicas(record.brokers()),
                 () -> partition.clearRemovingReplicas().addAllRemovingReplicas(record.brokers()),
                 () -> partition.clearAddingReplicas().addAllAddingReplicas(record.brokers()),
@@ -76,7 +80,8 @@ final class KafkaPartitions {
         String name = record.string();
         record.tags();
         (name.isEmpty() ? topics.values().stream() : Stream.ofNullable(byName.get(name)))
-                .forEach(topic -> topic.partitions().values().forEach(PartitionCreated.Builder::clearEligibleLeaderReplicas));
+                .forEach(topic -> topic.partitions().values()
+                        .forEach(PartitionCreated.Builder::clearEligibleLeaderReplicas));
     }
 
     private TopicState topic(Uuid id) {
@@ -91,13 +96,16 @@ final class KafkaPartitions {
                 Stream.of(MetadataRecord.newBuilder().setTopicCreated(TopicCreated.newBuilder()
                         .setTopicId(UuidValues.of(topic.getKey())).setName(topic.getValue().name()))),
                 topic.getValue().partitions().values().stream()
-                        .map(each -> MetadataRecord.newBuilder().setPartitionCreated(stopped(each.build())))));
+                        .map(each -> MetadataRecord.newBuilder()
+                                .setPartitionCreated(stopped(each.build())))));
     }
 
     /** Returns the partition once all brokers have stopped: the replicas with all committed records are eligible. */
     private static PartitionCreated.Builder stopped(PartitionCreated was) {
         List<Integer> complete = was.getReplicasList().stream()
-                .filter(id -> was.getIsrList().contains(id) || was.getEligibleLeaderReplicasList().contains(id)).toList();
+                .filter(id -> was.getIsrList().contains(id)
+                        || was.getEligibleLeaderReplicasList().contains(id))
+                .toList();
         return was.toBuilder().setLeader(NO_LEADER).setLastKnownLeader(NO_LEADER).clearIsr()
                 .clearEligibleLeaderReplicas().addAllEligibleLeaderReplicas(complete)
                 .setLeaderEpoch(was.getLeaderEpoch() + 1).setPartitionEpoch(was.getPartitionEpoch() + 1);

@@ -64,7 +64,8 @@ final class KafkaRecord {
 
     /** Reads an array of directory ids; a null array is empty. */
     List<UuidValue> directories() {
-        return Stream.generate(fields::uuid).limit(fields.nullableCompactCount()).map(UuidValues::of).toList();
+        return Stream.generate(fields::uuid).limit(fields.nullableCompactCount()).map(UuidValues::of)
+                .toList();
     }
 
     /** Reads the tagged fields at the end of the record, with one reader for each known tag from 0. */
@@ -79,6 +80,7 @@ final class KafkaRecord {
     }
 
     static IllegalArgumentException unknown(String what) {
-        return new IllegalArgumentException(what + " is unknown; Kafka 3.9 to 4.4 can be adopted, and later releases mirrored");
+        return new IllegalArgumentException(
+                what + " is unknown; Kafka 3.9 to 4.4 can be adopted, and later releases mirrored");
     }
 }

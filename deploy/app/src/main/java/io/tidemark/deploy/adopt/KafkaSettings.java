@@ -25,7 +25,8 @@ final class KafkaSettings {
     private final Map<String, Integer> features = new TreeMap<>();
 
     void config(KafkaRecord record) {
-        Map<String, String> values = configs.computeIfAbsent(resource(record.fields.int8(), record.string()), _ -> new TreeMap<>());
+        Map<String, String> values = configs.computeIfAbsent(resource(record.fields.int8(), record.string()),
+                _ -> new TreeMap<>());
         String key = record.string();
         String value = record.fields.nullableCompactString();
         record.tags();
@@ -38,7 +39,8 @@ final class KafkaSettings {
     private static ConfigResource resource(byte type, String name) {
         return switch (Type.forId(type)) {
             case TOPIC -> ConfigResource.topic(name);
-            case BROKER -> name.isEmpty() ? ConfigResource.CLUSTER_DEFAULT : ConfigResource.broker(Integer.parseInt(name));
+            case BROKER -> name.isEmpty() ? ConfigResource.CLUSTER_DEFAULT
+                    : ConfigResource.broker(Integer.parseInt(name));
             case GROUP -> new ConfigResource(ConfigResourceType.GROUP, name);
             case CLIENT_METRICS -> new ConfigResource(ConfigResourceType.CLIENT_METRICS, name);
             case BROKER_LOGGER, UNKNOWN -> throw KafkaRecord.unknown("config resource type " + type);
@@ -55,7 +57,8 @@ final class KafkaSettings {
             Optional.ofNullable(record.fields.nullableCompactString()).ifPresent(part::setName);
             return part.build();
         }).stream().sorted(Comparator.comparing(QuotaEntityPart::getType)).toList();
-        ClientQuotaChanged quota = ClientQuotaChanged.newBuilder().addAllEntity(entity).setKey(record.string()).build();
+        ClientQuotaChanged quota = ClientQuotaChanged.newBuilder().addAllEntity(entity)
+                .setKey(record.string()).build();
         double limit = Double.longBitsToDouble(record.fields.int64());
         boolean isRemoved = record.fields.int8() != 0;
         record.tags();
@@ -72,18 +75,23 @@ final class KafkaSettings {
 
     Stream<MetadataRecord.Builder> toRecords() {
         Stream.Builder<MetadataRecord.Builder> records = Stream.builder();
-        configs.forEach((resource, values) -> values.forEach((key, value) -> records.add(configRecord(resource, key, value))));
-        quotas.forEach((quota, limit) -> records.add(MetadataRecord.newBuilder().setClientQuotaChanged(quota.toBuilder().setValue(limit))));
+        configs.forEach((resource, values) -> values
+                .forEach((key, value) -> records.add(configRecord(resource, key, value))));
+        quotas.forEach((quota, limit) -> records
+                .add(MetadataRecord.newBuilder().setClientQuotaChanged(quota.toBuilder().setValue(limit))));
         features.forEach((name, level) -> records.add(featureRecord(name, level)));
         return records.build();
     }
 
     static MetadataRecord.Builder configRecord(ConfigResource resource, String key, String value) {
-        return MetadataRecord.newBuilder().setConfigChanged(ConfigChanged.newBuilder().setType(resource.type())
-                .setName(resource.name()).addEntries(ConfigEntry.newBuilder().setKey(key).setValue(value)));
+        return MetadataRecord.newBuilder()
+                .setConfigChanged(ConfigChanged.newBuilder().setType(resource.type())
+                        .setName(resource.name())
+                        .addEntries(ConfigEntry.newBuilder().setKey(key).setValue(value)));
     }
 
     static MetadataRecord.Builder featureRecord(String name, int level) {
-        return MetadataRecord.newBuilder().setFeatureLevelChanged(FeatureLevelChanged.newBuilder().setName(name).setLevel(level));
+        return MetadataRecord.newBuilder()
+                .setFeatureLevelChanged(FeatureLevelChanged.newBuilder().setName(name).setLevel(level));
     }
 }

@@ -31,17 +31,21 @@ final class NodeDirectories implements AutoCloseable {
     private final Path liveLog;
     private final Path keptLog;
 
-    NodeDirectories(Disk disk, NodeConfig config) throws IOException, CorruptStateFileException, CommandException {
+    NodeDirectories(Disk disk, NodeConfig config)
+            throws IOException, CorruptStateFileException, CommandException {
         this.disk = disk;
         liveLog = RaftSettings.directory(config);
         keptLog = liveLog.resolveSibling(liveLog.getFileName() + KafkaDirectory.KEPT_SUFFIX);
-        Stream<Path> ofBroker = config.roles().contains(NodeConfig.Role.BROKER) ? config.logDirs().stream() : Stream.empty();
-        for (Path path : Stream.concat(Stream.of(config.metadataLogDir()), ofBroker).map(Path::normalize).distinct().toList()) {
+        Stream<Path> ofBroker = config.roles().contains(NodeConfig.Role.BROKER) ? config.logDirs().stream()
+                : Stream.empty();
+        for (Path path : Stream.concat(Stream.of(config.metadataLogDir()), ofBroker).map(Path::normalize)
+                .distinct().toList()) {
             KafkaDirectory found = KafkaDirectory.read(disk, path);
             directories.add(found);
             if (found.nodeId() != config.nodeId() || !found.clusterId().equals(ofMetadata().clusterId()))
-                throw new CommandException("The directory %s belongs to node %d of cluster %s: correct node.id or log.dirs."
-                        .formatted(path, found.nodeId(), found.clusterId()));
+                throw new CommandException(
+                        "The directory %s belongs to node %d of cluster %s: correct node.id or log.dirs."
+                                .formatted(path, found.nodeId(), found.clusterId()));
         }
         requireUnused();
     }
@@ -51,8 +55,9 @@ final class NodeDirectories implements AutoCloseable {
         for (KafkaDirectory each : directories)
             hasRun |= each.hasServed();
         if (hasRun || (disk.exists(keptLog) && hasEntries(liveLog)))
-            throw new CommandException("Tidemark has run on this node, so Kafka's metadata no longer describes it: start it"
-                    + " with 'tidemark node'. The only way back to Kafka is to copy the topics.");
+            throw new CommandException(
+                    "Tidemark has run on this node, so Kafka's metadata no longer describes it: start it"
+                            + " with 'tidemark node'. The only way back to Kafka is to copy the topics.");
         if (!disk.exists(kafkaLog().resolve(KafkaMetadataLog.QUORUM_STATE)))
             throw new CommandException("There is no metadata log of Kafka in " + kafkaLog()
                     + ": correct log.dirs or metadata.log.dir. A cluster with ZooKeeper must be migrated to KRaft first.");
@@ -96,7 +101,8 @@ final class NodeDirectories implements AutoCloseable {
 
     private void hold(Disk.@Nullable Lock lock, Path directory) throws CommandException {
         if (lock == null)
-            throw new CommandException("The directory " + directory + " is in use: stop the node, and wait until its process has ended.");
+            throw new CommandException("The directory " + directory
+                    + " is in use: stop the node, and wait until its process has ended.");
         locks.add(lock);
     }
 
@@ -117,7 +123,8 @@ final class NodeDirectories implements AutoCloseable {
             disk.rename(liveLog, keptLog);
         disk.syncDirectory(own.path());
         if (plan.image().quorum().voter(own.nodeId()) != null)
-            new FirstSnapshot(disk, liveLog).write(new VoterFile(own.nodeId(), own.directoryId(), own.clusterId(), plan.id()), plan.image());
+            new FirstSnapshot(disk, liveLog).write(
+                    new VoterFile(own.nodeId(), own.directoryId(), own.clusterId(), plan.id()), plan.image());
         for (KafkaDirectory each : directories.reversed())
             each.enter(Stage.ADOPTED);
     }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param broker null for a node that is only a controller
  * @param metadata the node's copy of Kafka's metadata, converted
  */
-record NodeReport(String clusterId, int nodeId, Quorum quorum, @Nullable VoterAdded voter, @Nullable Broker broker,
+record NodeReport(String clusterId, int nodeId, Quorum quorum, @Nullable VoterAdded voter,
+        @Nullable Broker broker,
         List<MetadataRecord> metadata) {
 
     /**
@@ -30,7 +31,8 @@ record NodeReport(String clusterId, int nodeId, Quorum quorum, @Nullable VoterAd
      */
     record Quorum(int lastEpoch, long endOffset, SortedMap<Integer, Uuid> voters) {
         /** The order in which Raft compares logs. */
-        static final Comparator<Quorum> BY_PROGRESS = Comparator.comparingInt(Quorum::lastEpoch).thenComparingLong(Quorum::endOffset);
+        static final Comparator<Quorum> BY_PROGRESS = Comparator.comparingInt(Quorum::lastEpoch)
+                .thenComparingLong(Quorum::endOffset);
     }
 
     /** @param minInsyncReplicas the value in the broker's file, or Kafka's default */
@@ -40,7 +42,8 @@ record NodeReport(String clusterId, int nodeId, Quorum quorum, @Nullable VoterAd
         try {
             return ClusterImage.EMPTY.replay(metadata, FirstSnapshot.END_OFFSET).after();
         } catch (ContradictingRecord e) {
-            throw new CommandException("Kafka's metadata on node " + nodeId + " cannot be converted: " + e.getMessage(), e);
+            throw new CommandException(
+                    "Kafka's metadata on node " + nodeId + " cannot be converted: " + e.getMessage(), e);
         }
     }
 

@@ -28,7 +28,7 @@ import org.apache.kafka.common.Uuid;
  */
 record ReportFolder(Disk disk, Path path) {
     private static final int VERSION = 1;
-    /** Enough for three million partitions. */
+    /** A partition takes about 60 bytes, and a replica 32. */
     private static final int MAX_BYTES = 256 << 20;
     private static final Pattern NAME = Pattern.compile("node-\\d+\\.report");
 
@@ -38,7 +38,8 @@ record ReportFolder(Disk disk, Path path) {
         DurableDirectory.create(disk, path);
         SecretFiles.protect(disk, path.resolve(file.getFileName() + AtomicFile.TEMPORARY_SUFFIX));
         ByteBuffer body = encode(report);
-        new AtomicFile(disk, file).write(ByteBuffer.allocate(Integer.BYTES + body.remaining()).putInt(checksum(body)).put(body).flip());
+        new AtomicFile(disk, file).write(ByteBuffer.allocate(Integer.BYTES + body.remaining())
+                .putInt(checksum(body)).put(body).flip());
         return file;
     }
 
@@ -48,9 +49,11 @@ record ReportFolder(Disk disk, Path path) {
             Path file = path.resolve(name);
             ByteBuffer bytes = new AtomicFile(disk, file).read(MAX_BYTES);
             if (bytes == null || bytes.remaining() <= Integer.BYTES || bytes.getInt() != checksum(bytes))
-                throw new CorruptStateFileException(file, "its checksum is wrong; copy it from its node again");
+                throw new CorruptStateFileException(file,
+                        "its checksum is wrong; copy it from its node again");
             if (bytes.get() != VERSION)
-                throw new CorruptStateFileException(file, "its format is unknown; use one release of Tidemark on all nodes");
+                throw new CorruptStateFileException(file,
+                        "its format is unknown; use one release of Tidemark on all nodes");
             reports.add(decode(new FieldReader(bytes)));
         }
         return reports;
@@ -64,16 +67,21 @@ record ReportFolder(Disk disk, Path path) {
 
     private static ByteBuffer encode(NodeReport report) {
         NodeReport.Quorum quorum = report.quorum();
-        FieldWriter out = new FieldWriter().int8(VERSION).compactString(report.clusterId()).int32(report.nodeId());
-        out.compactArray(quorum.voters().entrySet(), voter -> out.int32(voter.getKey()).uuid(voter.getValue()));
+        FieldWriter out = new FieldWriter().int8(VERSION).compactString(report.clusterId())
+                .int32(report.nodeId());
+        out.compactArray(quorum.voters().entrySet(),
+                voter -> out.int32(voter.getKey()).uuid(voter.getValue()));
         out.int32(quorum.lastEpoch()).int64(quorum.endOffset());
         out.bytes(report.voter() == null ? ByteString.EMPTY : report.voter().toByteString());
         NodeReport.Broker broker = report.broker();
         out.int8(broker == null ? 0 : 1);
         if (broker != null)
-            out.int32(broker.minInsyncReplicas()).compactArray(broker.directories(), out::uuid).compactArray(broker.replicas(),
-                    end -> out.uuid(end.topicId()).int32(end.partition()).int32(end.lastEpoch()).int64(end.endOffset()));
-        return out.bytes(MetadataBatch.newBuilder().addAllRecords(report.metadata()).build().toByteString()).written();
+            out.int32(broker.minInsyncReplicas()).compactArray(broker.directories(), out::uuid).compactArray(
+                    broker.replicas(),
+                    end -> out.uuid(end.topicId()).int32(end.partition()).int32(end.lastEpoch())
+                            .int64(end.endOffset()));
+        return out.bytes(MetadataBatch.newBuilder().addAllRecords(report.metadata()).build().toByteString())
+                .written();
     }
 
     private static NodeReport decode(FieldReader in) throws IOException {
@@ -84,9 +92,11 @@ record ReportFolder(Disk disk, Path path) {
             voters.put(in.int32(), in.uuid());
         NodeReport.Quorum quorum = new NodeReport.Quorum(in.int32(), in.int64(), voters);
         ByteString voter = in.byteString();
-        NodeReport.Broker broker = in.int8() == 0 ? null : new NodeReport.Broker(in.int32(), in.compactArray(in::uuid),
+        NodeReport.Broker broker = in.int8() == 0 ? null : new NodeReport.Broker(in.int32(),
+                in.compactArray(in::uuid),
                 in.compactArray(() -> new KafkaLogs.End(in.uuid(), in.int32(), in.int32(), in.int64())));
-        return new NodeReport(clusterId, nodeId, quorum, voter.isEmpty() ? null : VoterAdded.parseFrom(voter), broker,
+        return new NodeReport(clusterId, nodeId, quorum, voter.isEmpty() ? null : VoterAdded.parseFrom(voter),
+                broker,
                 MetadataBatch.parseFrom(in.byteString()).getRecordsList());
     }
 }

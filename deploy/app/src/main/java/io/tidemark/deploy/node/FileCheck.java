@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
  * @param valid whether a node accepts the file
  * @param changedDefaults the keys that the file leaves to a default which is not Kafka's
  */
-record FileCheck(boolean valid, List<Line> keys, List<Default> changedDefaults, List<String> problems, List<String> warnings) {
+record FileCheck(boolean valid, List<Line> keys, List<Default> changedDefaults, List<String> problems,
+        List<String> warnings) {
     private static final int MAX_VALUE_CHARS = 60;
     private static final int MAX_MESSAGE_CHARS = 2000;
     /** Separates the words of a message, without the quotes and the full stop around a key. */
@@ -40,29 +41,37 @@ record FileCheck(boolean valid, List<Line> keys, List<Default> changedDefaults, 
             Optional<ConfigKey<?>> key = DynamicConfigKeys.BROKER.find(name);
             String verdict = refused.contains(name) ? "refused" : file.ignored().contains(name) ? "ignored"
                     : key.map(ConfigKey::status).map(Status::label).orElse("passed on");
-            return new Line(name, key.filter(each -> !each.isSecret()).isPresent() ? entry.getValue() : Secret.HIDDEN, verdict);
+            return new Line(name,
+                    key.filter(each -> !each.isSecret()).isPresent() ? entry.getValue() : Secret.HIDDEN,
+                    verdict);
         }).toList();
-        return new FileCheck(file.problems().isEmpty(), lines, changedDefaults(names), file.problems(), file.warnings());
+        return new FileCheck(file.problems().isEmpty(), lines, changedDefaults(names), file.problems(),
+                file.warnings());
     }
 
     /** Returns the first key of the file that each message names. */
     private static Set<String> subjects(List<String> messages, Set<String> names) {
-        return messages.stream().flatMap(each -> BETWEEN_WORDS.splitAsStream(each).filter(names::contains).limit(1))
+        return messages.stream()
+                .flatMap(each -> BETWEEN_WORDS.splitAsStream(each).filter(names::contains).limit(1))
                 .collect(Collectors.toSet());
     }
 
     private static List<Default> changedDefaults(Set<String> names) {
-        return NodeKeys.names().stream().sorted().filter(name -> !names.contains(name)).flatMap(name -> NodeKeys.find(name).stream())
-                .flatMap(key -> key.changedDefault().stream().map(changed -> new Default(key.name(), changed.kafkaDefault(), key.describeDefault())))
+        return NodeKeys.names().stream().sorted().filter(name -> !names.contains(name))
+                .flatMap(name -> NodeKeys.find(name).stream())
+                .flatMap(key -> key.changedDefault().stream().map(
+                        changed -> new Default(key.name(), changed.kafkaDefault(), key.describeDefault())))
                 .toList();
     }
 
     void print(PrintWriter out) {
         Table table = new Table("KEY", "VERDICT", "VALUE");
-        keys.forEach(each -> table.row(Printable.of(each.key()), each.verdict(), Printable.of(each.value(), MAX_VALUE_CHARS)));
+        keys.forEach(each -> table.row(Printable.of(each.key()), each.verdict(),
+                Printable.of(each.value(), MAX_VALUE_CHARS)));
         table.print(out, "");
         printSection(out, "Not set, with another default than Kafka's", changedDefaults.stream()
-                .map(each -> "%s: %s (Kafka: %s)".formatted(each.key(), each.tidemark(), each.kafka())).toList());
+                .map(each -> "%s: %s (Kafka: %s)".formatted(each.key(), each.tidemark(), each.kafka()))
+                .toList());
         printSection(out, "Warnings", warnings);
         printSection(out, "Problems", problems);
         out.printf("%nA node would %s this file.%n", valid ? "accept" : "refuse");

@@ -12,7 +12,8 @@ import picocli.CommandLine.Parameters;
 
 /** Runs one node until SIGTERM or SIGINT, or until a fatal error. */
 @Command(name = NodeCommand.NAME, description = "Runs one node in the foreground, from a server.properties in Kafka's format.", footer = {
-    "", "Example:", "  tidemark node config/server.properties", "  tidemark node --check config/server.properties"})
+    "", "Example:", "  tidemark node config/server.properties",
+    "  tidemark node --check config/server.properties"})
 public final class NodeCommand extends ConsoleCommand {
     public static final String NAME = "node";
 
@@ -22,28 +23,28 @@ public final class NodeCommand extends ConsoleCommand {
     @Option(names = "--override", paramLabel = "KEY=VALUE", description = "Overrides a value of the file; may be repeated.")
     private Map<String, String> overrides = Map.of();
 
-@Option(names = "--check", description = "Shows what each key of the file would do, and starts nothing. Exits with 1 if a node would refuse the file.")
-private boolean isCheck;
+    @Option(names = "--check", description = "Shows what each key of the file would do, and starts nothing. Exits with 1 if a node would refuse the file.")
+    private boolean isCheck;
 
-@Option(names = "--json", description = "With --check: prints the result as one line of JSON.")
-private boolean isJson;
+    @Option(names = "--json", description = "With --check: prints the result as one line of JSON.")
+    private boolean isJson;
 
     @Override
     public Integer call() throws CommandException, IOException, InterruptedException {
         if (isCheck)
-return check();
-if (isJson)
-throw usageError("--json needs --check");
-new NodeProcess(file, overrides, out()).run();
+            return check();
+        if (isJson)
+            throw usageError("--json needs --check");
+        new NodeProcess(file, overrides, out()).run();
         return 0;
     }
 
-private int check() {
-FileCheck check = FileCheck.of(NodeProcess.configLoader().check(file, overrides));
-if (isJson)
-new JsonLines(out()).write(check);
-else
-check.print(out());
-return check.valid() ? 0 : 1;
-}
+    private int check() {
+        FileCheck check = FileCheck.of(NodeProcess.configLoader().check(file, overrides));
+        if (isJson)
+            new JsonLines(out()).write(check);
+        else
+            check.print(out());
+        return check.valid() ? 0 : 1;
+    }
 }

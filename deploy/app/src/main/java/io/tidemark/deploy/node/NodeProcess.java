@@ -103,11 +103,11 @@ public final class NodeProcess {
     }
 
     /** Returns the loader with which a node reads its file. */
-public static ConfigLoader configLoader() {
-return new ConfigLoader(OsDisk.INSTANCE, installation().orElse(Path.of("").toAbsolutePath()));
-}
+    public static ConfigLoader configLoader() {
+        return new ConfigLoader(OsDisk.INSTANCE, installation().orElse(Path.of("").toAbsolutePath()));
+    }
 
-/** The installation directory; empty if the process was not started by the launcher. */
+    /** The installation directory; empty if the process was not started by the launcher. */
     public static Optional<Path> installation() {
         return Optional.ofNullable(System.getProperty("tidemark.home"))
                 .map(home -> Path.of(home).toAbsolutePath());

@@ -1,12 +1,12 @@
 package io.tidemark.deploy.adopt;
 
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static io.tidemark.deploy.adopt.StoppedKafkaNode.DIRECTORIES;
 import static io.tidemark.deploy.adopt.StoppedKafkaNode.METADATA;
 import static io.tidemark.deploy.adopt.StoppedKafkaNode.ORDERS;
 import static io.tidemark.deploy.adopt.StoppedKafkaNode.SEGMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.tidemark.cli.CommandException;
@@ -76,7 +76,8 @@ class AdoptionTest {
 
     private void assertRefused(ThrowingCallable step, String reason) throws Exception {
         Map<Path, ByteBuffer> before = one.files();
-        assertThatThrownBy(step).isInstanceOfAny(CommandException.class, CorruptStateFileException.class).hasMessageContaining(reason);
+        assertThatThrownBy(step).isInstanceOfAny(CommandException.class, CorruptStateFileException.class)
+                .hasMessageContaining(reason);
         assertThat(one.files()).isEqualTo(before);
     }
 
@@ -89,7 +90,8 @@ class AdoptionTest {
         two.setMetadata(new KafkaHistory().nextEpoch().config("retention.ms", "2"));
         three.setMetadata(new KafkaHistory().config("retention.ms", "3").config("segment.ms", "3"));
 
-        assertThat(adoptAll().configs().of(ConfigResource.topic("orders")).values()).isEqualTo(Map.of("retention.ms", "2"));
+        assertThat(adoptAll().configs().of(ConfigResource.topic("orders")).values())
+                .isEqualTo(Map.of("retention.ms", "2"));
     }
 
     @Test
@@ -100,9 +102,11 @@ class AdoptionTest {
 
         assertThat(image.clusterId()).isEqualTo("shop");
         assertThat(image.producerIds().nextProducerId()).isEqualTo(3000);
-        assertThat(image.brokers().all()).allMatch(BrokerImage::isFenced).extracting(BrokerImage::epoch).containsExactly(101L, 102L, 103L);
+        assertThat(image.brokers().all()).allMatch(BrokerImage::isFenced).extracting(BrokerImage::epoch)
+                .containsExactly(101L, 102L, 103L);
         assertThat(orders(image).leaderEpoch()).isEqualTo(5);
-        assertThat(image.configs().of(ConfigResource.CLUSTER_DEFAULT).value("min.insync.replicas")).isEqualTo("1");
+        assertThat(image.configs().of(ConfigResource.CLUSTER_DEFAULT).value("min.insync.replicas"))
+                .isEqualTo("1");
         assertThat(image.features().level("group.version")).isOne();
         assertThat(image.features().level("transaction.version")).isZero();
     }
@@ -131,18 +135,23 @@ class AdoptionTest {
     @Test
     void onlyCompletedTransactionsCount() throws Exception {
         one.setMetadata(new KafkaHistory().withoutFields(23).config("segment.ms", "1").withoutFields(25)
-                .withoutFields(23).config("retention.ms", "2").withoutFields(24).withoutFields(23).config("flush.ms", "3"));
+                .withoutFields(23).config("retention.ms", "2").withoutFields(24).withoutFields(23)
+                .config("flush.ms", "3"));
 
-        assertThat(adoptAll().configs().of(ConfigResource.topic("orders")).values()).containsOnlyKeys("retention.ms");
+        assertThat(adoptAll().configs().of(ConfigResource.topic("orders")).values())
+                .containsOnlyKeys("retention.ms");
     }
 
     @Test
     void whatKafkaHasRemovedStaysRemoved() throws Exception {
         ByteBuffer key = ByteBuffer.allocate(32);
-        one.setMetadata(new KafkaHistory().config("message.format.version", "3.0").config("message.format.version", null)
+        one.setMetadata(new KafkaHistory().config("message.format.version", "3.0")
+                .config("message.format.version", null)
                 .acl(1, "*").add(19, 0, out -> out.uuid(new Uuid(3, 1)).varint(0))
-                .add(11, 0, out -> out.compactString("ann").int8(1).compactBytes(key.duplicate()).compactBytes(key.duplicate())
-                        .compactBytes(key.duplicate()).int32(4096).varint(0))
+                .add(11, 0,
+                        out -> out.compactString("ann").int8(1).compactBytes(key.duplicate())
+                                .compactBytes(key.duplicate())
+                                .compactBytes(key.duplicate()).int32(4096).varint(0))
                 .add(22, 0, out -> out.compactString("ann").int8(1).varint(0))
                 .isr(1).eligible(2).add(28, 0, out -> out.compactString("").varint(0)));
 
@@ -156,15 +165,19 @@ class AdoptionTest {
         return Stream.of(arguments("record type 77", new KafkaHistory().withoutFields(77)),
                 arguments("version 1 of record type 2", new KafkaHistory().add(2, 1, out -> out)),
                 arguments("tag 9", new KafkaHistory().change(9, 1)),
-                arguments("exceeds the remaining", new KafkaHistory().add(2, 0, out -> out.varint(Integer.MAX_VALUE))),
+                arguments("exceeds the remaining",
+                        new KafkaHistory().add(2, 0, out -> out.varint(Integer.MAX_VALUE))),
                 arguments("metadata.version is 20", new KafkaHistory().feature("metadata.version", 20)),
                 arguments("metadata.version is 34", new KafkaHistory().feature("metadata.version", 34)),
-                arguments("feature transaction.version", new KafkaHistory().feature("transaction.version", 3)),
+                arguments("feature transaction.version",
+                        new KafkaHistory().feature("transaction.version", 3)),
                 arguments("ZooKeeper", new KafkaHistory().add(21, 0, out -> out.int8(1).varint(0))),
                 arguments("being reassigned", new KafkaHistory().change(4, 3)),
                 arguments("remote storage", new KafkaHistory().config("remote.storage.enable", "true")),
-                arguments("first broker that starts", new KafkaHistory().config("unclean.leader.election.enable", "true")),
-                arguments("message.format.version", new KafkaHistory().config("message.format.version", "3.0")),
+                arguments("first broker that starts",
+                        new KafkaHistory().config("unclean.leader.election.enable", "true")),
+                arguments("message.format.version",
+                        new KafkaHistory().config("message.format.version", "3.0")),
                 arguments("segment.bytes", new KafkaHistory().config("segment.bytes", "14")),
                 arguments("192.0.2.0/24", new KafkaHistory().acl(1, "192.0.2.0/24")));
     }
@@ -183,9 +196,11 @@ class AdoptionTest {
         one.write(ORDERS.resolve(SEGMENT + ".swap"), "");
         one.disk.createDirectories(Path.of("/data/1/orders-0." + "a".repeat(32) + "-future"));
         new AtomicFile(one.disk, ORDERS.resolve(SEGMENT))
-                .write(MemoryRecords.withRecords((byte) 1, Compression.NONE, new SimpleRecord(new byte[1])).buffer());
+                .write(MemoryRecords.withRecords((byte) 1, Compression.NONE, new SimpleRecord(new byte[1]))
+                        .buffer());
 
-        for (String reason : List.of("unfinished compaction", "being moved", "before Kafka 0.11"))
+        assertRefused(() -> one.adoption().prepare(reports), "unfinished compaction");
+        for (String reason : List.of("being moved", "before Kafka 0.11"))
             assertRefused(one.adoption()::check, reason);
     }
 
@@ -281,17 +296,22 @@ class AdoptionTest {
     }
 
     private String refusalOfHello(StoppedKafkaNode caller, int id) throws Exception {
-        return new HelloHandler(identity(one, 1), List::of).handle(new ControllerHandshake(identity(caller, id), new KnownControllers()).hello(),
-                ClusterImage.EMPTY, ActiveController.getDefaultInstance()).getRefusal();
+        return new HelloHandler(identity(one, 1), List::of)
+                .handle(new ControllerHandshake(identity(caller, id), new KnownControllers()).hello(),
+                        ClusterImage.EMPTY, ActiveController.getDefaultInstance())
+                .getRefusal();
     }
 
     private static ControllerIdentity identity(StoppedKafkaNode node, int id) throws Exception {
-        return new ControllerIdentity(VoterFile.open(node.disk, METADATA, id, SystemRandomness.INSTANCE), node.disk, METADATA,
-                MetadataLogDirectory.of(node.adoption().config(), node.disk), Runnable::run, IllegalStateException::new);
+        return new ControllerIdentity(VoterFile.open(node.disk, METADATA, id, SystemRandomness.INSTANCE),
+                node.disk, METADATA,
+                MetadataLogDirectory.of(node.adoption().config(), node.disk), Runnable::run,
+                IllegalStateException::new);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/data/2/.tidemark_epoch", "/data/1/__cluster_metadata-0/00000000000000000002.log"})
+    @ValueSource(strings = {"/data/2/.tidemark_epoch",
+        "/data/1/__cluster_metadata-0/00000000000000000002.log"})
     void noStepIsRepeatedAfterTidemarkHasRun(Path trace) throws Exception {
         adoptAll();
         one.write(trace, "1");
@@ -307,7 +327,8 @@ class AdoptionTest {
 
     @ParameterizedTest
     @EnumSource
-    void afterACrashInAnyOperationNoProgramStartsWithAPartAndTheStepCanBeRepeated(CrashKind kind) throws Exception {
+    void afterACrashInAnyOperationNoProgramStartsWithAPartAndTheStepCanBeRepeated(CrashKind kind)
+            throws Exception {
         Map<Path, ByteBuffer> original = one.files();
         Map<Path, ByteBuffer> kafkasLog = one.files(METADATA);
         adoptAll();
@@ -325,7 +346,8 @@ class AdoptionTest {
                     continue;
                 crashes++;
                 node.disk.restart();
-                if (KafkaDirectory.read(node.disk, DIRECTORIES.getFirst()).stage() == KafkaDirectory.Stage.UNTOUCHED)
+                if (KafkaDirectory.read(node.disk, DIRECTORIES.getFirst())
+                        .stage() == KafkaDirectory.Stage.UNTOUCHED)
                     assertThat(node.files(METADATA)).isEqualTo(kafkasLog);
                 if (KafkaDirectories.refusal(node.disk, DIRECTORIES).isEmpty())
                     assertThat(node.files()).isEqualTo(one.files());

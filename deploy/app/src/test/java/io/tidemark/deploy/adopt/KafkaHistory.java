@@ -21,16 +21,19 @@ final class KafkaHistory {
     KafkaHistory() {
         feature("metadata.version", 21).broker(1).broker(2).broker(3);
         add(2, 0, out -> out.compactString("orders").uuid(ORDERS).varint(0));
-        add(3, 0, out -> out.int32(0).uuid(ORDERS).compactInt32s(List.of(1, 2, 3)).compactInt32s(List.of(1, 2, 3))
+        add(3, 0, out -> out.int32(0).uuid(ORDERS).compactInt32s(List.of(1, 2, 3))
+                .compactInt32s(List.of(1, 2, 3))
                 .compactInt32s(List.of()).compactInt32s(List.of()).int32(1).int32(4).int32(9).varint(0));
         add(15, 0, out -> out.int32(1).int64(101).int64(3000).varint(0));
     }
 
     KafkaHistory broker(int id) {
         return add(0, 3, out -> out.int32(id).int8(0).uuid(new Uuid(1, id)).int64(100L + id)
-                .varint(2).compactString("PLAINTEXT").compactString("localhost").int16(40_000 + id).int16(0).varint(0)
+                .varint(2).compactString("PLAINTEXT").compactString("localhost").int16(40_000 + id).int16(0)
+                .varint(0)
                 .varint(1).nullableCompactString(null).int8(1).int8(0).varint(1)
-                .tagged(0, new FieldWriter().varint(3).uuid(new Uuid(id, 1)).uuid(new Uuid(id, 2)).written()));
+                .tagged(0,
+                        new FieldWriter().varint(3).uuid(new Uuid(id, 1)).uuid(new Uuid(id, 2)).written()));
     }
 
     KafkaHistory feature(String name, int level) {
@@ -38,7 +41,8 @@ final class KafkaHistory {
     }
 
     KafkaHistory config(String key, @Nullable String value) {
-        return add(4, 0, out -> out.int8(2).compactString("orders").compactString(key).nullableCompactString(value).varint(0));
+        return add(4, 0, out -> out.int8(2).compactString("orders").compactString(key)
+                .nullableCompactString(value).varint(0));
     }
 
     KafkaHistory acl(int id, String host) {
@@ -55,7 +59,8 @@ final class KafkaHistory {
     }
 
     KafkaHistory change(int tag, Integer... brokers) {
-        return add(5, 2, out -> out.int32(0).uuid(ORDERS).varint(1).tagged(tag, new FieldWriter().compactInt32s(List.of(brokers)).written()));
+        return add(5, 2, out -> out.int32(0).uuid(ORDERS).varint(1).tagged(tag,
+                new FieldWriter().compactInt32s(List.of(brokers)).written()));
     }
 
     KafkaHistory withoutFields(int type) {
@@ -69,7 +74,8 @@ final class KafkaHistory {
 
     KafkaHistory add(int type, int version, UnaryOperator<FieldWriter> fields) {
         ByteBuffer value = fields.apply(new FieldWriter().varint(1).varint(type).varint(version)).written();
-        batches.add(MemoryRecords.withRecords(batches.size(), Compression.NONE, epoch, new SimpleRecord(value)).buffer());
+        batches.add(MemoryRecords
+                .withRecords(batches.size(), Compression.NONE, epoch, new SimpleRecord(value)).buffer());
         return this;
     }
 

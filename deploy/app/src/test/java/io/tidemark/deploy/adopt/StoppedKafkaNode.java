@@ -36,9 +36,13 @@ final class StoppedKafkaNode {
     StoppedKafkaNode(int id, long seed) throws IOException {
         this.id = id;
         disk = new SimulatedDisk(seed);
-        write(Path.of("/data/1/meta.properties"), "#Kafka\nversion=1\ncluster.id=shop\nnode.id=%d\ndirectory.id=%s\n".formatted(id, new Uuid(id, 1)));
-        write(Path.of("/data/2/meta.properties"), "version=0\ncluster.id=shop\nbroker.id=%d\ndirectory.id=%s\n".formatted(id, new Uuid(id, 2)));
-        write(METADATA.resolve("quorum-state"), "{\"currentVoters\":[{\"voterId\":1},{\"voterId\":2},{\"voterId\":3}]}");
+        write(Path.of("/data/1/meta.properties"),
+                "#Kafka\nversion=1\ncluster.id=shop\nnode.id=%d\ndirectory.id=%s\n".formatted(id,
+                        new Uuid(id, 1)));
+        write(Path.of("/data/2/meta.properties"),
+                "version=0\ncluster.id=shop\nbroker.id=%d\ndirectory.id=%s\n".formatted(id, new Uuid(id, 2)));
+        write(METADATA.resolve("quorum-state"),
+                "{\"currentVoters\":[{\"voterId\":1},{\"voterId\":2},{\"voterId\":3}]}");
         write(ORDERS.resolve("partition.metadata"), "version: 0\ntopic_id: " + KafkaHistory.ORDERS);
         setMetadata(new KafkaHistory());
         setRecords(4, 10);
@@ -50,8 +54,10 @@ final class StoppedKafkaNode {
 
     void setRecords(int leaderEpoch, int count) throws IOException {
         write(ORDERS.resolve("leader-epoch-checkpoint"), "0\n1\n" + leaderEpoch + " 0\n");
-        new AtomicFile(disk, ORDERS.resolve(SEGMENT)).write(MemoryRecords.withRecords(0, Compression.NONE, leaderEpoch,
-                Collections.nCopies(count, new SimpleRecord(new byte[1])).toArray(SimpleRecord[]::new)).buffer());
+        new AtomicFile(disk, ORDERS.resolve(SEGMENT)).write(MemoryRecords.withRecords(0, Compression.NONE,
+                leaderEpoch,
+                Collections.nCopies(count, new SimpleRecord(new byte[1])).toArray(SimpleRecord[]::new))
+                .buffer());
     }
 
     void write(Path file, String text) throws IOException {
@@ -60,11 +66,12 @@ final class StoppedKafkaNode {
     }
 
     Adoption adoption() throws ConfigException {
-        return new Adoption(disk, new ConfigLoader(disk, Path.of("/"), Map.of()).parse(StandardCharsets.UTF_8.encode("""
-                node.id=%d
-                log.dirs=/data/1,/data/2
-                controller.quorum.voters=1@one.invalid:9093,2@two.invalid:9093,3@three.invalid:9093
-                """.formatted(id) + settings)).config());
+        return new Adoption(disk,
+                new ConfigLoader(disk, Path.of("/"), Map.of()).parse(StandardCharsets.UTF_8.encode("""
+                        node.id=%d
+                        log.dirs=/data/1,/data/2
+                        controller.quorum.voters=1@one.invalid:9093,2@two.invalid:9093,3@three.invalid:9093
+                        """.formatted(id) + settings)).config());
     }
 
     ClusterImage firstImage() throws Exception {

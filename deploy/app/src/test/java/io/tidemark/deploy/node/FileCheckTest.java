@@ -23,9 +23,12 @@ class FileCheckTest {
     private final StringWriter output = new StringWriter();
 
     private int run(String lines, String... words) throws IOException {
-        Path file = Files.writeString(directory.resolve("server.properties"), "log.dirs=" + directory.resolve("data") + "\n" + lines);
+        Path file = Files.writeString(directory.resolve("server.properties"),
+                "log.dirs=" + directory.resolve("data") + "\n" + lines);
         PrintWriter out = new PrintWriter(output);
-        return Tidemark.run(Stream.concat(Stream.of(words), Stream.of(file.toString())).toArray(String[]::new), Map.of(), out, out);
+        return Tidemark.run(
+                Stream.concat(Stream.of(words), Stream.of(file.toString())).toArray(String[]::new), Map.of(),
+                out, out);
     }
 
     @Test
@@ -38,8 +41,10 @@ class FileCheckTest {
                 ssl.client.aut=required
                 """, "node", "--check")).isOne();
 
-        assertThat(output.toString().replaceAll(" +", " ")).contains("num.partitions refused many", "log.retention.hours works 24",
-                "num.network.threads no effect 3", "log.segment.byte ignored", "did you mean log.segment.bytes?",
+        assertThat(output.toString().replaceAll(" +", " ")).contains("num.partitions refused many",
+                "log.retention.hours works 24",
+                "num.network.threads no effect 3", "log.segment.byte ignored",
+                "did you mean log.segment.bytes?",
                 "ssl.client.aut refused", "min.insync.replicas: half", "would refuse");
     }
 
@@ -65,13 +70,16 @@ class FileCheckTest {
     @ParameterizedTest
     @CsvSource({"node --check,0", "adopt --dry-run,1"})
     void aFileForZooKeeperIsExplained(String command, int exitCode) throws IOException {
-        assertThat(run("broker.id=2\nzookeeper.connect=localhost:2181\n", command.split(" ", -1))).isEqualTo(exitCode);
+        assertThat(run("broker.id=2\nzookeeper.connect=localhost:2181\n", command.split(" ", -1)))
+                .isEqualTo(exitCode);
         assertThat(output.toString()).contains(ZooKeeperFile.EXPLANATION);
     }
 
     @Test
     void aLeftoverLineDoesNotMakeAFileOneForZooKeeper() throws IOException {
-        assertThat(run("process.roles=broker,controller\nzookeeper.connect=localhost:2181\n", "node", "--check")).isZero();
+        assertThat(
+                run("process.roles=broker,controller\nzookeeper.connect=localhost:2181\n", "node", "--check"))
+                .isZero();
         assertThat(output.toString()).doesNotContain(ZooKeeperFile.EXPLANATION);
     }
 }

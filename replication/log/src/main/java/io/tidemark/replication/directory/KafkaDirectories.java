@@ -29,24 +29,30 @@ public final class KafkaDirectories {
 
     /** Returns why one of the directories must not be used, as a sentence for the operator. Only reads; blocks. */
     public static Optional<String> refusal(Disk disk, Collection<Path> directories) {
-        return directories.stream().flatMap(each -> reason(disk, each).map(why -> "The directory " + each + why).stream()).findFirst();
+        return directories.stream()
+                .flatMap(each -> reason(disk, each).map(why -> "The directory " + each + why).stream())
+                .findFirst();
     }
 
     private static Optional<String> reason(Disk disk, Path directory) {
         try {
-            String text = new AtomicFile(disk, directory.resolve(MetaProperties.FILE_NAME)).readText(MetaProperties.MAX_BYTES);
+            String text = new AtomicFile(disk, directory.resolve(MetaProperties.FILE_NAME))
+                    .readText(MetaProperties.MAX_BYTES);
             List<String> identity = text == null ? List.of() : text.lines().toList();
             if (identity.contains("version=" + KafkaDirectory.Stage.PREPARED.version))
-                return Optional.of(" is prepared for an adoption: complete it with 'tidemark adopt', or go back to Kafka with its --undo.");
+                return Optional.of(
+                        " is prepared for an adoption: complete it with 'tidemark adopt', or go back to Kafka with its --undo.");
             Path metadata = directory.resolve(LogDirectoryLoader.METADATA_DIRECTORY);
-            if (disk.exists(metadata.resolve(OWN_FILE)) || disk.exists(directory.resolve(BallastDisk.FILE_NAME)))
+            if (disk.exists(metadata.resolve(OWN_FILE))
+                    || disk.exists(directory.resolve(BallastDisk.FILE_NAME)))
                 return Optional.empty();
             for (String name : KAFKAS_FILES) {
                 if (disk.exists(metadata.resolve(name)))
                     return Optional.of(OF_KAFKA.formatted("Take it over"));
             }
             return identity.stream().filter(line -> line.startsWith("broker.id=")).findFirst()
-                    .map(_ -> OF_KAFKA.formatted("If Kafka still uses ZooKeeper, migrate it to KRaft. Then take it over"));
+                    .map(_ -> OF_KAFKA.formatted(
+                            "If Kafka still uses ZooKeeper, migrate it to KRaft. Then take it over"));
         } catch (IOException | CorruptStateFileException unreadable) {
             // Opening the directory fails for the same reason, and reports it.
             return Optional.empty();

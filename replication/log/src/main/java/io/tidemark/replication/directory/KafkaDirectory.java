@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * program may use it: Kafka reads that file before any other, and exits if the version is not a number. Kafka's own
  * file is kept beside it. Each change is atomic and can be repeated. Blocks.
  */
-public record KafkaDirectory(Disk disk, Path path, Stage stage, String clusterId, int nodeId, Uuid directoryId) {
+public record KafkaDirectory(Disk disk, Path path, Stage stage, String clusterId, int nodeId,
+        Uuid directoryId) {
     /** Appended to the names of Kafka's files that are kept for the way back. */
     public static final String KEPT_SUFFIX = ".kafka";
 
@@ -46,8 +47,9 @@ public record KafkaDirectory(Disk disk, Path path, Stage stage, String clusterId
             found.load(new StringReader(text(disk, file)));
             String version = MetaProperties.required(found, "version");
             boolean isOld = version.equals("0");
-            Stage stage = isOld ? Stage.UNTOUCHED : Stream.of(Stage.values()).filter(each -> each.version.equals(version))
-                    .findFirst().orElseThrow(() -> new IllegalArgumentException("unknown version"));
+            Stage stage = isOld ? Stage.UNTOUCHED
+                    : Stream.of(Stage.values()).filter(each -> each.version.equals(version))
+                            .findFirst().orElseThrow(() -> new IllegalArgumentException("unknown version"));
             return new KafkaDirectory(disk, path, stage, MetaProperties.required(found, "cluster.id"),
                     Integer.parseInt(MetaProperties.required(found, isOld ? "broker.id" : "node.id")),
                     Uuid.fromString(MetaProperties.required(found, "directory.id")));
@@ -59,7 +61,8 @@ public record KafkaDirectory(Disk disk, Path path, Stage stage, String clusterId
     private static String text(Disk disk, Path file) throws IOException, CorruptStateFileException {
         String text = new AtomicFile(disk, file).readText(MetaProperties.MAX_BYTES);
         if (text == null)
-            throw new CorruptStateFileException(file, "it is missing; set log.dirs and metadata.log.dir to Kafka's directories");
+            throw new CorruptStateFileException(file,
+                    "it is missing; set log.dirs and metadata.log.dir to Kafka's directories");
         return text;
     }
 

@@ -10,6 +10,7 @@ import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,17 +40,16 @@ public final class KafkaLogs {
         this.path = path;
     }
 
-    /** Returns a sentence for each log that a node could not open as Kafka would. */
+    /** Returns a sentence for each log that a node could not open as Kafka would. Kafka may be running. */
     public List<String> problems() throws IOException {
         List<String> problems = new ArrayList<>();
         for (PartitionDirectoryName copy : directories(PartitionDirectoryName.Role.FUTURE))
             problems.add(copy.topicPartition() + " is being moved to " + path + ": let Kafka complete that.");
         for (PartitionDirectoryName name : directories(PartitionDirectoryName.Role.LOG)) {
             Path log = path.resolve(name.toString());
-            if (disk.names(log).stream().anyMatch(file -> file.endsWith(".swap")))
-                problems.add(log + " has an unfinished compaction: let Kafka complete it.");
             if (hasOldFormat(log))
-                problems.add(log + " has records in a format from before Kafka 0.11: delete them, or copy them to a new topic.");
+                problems.add(log
+                        + " has records in a format from before Kafka 0.11: delete them, or copy them to a new topic.");
         }
         return problems;
     }
@@ -58,7 +58,10 @@ public final class KafkaLogs {
         for (Path segment : segments(disk, log).values()) {
             try (DiskFile file = disk.open(segment, Disk.Mode.READ)) {
                 if (file.read(window.clear().limit(RecordBatch.MAGIC_AT + 1), 0) > RecordBatch.MAGIC_AT)
-                    return window.getInt(RecordBatch.LENGTH_AT) > 0 && window.get(RecordBatch.MAGIC_AT) < RecordBatch.MAGIC;
+                    return window.getInt(RecordBatch.LENGTH_AT) > 0
+                            && window.get(RecordBatch.MAGIC_AT) < RecordBatch.MAGIC;
+            } catch (NoSuchFileException deletedByKafka) {
+                // The next segment is the first one now.
             }
         }
         return false;
@@ -67,16 +70,21 @@ public final class KafkaLogs {
     /** Returns the ends, sorted by the logs' names. After an unclean shutdown it reads all that was not flushed. */
     public List<End> ends() throws IOException, CorruptStateFileException {
         boolean wasClean = CleanShutdownMarker.read(disk, path) != null;
-        Map<TopicPartition, Long> flushed = OffsetCheckpoint.readOrEmpty(disk, path.resolve(OffsetCheckpoint.RECOVERY_POINTS));
+        Map<TopicPartition, Long> flushed = OffsetCheckpoint.readOrEmpty(disk,
+                path.resolve(OffsetCheckpoint.RECOVERY_POINTS));
         List<End> ends = new ArrayList<>();
         for (PartitionDirectoryName name : directories(PartitionDirectoryName.Role.LOG)) {
             Path log = path.resolve(name.toString());
             PartitionMetadata topic = PartitionMetadata.read(disk, log);
             if (topic == null)
                 continue;
+            if (disk.names(log).stream().anyMatch(file -> file.endsWith(".swap")))
+                throw new CorruptStateFileException(log,
+                        "it has an unfinished compaction; start Kafka to complete it");
             long recoveryPoint = flushed.getOrDefault(name.topicPartition(), 0L);
             long end = wasClean && recoveryPoint > 0 ? recoveryPoint : recoveredEnd(log, recoveryPoint);
-            ends.add(new End(topic.topicId(), name.topicPartition().partition(), LeaderEpochs.read(disk, log).epochFor(end - 1), end));
+            ends.add(new End(topic.topicId(), name.topicPartition().partition(),
+                    LeaderEpochs.read(disk, log).epochFor(end - 1), end));
         }
         return ends;
     }
@@ -84,7 +92,8 @@ public final class KafkaLogs {
     private long recoveredEnd(Path log, long recoveryPoint) throws IOException {
         NavigableMap<Long, Path> segments = segments(disk, log);
         long end = 0;
-        for (var segment : segments.tailMap(Objects.requireNonNullElse(segments.floorKey(recoveryPoint), 0L)).entrySet()) {
+        for (var segment : segments.tailMap(Objects.requireNonNullElse(segments.floorKey(recoveryPoint), 0L))
+                .entrySet()) {
             try (DiskFile file = disk.open(segment.getValue(), Disk.Mode.READ)) {
                 BatchScanner scanner = BatchScanner.ofBatches(file, Math.toIntExact(file.size()), window);
                 for (end = segment.getKey(); scanner.peek() == BatchScanner.Found.BATCH; scanner.advance())

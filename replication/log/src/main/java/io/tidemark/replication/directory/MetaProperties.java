@@ -74,10 +74,10 @@ public record MetaProperties(int nodeId, String clusterId, @Nullable Uuid direct
 
     /** Writes the file into a log directory; returns when it is synced to disk. */
     public void write(Disk disk, Path logDirectory) throws IOException {
-write(disk, logDirectory, "1");
-}
+        write(disk, logDirectory, "1");
+    }
 
-void write(Disk disk, Path logDirectory, String version) throws IOException {
+    void write(Disk disk, Path logDirectory, String version) throws IOException {
         Properties properties = new Properties();
         properties.setProperty(VERSION, version);
         properties.setProperty(NODE_ID, Integer.toString(nodeId));

@@ -25,7 +25,8 @@ final class AdoptionPage implements AutoCloseable {
     static final boolean IS_KAFKA_3 = System.getProperty("campaign", "").equals("adopt-kafka-3");
     static final Path KAFKA = (IS_KAFKA_3 ? SecuredKafka.KAFKA_3 : SecuredKafka.KAFKA_4).toAbsolutePath();
 
-    private static final Path PAGE = Path.of(System.getProperty("tidemark.root", "../.."), "docs/operations/adoption.md");
+    private static final Path PAGE = Path.of(System.getProperty("tidemark.root", "../.."),
+            "docs/operations/adoption.md");
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     /** The page's blocks of commands, in their order. */
@@ -60,14 +61,16 @@ final class AdoptionPage implements AutoCloseable {
     }
 
     private Command command(Step step, Path node) {
-        return Command.in(node, "bash", "-ec", "cd \"$1\"; PATH=$2:$PATH; " + (step == Step.START ? "exec " : "") + scripts.get(step),
+        return Command.in(node, "bash", "-ec",
+                "cd \"$1\"; PATH=$2:$PATH; " + (step == Step.START ? "exec " : "") + scripts.get(step),
                 "page", node.toString(), ChosenServers.INSTALLATION.resolve("bin").toString());
     }
 
     /** Runs the steps between Kafka's stop and Tidemark's start. */
     void adopt() throws Exception {
         run(Step.PREPARE);
-        List<Path> reports = nodes.stream().flatMap(node -> Command.entries(node.resolve("reports")).stream()).toList();
+        List<Path> reports = nodes.stream().flatMap(node -> Command.entries(node.resolve("reports")).stream())
+                .toList();
         for (Path report : reports) {
             for (Path node : nodes)
                 Files.copy(report, node.resolve("reports").resolve(report.getFileName()));

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Repeats a step on a thread of its own until it is stopped or fails. */
 final class RepeatedStep {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
-    private static final int PAUSE_MS = 50;
+    private static final int PAUSE_MS = 100;
 
     interface Step {
         void run() throws Exception;

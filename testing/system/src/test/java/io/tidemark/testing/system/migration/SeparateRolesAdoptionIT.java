@@ -66,8 +66,10 @@ class SeparateRolesAdoptionIT {
             group.coordinator.rebalance.protocols=classic,consumer%s
             group.streams.initial.rebalance.delay.ms=0
             log.cleaner.dedupe.buffer.size=4194304
-            """.formatted(AdoptionPage.IS_KAFKA_3 ? "" : ",streams") + Stream.of("consumer", "share", "streams")
-            .map(kind -> "group.%1$s.heartbeat.interval.ms=200\ngroup.%1$s.min.heartbeat.interval.ms=200\n".formatted(kind))
+            """.formatted(AdoptionPage.IS_KAFKA_3 ? "" : ",streams") + Stream
+            .of("consumer", "share", "streams")
+            .map(kind -> "group.%1$s.heartbeat.interval.ms=200\ngroup.%1$s.min.heartbeat.interval.ms=200\n"
+                    .formatted(kind))
             .collect(Collectors.joining());
 
     @TempDir
@@ -97,8 +99,10 @@ class SeparateRolesAdoptionIT {
                 listener.name.login.scram-sha-256.sasl.jaas.config=%3$s;
                 log.dirs=%4$s/a,%4$s/b
                 """.formatted(ports.get(1), ports.get(2), SCRAM, broker));
-        List<String> format = List.of("kafka.tools.StorageTool", "format", "-t", "4L6g3nShT-eMCtK--X86sw", "-c", "server.properties");
-        java(controller).with(format).with("--standalone", "--add-scram", "SCRAM-SHA-256=[name=ann,password=secret]").output();
+        List<String> format = List.of("kafka.tools.StorageTool", "format", "-t", "4L6g3nShT-eMCtK--X86sw",
+                "-c", "server.properties");
+        java(controller).with(format)
+                .with("--standalone", "--add-scram", "SCRAM-SHA-256=[name=ann,password=secret]").output();
         java(broker).with(format).with("--no-initial-controllers").output();
     }
 
@@ -111,7 +115,8 @@ class SeparateRolesAdoptionIT {
     @Test
     void kafkaCanReturnUntilTidemarkHasRunAndCoordinatorsKeepTheirState() throws Exception {
         KafkaProducer<String, String> producer = new KafkaProducer<>(with(Map.of("transactional.id", "till",
-                "transaction.timeout.ms", 600_000, "max.block.ms", PATIENCE.toMillis())), new StringSerializer(), new StringSerializer());
+                "transaction.timeout.ms", 600_000, "max.block.ms", PATIENCE.toMillis())),
+                new StringSerializer(), new StringSerializer());
         try (AdoptionPage page = new AdoptionPage(List.of(controller, broker))) {
             startKafka();
             createTopics();
@@ -136,7 +141,8 @@ class SeparateRolesAdoptionIT {
 
             producer.commitTransaction();
             assertGroupsRead(List.of("first", "second"));
-            try (Admin holder = logIn("tokenauth=true username=\"%s\" password=\"%s\"".formatted(token.tokenInfo().tokenId(), token.hmacAsBase64String()))) {
+            try (Admin holder = logIn("tokenauth=true username=\"%s\" password=\"%s\""
+                    .formatted(token.tokenInfo().tokenId(), token.hmacAsBase64String()))) {
                 assertThat(holder.listTopics().names().get()).containsOnly(TOPIC, COPIES);
             }
             page.kill();
@@ -144,7 +150,8 @@ class SeparateRolesAdoptionIT {
             page.assertRefused(Step.ADOPT, broker, "Tidemark has run");
             assertKafkaRefuses(controller);
             page.start();
-            assertThat(TopicContents.read(client, TOPIC, rows -> rows.size() >= 2)).extracting(Row::value).containsExactly("first", "second");
+            assertThat(TopicContents.read(client, TOPIC, rows -> rows.size() >= 2)).extracting(Row::value)
+                    .containsExactly("first", "second");
         } finally {
             producer.close(Duration.ZERO);
         }
@@ -171,7 +178,8 @@ class SeparateRolesAdoptionIT {
 
     private static Map<Path, Long> modificationTimes(Path node) throws IOException {
         try (Stream<Path> files = Files.walk(node)) {
-            return files.skip(1).collect(Collectors.toMap(file -> file, file -> file.toFile().lastModified()));
+            return files.skip(1)
+                    .collect(Collectors.toMap(file -> file, file -> file.toFile().lastModified()));
         }
     }
 
@@ -180,8 +188,11 @@ class SeparateRolesAdoptionIT {
         try (Admin admin = Admin.create(client)) {
             admin.deleteTopics(List.of("deleted")).all().get();
             if (!AdoptionPage.IS_KAFKA_3)
-                admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "queue"), List.of(
-                        new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET)))).all().get();
+                admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "queue"),
+                        List.of(
+                                new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"),
+                                        AlterConfigOp.OpType.SET))))
+                        .all().get();
         }
     }
 
@@ -192,7 +203,8 @@ class SeparateRolesAdoptionIT {
     }
 
     private Admin logIn(String options) {
-        return Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + ports.get(2), "security.protocol", "SASL_PLAINTEXT",
+        return Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + ports.get(2), "security.protocol",
+                "SASL_PLAINTEXT",
                 "sasl.mechanism", "SCRAM-SHA-256", "sasl.jaas.config", SCRAM + options + ";"));
     }
 
@@ -203,9 +215,11 @@ class SeparateRolesAdoptionIT {
 
     /** A group of each newer kind must read the last value, and none of those that it has read before. */
     private void assertGroupsRead(List<String> values) {
-        try (KafkaConsumer<String, String> consumer = TopicContents.consumer(client, Map.of("group.id", "reader", "group.protocol", "consumer"))) {
+        try (KafkaConsumer<String, String> consumer = TopicContents.consumer(client,
+                Map.of("group.id", "reader", "group.protocol", "consumer"))) {
             consumer.subscribe(List.of(TOPIC));
-            assertThat(TopicContents.poll(consumer, rows -> !rows.isEmpty())).extracting(Row::value).containsExactly(values.getLast());
+            assertThat(TopicContents.poll(consumer, rows -> !rows.isEmpty())).extracting(Row::value)
+                    .containsExactly(values.getLast());
             consumer.commitSync();
         }
         if (!AdoptionPage.IS_KAFKA_3) {
@@ -215,11 +229,13 @@ class SeparateRolesAdoptionIT {
     }
 
     private List<String> readAsShareGroup() {
-        try (KafkaShareConsumer<String, String> consumer = new KafkaShareConsumer<>(with(Map.of("group.id", "queue")),
+        try (KafkaShareConsumer<String, String> consumer = new KafkaShareConsumer<>(
+                with(Map.of("group.id", "queue")),
                 new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of(TOPIC));
             List<String> values = new ArrayList<>();
-            for (long deadline = System.nanoTime() + PATIENCE.toNanos(); values.isEmpty() && System.nanoTime() < deadline;)
+            for (long deadline = System.nanoTime() + PATIENCE.toNanos(); values.isEmpty()
+                    && System.nanoTime() < deadline;)
                 consumer.poll(Duration.ofMillis(100)).forEach(each -> values.add(each.value()));
             assertThat(consumer.commitSync().values()).allMatch(Optional::isEmpty);
             return values;
@@ -229,14 +245,17 @@ class SeparateRolesAdoptionIT {
     private List<Row> copyAsStreamsGroup(int records) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream(TOPIC).to(COPIES);
-        KafkaStreams streams = new KafkaStreams(builder.build(), new StreamsConfig(with(Map.of("application.id", "copier",
-                "group.protocol", "streams", "state.dir", broker.resolve("state").toString(),
-                "default.key.serde", Serdes.StringSerde.class, "default.value.serde", Serdes.StringSerde.class))));
+        KafkaStreams streams = new KafkaStreams(builder.build(),
+                new StreamsConfig(with(Map.of("application.id", "copier",
+                        "group.protocol", "streams", "state.dir", broker.resolve("state").toString(),
+                        "default.key.serde", Serdes.StringSerde.class, "default.value.serde",
+                        Serdes.StringSerde.class))));
         try {
             streams.start();
             return TopicContents.read(client, COPIES, rows -> rows.size() >= records);
         } finally {
-            streams.close(CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
+            streams.close(
+                    CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
         }
     }
 

@@ -10,10 +10,10 @@ import io.tidemark.broker.api.CompletingResponder;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.api.NodeStatusHandler;
 import io.tidemark.broker.api.RequestHandler;
+import io.tidemark.broker.api.TopicRights;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.access.AccessRight;
-import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.access.AclValidation;
 import io.tidemark.common.access.Authorizer;
 import io.tidemark.common.access.StandardAcl;
@@ -24,8 +24,8 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -39,29 +39,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Applies each API's access rule, by the newest ACLs, before its handler gets a request. Safe on any thread. */
-final class AccessControl implements Authorization {
+sealed class AccessControl implements Authorization permits PluginAccessControl {
     private static final Logger LOG = LoggerFactory.getLogger(AccessControl.class);
 
     private final Supplier<ClusterImage> images;
     private final AuditLog audit;
-    private volatile StandardAuthorizer authorizer;
+    private volatile Authorizer authorizer;
     private final Supplier<Authorizer> newest;
 
-    AccessControl(AccessSettings settings, Supplier<ClusterImage> images, AuditLog audit) {
+    AccessControl(Authorizer first, Supplier<ClusterImage> images, AuditLog audit) {
         this.images = images;
         this.audit = audit;
-        authorizer = StandardAuthorizer.of(settings, images.get().access());
+        authorizer = first;
         newest = () -> authorizer;
     }
 
     @Override
     public <Q extends ApiMessage, R extends ApiMessage> RequestHandler<Q, R> before(ApiHandler<Q, R> api,
             RequestHandler<Q, R> next) {
-        return new GuardedHandler<>(api, next);
+        ApiGuard<Q, R> guard = new ApiGuard<>(api);
+        return (request, responder) -> guard.admit(request).apply(next, responder);
     }
 
     @Override
     public NodeStatusHandler guard(NodeStatusHandler handler) {
+        return guarded(handler);
+    }
+
+    final GuardedNodeStatus guarded(NodeStatusHandler handler) {
         return new GuardedNodeStatus(handler, connection -> access(connection, GuardedNodeStatus.NAME),
                 images, audit);
     }
@@ -77,22 +82,33 @@ final class AccessControl implements Authorization {
     }
 
     @Override
-    public Predicate<String> visibleTopics(ApiRequest<?> request) {
-        ClientAccess access = access(request).quietly();
-        return topic -> access.may(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
+    public TopicRights visibleTopics() {
+        return topicRights(
+                (access, topic) -> access.quietly().may(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
     }
 
     @Override
-    public Predicate<String> creatableTopics(ApiRequest<?> request) {
-        ClientAccess access = access(request);
-        return topic -> access.quietly().mayOnCluster(AclOperation.CREATE)
-                || access.may(AclOperation.CREATE, ResourceType.TOPIC, topic);
+    public TopicRights creatableTopics() {
+        return topicRights((access, topic) -> access.quietly().mayOnCluster(AclOperation.CREATE)
+                || access.may(AclOperation.CREATE, ResourceType.TOPIC, topic));
     }
 
     @Override
-    public Predicate<String> readableTopics(ApiRequest<?> request) {
-        ClientAccess access = access(request);
-        return topic -> access.may(AclOperation.READ, ResourceType.TOPIC, topic);
+    public TopicRights readableTopics() {
+        return topicRights((access, topic) -> access.may(AclOperation.READ, ResourceType.TOPIC, topic));
+    }
+
+    TopicRights topicRights(BiPredicate<ClientAccess, String> rule) {
+        return request -> {
+            ClientAccess access = access(request);
+            return topic -> rule.test(access, topic);
+        };
+    }
+
+    /** Returns a responder that applies the rest of a rule to the response. */
+    <R extends ApiMessage> Responder<R> completing(ApiRequest<?> request, Responder<R> responder,
+            UnaryOperator<R> completion) {
+        return new CompletingResponder<>(responder, completion);
     }
 
     @Override
@@ -113,7 +129,9 @@ final class AccessControl implements Authorization {
 
     @Override
     public void onDelta(ClusterDelta delta) {
-        authorizer = authorizer.after(delta);
+        if (!(authorizer instanceof StandardAuthorizer standard))
+            return;
+        authorizer = standard.after(delta);
         delta.acls().stream().map(delta.after().access().aclsById()::get).filter(Objects::nonNull)
                 .map(StandardAcl::of).forEach(AccessControl::warnIfIneffective);
     }
@@ -140,53 +158,70 @@ final class AccessControl implements Authorization {
                 onDenied);
     }
 
-    /** A handler behind its rule. */
-    private final class GuardedHandler<Q extends ApiMessage, R extends ApiMessage>
-            implements
-                RequestHandler<Q, R> {
+    /** The rules of an API. */
+    final class ApiGuard<Q extends ApiMessage, R extends ApiMessage> {
         private final String name;
         private final AccessRule<Q, R> rule;
         private final @Nullable AuditRule<Q> changes;
-        private final RequestHandler<Q, R> next;
 
         @SuppressWarnings("unchecked") // A key has one type of response.
-        GuardedHandler(ApiHandler<Q, R> api, RequestHandler<Q, R> next) {
+        ApiGuard(ApiHandler<Q, R> api) {
             name = api.key().name;
             rule = (AccessRule<Q, R>) api.accessRule();
             changes = api.auditRule().orElse(null);
-            this.next = next;
         }
 
-        @Override
-        public void handle(ApiRequest<Q> request, Responder<R> responder) {
+        DecidedRequest<Q, R> admit(ApiRequest<Q> request) {
             MissingRights missing = new MissingRights();
             ClientAccess access = access(request.connection(), missing);
             AccessDecision<Q, R> decision = rule.admit(request, access);
             if (!(decision instanceof AccessDecision.Granted))
                 missing.rights.forEach(each -> audit.refused(access, name, each));
+            return new DecidedRequest<>(request, access, decision,
+                    changes == null || changes.isRoutine(request, access) ? null : changes);
+        }
+    }
+
+    /** A request with the decision of its rule, which has not taken effect yet. */
+    final class DecidedRequest<Q extends ApiMessage, R extends ApiMessage> {
+        private final ApiRequest<Q> request;
+        private final ClientAccess access;
+        private final AccessDecision<Q, R> decision;
+        private final @Nullable AuditRule<Q> changes;
+
+        DecidedRequest(ApiRequest<Q> request, ClientAccess access, AccessDecision<Q, R> decision,
+                @Nullable AuditRule<Q> changes) {
+            this.request = request;
+            this.access = access;
+            this.decision = decision;
+            this.changes = changes;
+        }
+
+        void apply(RequestHandler<Q, R> next, Responder<R> responder) {
             switch (decision) {
-                case AccessDecision.Granted<Q, R> _ -> pass(request, access, responder);
+                case AccessDecision.Granted<Q, R> _ -> pass(request, next, responder);
                 case AccessDecision.Refused<Q, R>(R response) -> responder.respond(response);
                 case AccessDecision.Restricted<Q, R>(Q permitted, UnaryOperator<R> completion) ->
-                    pass(with(request, permitted), access, new CompletingResponder<>(responder, completion));
+                    pass(with(permitted), next, completing(request, responder, completion));
                 case AccessDecision.Unanswerable<Q, R>(Q permitted) ->
-                    pass(with(request, permitted), access, new ClosingResponder<>(responder));
+                    pass(with(permitted), next, new ClosingResponder<>(responder));
             }
         }
 
-        private ApiRequest<Q> with(ApiRequest<Q> request, Q permitted) {
+        private ApiRequest<Q> with(Q permitted) {
             return new ApiRequest<>(request.connection(), request.header(), permitted);
         }
 
-        private void pass(ApiRequest<Q> request, ClientAccess access, Responder<R> responder) {
-            if (changes == null || changes.isRoutine(request, access)) {
-                next.handle(request, responder);
+        private void pass(ApiRequest<Q> permitted, RequestHandler<Q, R> next, Responder<R> responder) {
+            if (changes == null) {
+                next.handle(permitted, responder);
                 return;
             }
+            String name = ApiKeys.forId(request.header().requestApiKey()).name;
             ClusterImage before = images.get();
-            audit.changed(access, name, changes.requested(request.body()));
-            next.handle(request, new CompletingResponder<>(responder, response -> {
-                audit.changed(access, name, changes.completed(request.body(), response, before));
+            audit.changed(access, name, changes.requested(permitted.body()));
+            next.handle(permitted, new CompletingResponder<>(responder, response -> {
+                audit.changed(access, name, changes.completed(permitted.body(), response, before));
                 return response;
             }));
         }

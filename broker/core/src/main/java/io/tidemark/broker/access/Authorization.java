@@ -4,24 +4,49 @@ import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.api.NodeStatusHandler;
 import io.tidemark.broker.api.RequestFilter;
+import io.tidemark.broker.api.TopicRights;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.AccessSettings;
+import io.tidemark.common.access.AuthorizerPlugin;
+import io.tidemark.common.access.StandardAuthorizer;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Clock;
 import java.net.InetAddress;
-import java.util.function.Predicate;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** Decides what the clients of a broker may do. Safe on any thread. */
 public interface Authorization extends RequestFilter {
-    /** Returns the authorization that the node is configured with. */
+    /** Returns the authorization of a node whose authorizer, if it has one, is not a plug-in. */
     static Authorization of(NodeConfig config, Supplier<ClusterImage> images, Clock clock) {
+        if (SecurityKeys.isAuthorizerPlugin(config.get(SecurityKeys.AUTHORIZER_CLASS_NAME)))
+            throw new IllegalArgumentException("ACLs must not decide in place of the configured plug-in");
         return AccessSettings.of(config)
-                .<Authorization>map(settings -> new AccessControl(settings, images, new AuditLog(clock)))
+                .map(settings -> StandardAuthorizer.of(settings, images.get().access()))
+                .<Authorization>map(authorizer -> new AccessControl(authorizer, images, new AuditLog(clock)))
                 .orElseGet(NoAuthorizer::new);
+    }
+
+    /** Returns the authorization that the node is configured with. */
+    static Authorization of(NodeConfig config, Optional<AuthorizerPlugin> plugin,
+            Supplier<ClusterImage> images, Clock clock) {
+        return plugin.isEmpty() ? of(config, images, clock)
+                : new PluginAccessControl(plugin.get(), images, new AuditLog(clock));
+    }
+
+    /** Returns the stages of requests that pass another filter before they are refused. It may call {@link #isBroker}. */
+    default List<RequestFilter> after(RequestFilter first) {
+        return List.of(first, this);
+    }
+
+    /** Returns the authorizer if it is a plug-in. Then {@link #isAllowed} allows nothing outside its evaluations. */
+    default Optional<AuthorizerPlugin> plugin() {
+        return Optional.empty();
     }
 
     /** Returns a handler that tells clients only what they may know. */
@@ -34,13 +59,13 @@ public interface Authorization extends RequestFilter {
     boolean isBroker(ApiRequest<?> request);
 
     /** Returns whether the client of a request may know of a topic. */
-    Predicate<String> visibleTopics(ApiRequest<?> request);
+    TopicRights visibleTopics();
 
     /** Returns whether the client of a request may create a topic. */
-    Predicate<String> creatableTopics(ApiRequest<?> request);
+    TopicRights creatableTopics();
 
     /** Returns whether the client of a request may read a topic. */
-    Predicate<String> readableTopics(ApiRequest<?> request);
+    TopicRights readableTopics();
 
     /** Returns whether a client has a right. For requests that do not pass the router, as are the next two. */
     boolean isAllowed(KafkaPrincipal principal, InetAddress host, AccessRight right);

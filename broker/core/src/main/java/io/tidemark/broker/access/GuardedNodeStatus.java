@@ -56,24 +56,38 @@ final class GuardedNodeStatus implements NodeStatusHandler {
     @Override
     public void handle(ClientConnection connection, NodeStatusRequest request,
             Responder<ApiMessage> responder) {
+        PermittedStatus permitted = admit(connection, request);
+        handler.handle(connection, permitted.request(),
+                new CompletingResponder<>(responder, permitted::complete));
+    }
+
+    /** The part of a request that its client may make, and the filter for the response. */
+    record PermittedStatus(NodeStatusRequest request, UnaryOperator<NodeStatusResponse> filter) {
+        ApiMessage complete(ApiMessage response) {
+            return response instanceof NodeStatusBody body ? new NodeStatusBody(filter.apply(body.response()))
+                    : response;
+        }
+    }
+
+    PermittedStatus admit(ClientConnection connection, NodeStatusRequest request) {
         ClientAccess client = access.apply(connection);
         AccessRight missing = missing(request, client);
-        if (missing != null) {
-            handler.handle(connection, NodeStatusRequest.getDefaultInstance(), completing(responder,
-                    response -> withoutDetails(response, missing.missingFor(client.principal()))));
-            return;
-        }
+        if (missing != null)
+            return new PermittedStatus(NodeStatusRequest.getDefaultInstance(),
+                    response -> withoutDetails(response, missing.missingFor(client.principal())));
         if (request.hasScrub())
             logScrub(request.getScrub(), client);
         if (MirrorAccess.needsAlter(request))
             audit.changed(client, NAME, MirrorAccess.auditLines(request.getMirror(), images.get().topics()));
         ClientAccess quietly = client.quietly();
         boolean mayDescribeCluster = quietly.mayOnCluster(AclOperation.DESCRIBE);
-        handler.handle(connection, permitted(request, quietly), completing(responder,
-                response -> visible(request, mayDescribeCluster ? response : withoutDetails(response, ""), quietly)));
+        return new PermittedStatus(permitted(request, quietly),
+                response -> visible(request, mayDescribeCluster ? response : withoutDetails(response, ""),
+                        quietly));
     }
 
-    private NodeStatusResponse visible(NodeStatusRequest request, NodeStatusResponse complete, ClientAccess client) {
+    private NodeStatusResponse visible(NodeStatusRequest request, NodeStatusResponse complete,
+            ClientAccess client) {
         ClusterImage image = images.get();
         VisibleStatus visible = new VisibleStatus(client, image.topics());
         NodeStatusResponse rest = visible.of(complete.toBuilder().clearMirror().build());
@@ -81,13 +95,6 @@ final class GuardedNodeStatus implements NodeStatusHandler {
             return rest;
         return rest.toBuilder().setMirror(MirrorAccess.needsAlter(request) ? complete.getMirror()
                 : new MirrorAccess(visible, image.mirrors()).described(complete.getMirror())).build();
-    }
-
-    private static Responder<ApiMessage> completing(Responder<ApiMessage> responder,
-            UnaryOperator<NodeStatusResponse> completion) {
-        return new CompletingResponder<>(responder, response -> response instanceof NodeStatusBody body
-                ? new NodeStatusBody(completion.apply(body.response()))
-                : response);
     }
 
     private static @Nullable AccessRight missing(NodeStatusRequest request, ClientAccess client) {

@@ -5,10 +5,10 @@ import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.api.NodeStatusHandler;
 import io.tidemark.broker.api.RequestHandler;
+import io.tidemark.broker.api.TopicRights;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import java.net.InetAddress;
-import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
@@ -36,18 +36,18 @@ public final class NoAuthorizer implements Authorization {
     }
 
     @Override
-    public Predicate<String> visibleTopics(ApiRequest<?> request) {
-        return _ -> true;
+    public TopicRights visibleTopics() {
+        return _ -> _ -> true;
     }
 
     @Override
-    public Predicate<String> creatableTopics(ApiRequest<?> request) {
-        return _ -> true;
+    public TopicRights creatableTopics() {
+        return _ -> _ -> true;
     }
 
     @Override
-    public Predicate<String> readableTopics(ApiRequest<?> request) {
-        return _ -> true;
+    public TopicRights readableTopics() {
+        return _ -> _ -> true;
     }
 
     @Override

@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.util.Attribute;
+import io.netty.util.AttributeKey;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.broker.net.frame.NoMemoryForFrame;
@@ -17,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,6 +56,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /** Whether it pauses after a long turn, so that the shard can serve other connections. */
     private boolean isYielding;
+    /** The number of {@link #hold holds} that have not ended. */
+    private int holds;
+    /** Whether the client has disconnected, and the frames that it sent before are still to be handled. */
+    private boolean isDraining;
     private boolean isClosed;
 
     ClientConnection(Channel channel, EventLoopShard shard, ListenerContext context, FrameReceiver receiver) {
@@ -122,6 +129,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         software = announced;
     }
 
+    /** Returns the place of a stage's state about this connection, which ends with it. */
+    public <T> Attribute<T> attribute(AttributeKey<T> key) {
+        return channel.attr(key);
+    }
+
     // ---- reading
 
     @Override
@@ -169,7 +181,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void yieldAfterLongTurn(long startNanos) {
-        if (isClosed || context.clock().monotonicNanos() - startNanos < NetLimits.LONG_TURN_NANOS
+        if (isClosed || holds > 0 || context.clock().monotonicNanos() - startNanos < NetLimits.LONG_TURN_NANOS
                 || !receiver.hasFrame())
             return;
         isYielding = true;
@@ -183,13 +195,14 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     // ---- flow control
 
     private boolean canTakeMore() {
-        return !isClosed && !isYielding && !mute.isActive() && requests.canReceive() && unsent.isWritable()
+        return !isClosed && !isYielding && holds == 0 && !mute.isActive() && requests.canReceive()
+                && unsent.isWritable()
                 && !context.unsent().isExceeded();
     }
 
     /** Resumes or pauses reading, depending on pending requests, unsent responses and free memory. */
     void regulate() {
-        if (isClosed || isProcessing)
+        if (isClosed || isProcessing || isDraining)
             return;
         if (isPaused && canTakeMore())
             processFrames();
@@ -240,6 +253,38 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         regulate();
     }
 
+    /**
+     * Handles no later request until the current one continues, so that handlers get them in order although a stage waits
+     * for another thread. On the shard.
+     *
+     * @param next continues the request, unless the connection has been closed meanwhile
+     * @return must be called once, on the shard
+     */
+    public <T> Consumer<T> hold(Responder<?> responder, Consumer<T> next) {
+        holds++;
+        return result -> {
+            try {
+                if (isClosed)
+                    responder.closeConnection();
+                else
+                    next.accept(result);
+            } catch (RuntimeException e) {
+                LOG.error("Unexpected error handling a request from {}", this, e);
+                responder.closeConnection();
+            }
+            holds--;
+            if (isDraining)
+                drain();
+            else
+                onRequestComplete();
+        };
+    }
+
+    /** Whether the handlers have been told that the connection has closed. On the shard. */
+    public boolean isClosed() {
+        return isClosed;
+    }
+
     private void onUnmuted() {
         timeouts.markActive();
         regulate();
@@ -275,13 +320,32 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext unused) {
-        if (mute.isActive()) {
-            // A client that wants no response may disconnect while its requests wait for the end of the mute.
-            mute.cancel();
-            for (ByteBuf frame = receiver.nextFrame(); frame != null; frame = receiver.nextFrame())
-                requests.receive(frame, timeouts.markActive());
+        isDraining = mute.isActive() || holds > 0;
+        if (isDraining)
+            drain();
+        else
+            end();
+    }
+
+    /** A client that wants no response may disconnect while its requests wait. */
+    private void drain() {
+        if (isProcessing)
+            return;
+        isProcessing = true;
+        mute.cancel();
+        try {
+            while (!isClosed && holds == 0) {
+                ByteBuf frame = receiver.nextFrame();
+                if (frame == null)
+                    end();
+                else
+                    requests.receive(frame, timeouts.markActive());
+            }
+        } catch (MalformedFrame e) {
+            close(CloseReason.MALFORMED, e.getMessage());
+        } finally {
+            isProcessing = false;
         }
-        end();
     }
 
     @Override
@@ -293,7 +357,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
             close(CloseReason.NO_MEMORY, cause.getMessage());
         else {
             LOG.debug("Connection from {} failed: {}", socketAddress(), cause.toString());
-            end();
+            if (holds == 0)
+                end();
             channel.close();
         }
     }

@@ -4,11 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.common.wire.DecodedRequest;
 import io.tidemark.common.wire.OutgoingFrame;
-import io.tidemark.common.wire.RecordsRegion;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
@@ -131,7 +129,7 @@ final class ResponseOrder {
         try {
             return request.encode(response, context.encoder());
         } catch (RuntimeException e) {
-            releaseRegions(response);
+            SegmentRegion.releaseAll(response);
             throw e;
         }
     }
@@ -146,18 +144,7 @@ final class ResponseOrder {
     }
 
     private void discard(UnansweredRequest request, @Nullable ApiMessage response) {
-        releaseRegions(response);
+        SegmentRegion.releaseAll(response);
         memory.release(request.frame());
-    }
-
-    private static void releaseRegions(@Nullable ApiMessage response) {
-        if (!(response instanceof FetchResponseData fetch))
-            return;
-        for (FetchResponseData.FetchableTopicResponse topic : fetch.responses()) {
-            for (FetchResponseData.PartitionData partition : topic.partitions()) {
-                if (partition.records() instanceof RecordsRegion region)
-                    region.release();
-            }
-        }
     }
 }

@@ -4,6 +4,9 @@ import io.netty.channel.DefaultFileRegion;
 import io.tidemark.common.port.OsDiskFile;
 import io.tidemark.common.wire.RecordsRegion;
 import io.tidemark.replication.record.LogRegion;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records in a segment's file, which the kernel sends from the page cache. Must be released once, whether sent or not.
@@ -28,5 +31,17 @@ public record SegmentRegion(LogRegion region) implements RecordsRegion {
                 region.release();
             }
         };
+    }
+
+    /** Releases the regions of a response that will not be sent. */
+    public static void releaseAll(@Nullable ApiMessage response) {
+        if (!(response instanceof FetchResponseData fetch))
+            return;
+        for (FetchResponseData.FetchableTopicResponse topic : fetch.responses()) {
+            for (FetchResponseData.PartitionData partition : topic.partitions()) {
+                if (partition.records() instanceof RecordsRegion region)
+                    region.release();
+            }
+        }
     }
 }

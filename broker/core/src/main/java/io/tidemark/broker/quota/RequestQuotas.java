@@ -34,6 +34,7 @@ public final class RequestQuotas {
     }
 
     private final Clock clock;
+    private final @Nullable QuotaPlugin plugin;
     private final Map<QuotaKind, UsageMeters<MeteredClients>> meters = new EnumMap<>(QuotaKind.class);
 
     /** The limits of the newest metadata, by kind; empty if there are none. Never changed, only replaced. */
@@ -41,6 +42,12 @@ public final class RequestQuotas {
 
     /** @param windows that rates are taken over */
     public RequestQuotas(RateWindows windows, Clock clock) {
+        this(windows, clock, null);
+    }
+
+    /** @param plugin decides on the limits, instead of the metadata */
+    public RequestQuotas(RateWindows windows, Clock clock, @Nullable QuotaPlugin plugin) {
+        this.plugin = plugin;
         this.clock = clock;
         long nowMs = clock.monotonicMs();
         meters.put(QuotaKind.PRODUCED_BYTES, new UsageMeters<>(windows, Integer.MAX_VALUE, nowMs));
@@ -70,14 +77,13 @@ public final class RequestQuotas {
 
     /** Returns whether nobody has a limit. */
     boolean isUnlimited() {
-        return limits.isEmpty();
+        return plugin == null && limits.isEmpty();
     }
 
     /** Returns the limit that applies to a client; null if there is none. */
     @Nullable
-    MeteredLimit find(QuotaKind kind, String user, String clientId) {
-        ClientLimits ofKind = limits.get(kind);
-        ClientLimit limit = ofKind == null ? null : ofKind.find(user, clientId);
+    MeteredLimit find(QuotaKind kind, ApiRequest<?> request) {
+        ClientLimit limit = plugin == null ? stored(kind, request) : plugin.find(kind, request);
         UsageMeters<MeteredClients> ofClients = meters.get(kind);
         if (limit == null || ofClients == null)
             return null;
@@ -96,11 +102,19 @@ public final class RequestQuotas {
             @Override
             public <Q extends ApiMessage, R extends ApiMessage> RequestHandler<Q, R> before(
                     ApiHandler<Q, R> api, RequestHandler<Q, R> next) {
-                return new ThrottledHandler<>(next, RequestQuotas.this, clock,
-                        request -> api.isInterBroker(request) && isBroker.test(request), kind(api.key()),
-                        rule(api.key()));
+                Predicate<ApiRequest<Q>> isExempt = request -> api.isInterBroker(request)
+                        && isBroker.test(request);
+                RequestHandler<Q, R> throttled = new ThrottledHandler<>(next, RequestQuotas.this, clock,
+                        isExempt, kind(api.key()), rule(api.key()));
+                return plugin == null ? throttled : plugin.before(throttled, isExempt);
             }
         };
+    }
+
+    private @Nullable ClientLimit stored(QuotaKind kind, ApiRequest<?> request) {
+        ClientLimits ofKind = limits.get(kind);
+        return ofKind == null ? null : ofKind.find(request.principal().getName(),
+                Objects.requireNonNullElse(request.clientId(), ""));
     }
 
     private static @Nullable QuotaKind kind(ApiKeys key) {
@@ -113,12 +127,12 @@ public final class RequestQuotas {
     }
 
     @SuppressWarnings("unchecked") // A key has one type of request, and one of response.
-    private static <Q extends ApiMessage, R extends ApiMessage> QuotaRule<Q, R> rule(ApiKeys key) {
+    private <Q extends ApiMessage, R extends ApiMessage> QuotaRule<Q, R> rule(ApiKeys key) {
         return (QuotaRule<Q, R>) switch (key) {
             case PRODUCE -> new ProducedBytes();
             case FETCH -> new ConsumedBytes();
             case SHARE_FETCH -> new ShareFetchBytes();
-            default -> new ControllerMutations();
+            default -> plugin == null ? new ControllerMutations() : plugin.mutations();
         };
     }
 

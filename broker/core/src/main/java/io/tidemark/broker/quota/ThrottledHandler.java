@@ -40,10 +40,8 @@ final class ThrottledHandler<Q extends ApiMessage, R extends ApiMessage> impleme
             handler.handle(request, responder);
             return;
         }
-        String user = request.principal().getName();
-        String clientId = request.clientId() == null ? "" : request.clientId();
-        MeteredLimit own = kind == null ? null : quotas.find(kind, user, clientId);
-        MeteredLimit time = quotas.find(QuotaKind.REQUEST_TIME, user, clientId);
+        MeteredLimit own = kind == null ? null : quotas.find(kind, request);
+        MeteredLimit time = quotas.find(QuotaKind.REQUEST_TIME, request);
         if (own == null && time == null)
             handler.handle(request, responder);
         else

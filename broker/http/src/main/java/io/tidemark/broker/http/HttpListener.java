@@ -82,7 +82,11 @@ public final class HttpListener {
      */
     public void serve(HttpApplication application, Authorization authorization) throws IOException {
         Shard loop = loops.shard(0);
-        ServerBootstrap bootstrap = bootstrap(new HttpConnection.Shared(loop, application, authorization,
+        HttpApplication guarded = authorization.plugin().<HttpApplication>map(
+                plugin -> new PluginAuthorizedApplication(application, plugin, loop,
+                        endpoint.securedAs().name()))
+                .orElse(application);
+        ServerBootstrap bootstrap = bootstrap(new HttpConnection.Shared(loop, guarded, authorization,
                 new HttpSecurity(node, endpoint, loop, logins),
                 new BrowserGuard(node.config(), endpoint, address.isLoopbackAddress()), usage,
                 limits.timeoutMs()));

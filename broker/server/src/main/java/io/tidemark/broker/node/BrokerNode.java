@@ -167,6 +167,7 @@ final class BrokerNode {
             findVoters();
         String clusterId = clusterId();
         handshake.clusterId(clusterId);
+        BrokerPlugins plugins = BrokerPlugins.start(config, environment, clusterId, images);
         LogStore opened = BrokerLogs.open(config, environment, shards.size(),
                 budgets, clusterId);
         store = opened;
@@ -177,8 +178,9 @@ final class BrokerNode {
                         new StoreCheck(config.nodeId(), new ForwardingToController(shard(), started::forward),
                                 () -> images.settings().broker(), this::validate, io),
                         tls, security.authentication(), LinkSecurity.of(config.listeners(), security),
-                        budgets),
-                new MirrorForwarding(shard(), started::forward, images), network::limit, network.addressQuotas(), () -> isStopping);
+                        budgets, plugins),
+                new MirrorForwarding(shard(), started::forward, images), network::limit,
+                network.addressQuotas(), () -> isStopping);
         services = created;
         created.begin();
         shard().execute(() -> start(started, opened, io, created.replicas()));

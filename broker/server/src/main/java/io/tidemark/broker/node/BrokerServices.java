@@ -47,11 +47,13 @@ final class BrokerServices {
      * @param addresses the quotas on new connections
      * @param isStopping whether the node is being stopped
      */
-    BrokerServices(NodeContext context, MirrorController mirrors, Consumer<ConnectionLimits> network, AddressQuotas addresses,
+    BrokerServices(NodeContext context, MirrorController mirrors, Consumer<ConnectionLimits> network,
+            AddressQuotas addresses,
             BooleanSupplier isStopping) {
         this.context = context;
         replicas = new ReplicaService(context);
-        authorization = Authorization.of(context.config(), context.images(), context.environment().clock());
+        authorization = Authorization.of(context.config(), context.plugins().authorizer(), context.images(),
+                context.environment().clock());
         BrokerContext broker = brokerContext();
         ShareService share = new ShareService(broker);
         TransactionService transactions = new TransactionService(broker, this::endOffsetsTransaction);
@@ -61,7 +63,7 @@ final class BrokerServices {
         List<BrokerService> features = List.of(new CoordinatorService(broker), share, groups, transactions,
                 registry,
                 new MirrorService(broker, groups.coordinators(), mirrors, context.environment().faults()),
- new MemoryService(broker.budgets(), heapBytes, broker.metadataShard(), broker.clock()));
+                new MemoryService(broker.budgets(), heapBytes, broker.metadataShard(), broker.clock()));
         quotas = new QuotaService(context, addresses);
         status = new StatusService(context, replicas, new ThrottleStatus(quotas.requests(), addresses),
                 features, isStopping);
@@ -75,7 +77,7 @@ final class BrokerServices {
                 new ClusterService(context.config(), context.images(), context.forwarding(), broker.topics(),
                         context.environment().logLevels()),
                 new TlsService(context), new TelemetryService(broker, context.environment().faults()),
-                producerExpiration(), configPublisher(network));
+                producerExpiration(), configPublisher(network), context.plugins());
     }
 
     private BrokerService configPublisher(Consumer<ConnectionLimits> network) {
@@ -142,7 +144,7 @@ final class BrokerServices {
     ApiRouter router() {
         return new ApiRouter(context.config().nodeId(),
                 services.stream().flatMap(each -> each.handlers().stream()).toList(),
-                List.of(quotas.requests().filter(authorization::isBroker), authorization),
+                authorization.after(quotas.requests().filter(authorization::isBroker)),
                 authorization.guard((_, request, responder) -> status.handle(request, responder)),
                 context.images());
     }

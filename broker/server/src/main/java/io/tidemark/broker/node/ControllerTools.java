@@ -17,6 +17,7 @@ import io.tidemark.broker.net.ToolNetwork;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.access.AuthorizerPlugin;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.SecurityKeys;
@@ -35,6 +36,7 @@ import io.tidemark.controller.rpc.ConfiguredTls;
 import io.tidemark.controller.rpc.ToolServer;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -60,7 +62,8 @@ final class ControllerTools implements ToolServer, RequestFilter {
     private boolean isRefreshing;
 
     /** @throws IOException if a setting cannot be used, with a sentence for the operator */
-    ControllerTools(NodeConfig config, NodeEnvironment environment, ToolGateway controller)
+    ControllerTools(NodeConfig config, NodeEnvironment environment, ToolGateway controller,
+            Optional<AuthorizerPlugin> authorizer)
             throws IOException {
         this.controller = controller;
         Clock clock = environment.clock();
@@ -68,7 +71,7 @@ final class ControllerTools implements ToolServer, RequestFilter {
         images = new MetadataCache(config, null);
         authentication = NodeAuthentication.ofTools(config, listener, () -> controller.image().access(),
                 clock);
-        authorization = Authorization.of(config, images, clock);
+        authorization = Authorization.of(config, authorizer, images, clock);
         shards = ShardGroup.start("controller-tools", 1, environment.faults());
         logins = new BoundedPool("controller-login", 1, MAX_WAITING_LOGINS, environment.faults());
         ListenerTls tls = controller.tls();

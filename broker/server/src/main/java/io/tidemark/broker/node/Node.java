@@ -8,7 +8,6 @@ import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.port.HostNames;
 import io.tidemark.controller.identity.IdentityRefused;
 import io.tidemark.controller.node.ControllerNode;
-import io.tidemark.controller.node.ToolGateway;
 import io.tidemark.controller.raft.RaftRefused;
 import io.tidemark.replication.directory.KafkaDirectories;
 import java.io.IOException;
@@ -75,7 +74,7 @@ public final class Node {
             ControllerNode newController = startController();
             controller = newController;
             monitoring.add(newController);
-            serveTools(newController.tools());
+            serveTools(newController);
         }
         if (newBroker != null)
             newBroker.serve();
@@ -106,10 +105,10 @@ public final class Node {
     }
 
     /** A setting that only tools would use is no reason to keep a voter out of the quorum. */
-    private void serveTools(ToolGateway gateway) {
+    private void serveTools(ControllerNode started) {
         try {
-            tools = new ControllerTools(config, environment, gateway);
-            gateway.open(tools);
+            tools = new ControllerTools(config, environment, started.tools(), started.authorizer());
+            started.tools().open(tools);
         } catch (IOException e) {
             LOG.warn("The controller listener refuses Kafka's tools: {}", e.getMessage());
         }

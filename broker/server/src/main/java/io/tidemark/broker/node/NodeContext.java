@@ -30,7 +30,8 @@ import java.util.concurrent.Executor;
 record NodeContext(NodeConfig config, NodeEnvironment environment, ShardGroup shards,
         EventLoopShard metadataShard, LogStore store,
         Executor io, Executor lookups, MetadataCache images, Forwarding forwarding, BrokerTls tls,
-        NodeAuthentication authentication, LinkSecurity linkSecurity, MemoryBudgets budgets) {
+        NodeAuthentication authentication, LinkSecurity linkSecurity, MemoryBudgets budgets,
+        BrokerPlugins plugins) {
 
     /**
      * Returns the address of another broker: its listener with the name of this broker's own one between brokers, so

@@ -25,7 +25,7 @@ final class QuotaService implements BrokerService {
         requests = new RequestQuotas(
                 RateWindows.ofSeconds(context.config().get(MetricKeys.QUOTA_WINDOW_NUM),
                         context.config().get(MetricKeys.QUOTA_WINDOW_SIZE_SECONDS)),
-                context.environment().clock());
+                context.environment().clock(), context.plugins().quotas().orElse(null));
         this.addresses = addresses;
     }
 

@@ -90,7 +90,7 @@ class EveryKeyAccessTest {
                             throw new AssertionError(key + " was forwarded");
                         }, BrokerTls.load(config, null),
                         NodeAuthentication.load(config, () -> images.get().access(), environment.clock()),
-                        LinkSecurity.NONE, MemoryBudgets.unlimited()),
+                        LinkSecurity.NONE, MemoryBudgets.unlimited(), BrokerPlugins.NONE),
                 (_, _, _) -> {}, _ -> {}, SimulatedClient.addressQuotas(), () -> false).router();
     }
 

@@ -5,7 +5,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
-/** Decides what a principal may do, at one version of the metadata. Immutable; safe on any thread. */
+/** Decides what a principal may do, at one version of the metadata or by a plug-in. Safe on any thread. */
 public interface Authorizer {
     /**
      * Returns whether the principal may do this with the resource.

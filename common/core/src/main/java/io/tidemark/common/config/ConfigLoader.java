@@ -157,6 +157,7 @@ public final class ConfigLoader {
         state.addIndependentProblems(crossProblems);
         if (crossProblems.isEmpty() && state.hasValidListenerKeys())
             state.refuseIgnoredRestrictions(values, listeners);
+        state.hasPlugins = new PluginChecks(values, state.problems, state.warnings).run();
         new DirectoryNameCheck(disk).check(values, state.problems, state.warnings);
         state.finish(values, listeners);
         return new Validated(state,
@@ -186,6 +187,7 @@ public final class ConfigLoader {
         private final List<String> suspicious = new ArrayList<>();
 
         private final ConfigProviders providers;
+        boolean hasPlugins;
 
         ParseState(ConfigProviders providers) {
             this.providers = providers;
@@ -301,8 +303,9 @@ public final class ConfigLoader {
                     values.get(TieringKeys.REMOTE_LOG_METADATA_MANAGER_IMPL_PREFIX));
             unread.removeIf(name -> prefixes.stream().anyMatch(name::startsWith));
             warnings.addAll(suspicious);
+            warnings.addAll(providers.unloadable());
             warnOfUnmatchableSuperUsers(values.get(SecurityKeys.SUPER_USERS));
-            unread.forEach(name -> warnings.add(UnknownKey.message(name)));
+            unread.forEach(name -> warnings.add(UnknownKey.message(name, hasPlugins)));
             for (String name : overriddenListeners) {
                 if (!listeners.isKnown(ListenerOverrides.listenerOf(name))) {
                     unread.add(name);

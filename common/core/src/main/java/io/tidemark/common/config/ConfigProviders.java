@@ -3,13 +3,18 @@ package io.tidemark.common.config;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.config.key.SecurityKeys;
+import io.tidemark.common.plugin.PluginException;
+import io.tidemark.common.plugin.Plugins;
 import io.tidemark.common.text.Blanks;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
@@ -19,11 +24,12 @@ import org.apache.kafka.common.config.provider.ConfigProvider;
 import org.apache.kafka.common.config.provider.DirectoryConfigProvider;
 import org.apache.kafka.common.config.provider.EnvVarConfigProvider;
 import org.apache.kafka.common.config.provider.FileConfigProvider;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The config providers that a node's file declares (KIP-421). They replace placeholders with values from files and from
  * the environment. Unlike in Kafka, a placeholder without a value is an error, since its text would otherwise become a
- * password. Immutable; safe on any thread. Resolving blocks on the disk.
+ * password. Safe on any thread. Resolving blocks on the disk, or on a plug-in.
  */
 final class ConfigProviders {
     private static final String PREFIX = "config.providers.";
@@ -47,12 +53,18 @@ final class ConfigProviders {
 
     /** The lines of the file for one provider. */
     private record Declaration(String name, String className, Map<String, String> parameters) {
+        String classKey() {
+            return PREFIX + name + ".class";
+        }
+
         String parameterKey(String parameter) {
             return PREFIX + name + ".param." + parameter;
         }
     }
 
     private final Map<String, Declaration> declared = new HashMap<>();
+    /** By placeholder. A plug-in is asked once for each, since it may create another secret each time. */
+    private final Map<String, String> ofPlugins = new ConcurrentHashMap<>();
     private final Map<String, String> lines;
     private final Map<String, String> environment;
 
@@ -77,13 +89,27 @@ final class ConfigProviders {
                 parameters);
     }
 
-    /** Whether a line of the file is the class or the allowlist of a declared provider. */
+    /** Whether a line of the file is the class or a parameter of a declared provider. */
     boolean isConfiguredBy(String key) {
         return key.startsWith(PREFIX) && declared.values().stream().anyMatch(each -> {
-            Implementation implementation = BY_CLASS.get(each.className());
-            return implementation != null && (key.equals(PREFIX + each.name() + ".class")
-                    || key.equals(each.parameterKey(implementation.allowlist())));
+            Implementation builtIn = BY_CLASS.get(each.className());
+            return key.equals(each.classKey()) || (builtIn == null ? key.startsWith(each.parameterKey(""))
+                    : key.equals(each.parameterKey(builtIn.allowlist())));
         });
+    }
+
+    /** Returns the problems of the declared plug-ins. They stop the start only if a placeholder uses them. */
+    List<String> unloadable() {
+        List<String> problems = new ArrayList<>();
+        for (Declaration each : declared.values()) {
+            try {
+                if (!each.className().isEmpty())
+                    Plugins.find(each.classKey(), each.className(), ConfigProvider.class);
+            } catch (PluginException e) {
+                problems.add(String.valueOf(e.getMessage()));
+            }
+        }
+        return problems;
     }
 
     /** Resolves all lines of the file. A value that uses no declared provider may have a plug-in's own syntax. */
@@ -122,48 +148,77 @@ final class ConfigProviders {
                 throw failure(key, "it has a placeholder ${PROVIDER:KEY} whose provider is not in "
                         + SecurityKeys.CONFIG_PROVIDERS + ". Declare the provider in the node's file; a value"
                         + " that really contains such text must come from a provider itself");
-            Implementation implementation = implementation(key, provider);
-            if (needsAllowlist
-                    && provider.parameters().getOrDefault(implementation.allowlist(), "").isEmpty())
-                throw failure(key,
-                        "a config that is set at run time can only use providers with an allowlist. Set "
-                                + provider.parameterKey(implementation.allowlist()) + " in the node's file");
+            requirePermitted(key, provider);
+            if (needsAllowlist)
+                requireAllowlist(key, provider);
+            String value = ofPlugins.get(placeholder.group());
             placeholder.appendReplacement(resolved,
-                    Matcher.quoteReplacement(lookUp(key, provider, implementation, placeholder)));
+                    Matcher.quoteReplacement(value == null ? lookUp(key, provider, placeholder) : value));
         }
         return placeholder.appendTail(resolved).toString();
     }
 
-    private static Implementation implementation(String key, Declaration provider) throws ConfigException {
-        Implementation implementation = BY_CLASS.get(provider.className());
-        if (implementation == null)
-            throw failure(key, PREFIX + provider.name() + ".class must be one of "
-                    + String.join(", ", BY_CLASS.keySet().stream().sorted().toList())
-                    + "; other classes cannot be loaded");
+    private static void requireAllowlist(String key, Declaration provider) throws ConfigException {
+        Implementation builtIn = BY_CLASS.get(provider.className());
+        String rule = "a config that is set at run time can only use providers with an allowlist";
+        if (builtIn == null)
+            throw failure(key, rule + ", which a plug-in does not have. Set the config in the node's file");
+        if (provider.parameters().getOrDefault(builtIn.allowlist(), "").isEmpty())
+            throw failure(key,
+                    rule + ". Set " + provider.parameterKey(builtIn.allowlist()) + " in the node's file");
+    }
+
+    private static void requirePermitted(String key, Declaration provider) throws ConfigException {
+        if (provider.className().isEmpty())
+            throw failure(key, "its provider has no class. Set " + provider.classKey());
         String property = AbstractConfig.AUTOMATIC_CONFIG_PROVIDERS_PROPERTY;
         String permitted = System.getProperty(property, provider.className());
         if (Stream.of(permitted.split(",")).map(String::strip).noneMatch(provider.className()::equals))
             throw failure(key, "the system property " + property + " does not list " + provider.className());
-        return implementation;
     }
 
-    private String lookUp(String key, Declaration declaration, Implementation implementation,
-            Matcher placeholder)
-            throws ConfigException {
+    private String lookUp(String key, Declaration declaration, Matcher placeholder) throws ConfigException {
+        Implementation builtIn = BY_CLASS.get(declaration.className());
         String path = Objects.requireNonNullElse(placeholder.group(3), "");
         String name = placeholder.group(4);
         String quoted = ConfigKey.quote(placeholder.group());
         String value;
-        try (ConfigProvider provider = implementation.factory().apply(environment)) {
-            provider.configure(declaration.parameters());
-            value = provider.get(path, Set.of(name)).data().get(name);
+        try {
+            value = builtIn == null ? fromPlugin(declaration, path, name)
+                    : fromBuiltIn(builtIn, declaration, path, name);
+        } catch (PluginException e) {
+            throw new ConfigException(
+                    List.of("Failed to resolve " + ConfigKey.quote(key) + ". " + e.getMessage()));
         } catch (IOException | RuntimeException e) {
             throw failure(key, quoted + " cannot be read: " + e.getMessage());
         }
         if (value == null)
-            throw failure(key, quoted + " has no value. Check that it exists, and that "
-                    + declaration.parameterKey(implementation.allowlist()) + " permits it, if that is set");
+            throw failure(key, quoted + " has no value. Check that it exists" + (builtIn == null ? ""
+                    : ", and that " + declaration.parameterKey(builtIn.allowlist())
+                            + " permits it, if that is set"));
+        if (builtIn == null)
+            ofPlugins.put(placeholder.group(), value);
         return value;
+    }
+
+    private @Nullable String fromBuiltIn(Implementation builtIn, Declaration declaration, String path,
+            String name)
+            throws IOException {
+        try (ConfigProvider provider = builtIn.factory().apply(environment)) {
+            provider.configure(declaration.parameters());
+            return provider.get(path, Set.of(name)).data().get(name);
+        }
+    }
+
+    private static @Nullable String fromPlugin(Declaration plugin, String path, String name)
+            throws PluginException {
+        return Plugins.setUp(plugin.classKey(), plugin.className(), () -> {
+            try (ConfigProvider provider = Plugins.create(plugin.classKey(), plugin.className(),
+                    ConfigProvider.class,
+                    plugin.parameters())) {
+                return Optional.ofNullable(provider.get(path, Set.of(name)).data().get(name));
+            }
+        }).orElse(null);
     }
 
     private static ConfigException failure(String key, String reason) {

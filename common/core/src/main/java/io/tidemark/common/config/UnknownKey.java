@@ -11,7 +11,7 @@ import java.util.Optional;
 final class UnknownKey {
     private UnknownKey() {}
 
-    static String message(String name) {
+    static String message(String name, boolean hasPlugins) {
         String quoted = ConfigKey.quote(name);
         Optional<String> reason = UnsupportedKeyReasons.reason(name);
         if (reason.isPresent())
@@ -22,6 +22,7 @@ final class UnknownKey {
                     + ofTopics.get().synonym().map(key -> ": the broker config for it is " + key + ".")
                             .orElse(".");
         return quoted + " is an unknown key, and has no effect"
+                + (hasPlugins ? " unless a plug-in reads it" : "")
                 + NearestName.suggestion(name, NodeKeys.names());
     }
 }

@@ -6,8 +6,12 @@ import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.LogLimiter;
 import io.tidemark.common.port.OutOfMemory;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.port.StopRequest;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +26,7 @@ public final class PluginPool {
     /** The bound on calls that wait for a thread. */
     static final int MAX_WAITING = 16_384;
 
+    private static final long CLOSE_MS = 3_000;
     private static final long LOG_INTERVAL_MS = 10_000;
     private static final int MAX_LOGGED_REASONS = 8;
     private static final Logger LOG = LoggerFactory.getLogger(PluginPool.class);
@@ -29,6 +34,7 @@ public final class PluginPool {
     private final String name;
     private final long timeoutMs;
     private final BoundedPool pool;
+    private final CallLanes<PluginCall<?>> lanes = new CallLanes<>();
     private final LogLimiter<String> failures;
 
     /** @param name the kind of plug-in, for the log and the names of the threads */
@@ -47,24 +53,50 @@ public final class PluginPool {
      */
     public <T> void call(Shard shard, Callable<T> work, Consumer<Optional<T>> then) {
         shard.requireOwner(this);
-        PluginCall<T> call = new PluginCall<>(shard, work, then);
+        new PluginCall<>(shard, null, work, then).start();
+    }
+
+    /**
+     * Calls the plug-in as {@link #call} does, for a client. A plug-in that hangs for one client keeps only
+     * {@link CallLanes#WIDTH} threads from the others.
+     */
+    public <T> void callFor(String client, Shard shard, Callable<T> work, Consumer<Optional<T>> then) {
+        shard.requireOwner(this);
+        PluginCall<T> call = new PluginCall<>(shard, client, work, then);
+        if (lanes.enter(client, call))
+            call.start();
+    }
+
+    /** Runs the start of a plug-in, and waits without a timeout, but not beyond a request to stop. */
+    public <T> T setUp(String key, String className, StopRequest stop, Callable<T> step)
+            throws PluginException {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        pool.execute(() -> {
+            try {
+                result.complete(Plugins.setUp(key, className, step));
+            } catch (PluginException e) {
+                result.completeExceptionally(e);
+            }
+        });
         try {
-            pool.execute(call::run);
-        } catch (RejectedExecutionException full) {
-            logFailure("too many calls are waiting", null);
-            call.post(Optional.empty());
+            return stop.await(result);
+        } catch (ExecutionException e) {
+            throw (PluginException) Objects.requireNonNull(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new PluginException(key, className, "the start was interrupted", e);
         }
     }
 
-    /** Closes the plug-in on a thread of the pool, and waits for that no longer than for a call. */
+    /** Closes the plug-in on a thread of the pool, and waits for that up to {@link #CLOSE_MS}. */
     public void close(AutoCloseable plugin) {
         try {
             pool.execute(() -> attempt(() -> {
                 plugin.close();
                 return plugin;
             }));
-            if (!pool.close(timeoutMs))
-                logFailure("it did not close within " + timeoutMs + " ms", null);
+            if (!pool.close(CLOSE_MS))
+                logFailure("it did not close within " + CLOSE_MS + " ms", null);
         } catch (RejectedExecutionException full) {
             logFailure("too many calls are waiting to close it", null);
         } catch (InterruptedException e) {
@@ -88,31 +120,55 @@ public final class PluginPool {
                         repeats, cause));
     }
 
-    /** One call. Only {@link #run} is on a thread of the pool. */
+    /** One call. It is created and completed on its shard. */
     private final class PluginCall<T> {
         private final Shard shard;
+        private final @Nullable String client;
         private final Shard.Timer timeout;
         /** Both are cleared on completion, so that a call behind hanging ones does not retain its request. */
         private volatile @Nullable Callable<T> work;
         private @Nullable Consumer<Optional<T>> then;
 
-        PluginCall(Shard shard, Callable<T> work, Consumer<Optional<T>> then) {
+        PluginCall(Shard shard, @Nullable String client, Callable<T> work, Consumer<Optional<T>> then) {
             this.shard = shard;
+            this.client = client;
             this.work = work;
             this.then = then;
             timeout = shard.schedule(timeoutMs, () -> {
                 logFailure("no answer within " + timeoutMs + " ms", null);
+                if (client != null)
+                    lanes.withdraw(client, this);
                 complete(Optional.empty());
             });
         }
 
-        void run() {
+        /** If the pool is full, this call fails, and the next one of its client takes its place. */
+        void start() {
+            for (PluginCall<?> call = this; call != null; call = call.next()) {
+                try {
+                    pool.execute(call::run);
+                    return;
+                } catch (RejectedExecutionException full) {
+                    logFailure("too many calls are waiting", null);
+                    call.post(Optional.empty());
+                }
+            }
+        }
+
+        private void run() {
             Callable<T> pending = work;
             if (pending != null)
                 post(attempt(pending));
+            PluginCall<?> next = next();
+            if (next != null)
+                next.start();
         }
 
-        void post(Optional<T> result) {
+        private @Nullable PluginCall<?> next() {
+            return client == null ? null : lanes.leave(client);
+        }
+
+        private void post(Optional<T> result) {
             try {
                 shard.execute(() -> complete(result));
             } catch (RejectedExecutionException closedOrFull) {

@@ -57,6 +57,8 @@ public final class Plugins {
     public static <T> T setUp(String key, String className, Callable<T> step) throws PluginException {
         try {
             return step.call();
+        } catch (PluginException e) {
+            throw e;
         } catch (Exception | Error e) {
             OutOfMemory.escalate(e);
             throw new PluginException(key, className, explain(e), e);

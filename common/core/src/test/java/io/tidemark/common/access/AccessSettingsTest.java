@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.port.OsDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,12 +57,10 @@ class AccessSettingsTest {
     }
 
     @Test
-    void anotherAuthorizerIsRefusedInOneSentence() {
+    void theAuthorizerOfZooKeeperIsRefusedInOneSentence() {
         assertThatThrownBy(() -> config("authorizer.class.name=kafka.security.authorizer.AclAuthorizer"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining(
-                        "authorizer.class.name is \"kafka.security.authorizer.AclAuthorizer\", but must be"
-                                + " org.apache.kafka.metadata.authorizer.StandardAuthorizer or empty");
+                .hasMessageContainingAll("authorizer.class.name", SecurityKeys.STANDARD_AUTHORIZER);
         assertThatThrownBy(() -> config(STANDARD, "super.users=root")).isInstanceOf(ConfigException.class)
                 .hasMessageContaining("super.users");
     }

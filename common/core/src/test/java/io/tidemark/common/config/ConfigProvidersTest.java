@@ -3,6 +3,7 @@ package io.tidemark.common.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.config.key.Secret;
 import io.tidemark.common.config.key.SecurityKeys;
@@ -11,6 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.config.ConfigData;
+import org.apache.kafka.common.config.provider.FileConfigProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,12 +83,36 @@ class ConfigProvidersTest {
     }
 
     @Test
-    void aProviderOfAnotherClassStopsTheStartIfItIsUsed() throws Exception {
+    void aMissingProviderStopsTheStartIfItIsUsed() throws Exception {
         String vault = "config.providers=vault\nconfig.providers.vault.class=com.example.Vault\n";
         assertThat(load(vault).warnings()).singleElement().asString()
                 .contains("config.providers.vault.class");
         assertThatThrownBy(() -> load(vault + "ssl.key.password=${vault:key}"))
-                .hasMessageContaining("config.providers.vault.class must be one of");
+                .hasMessageContainingAll("config.providers.vault.class", "no such class");
+    }
+
+    /** Creates another secret at each call. */
+    public static final class CountingProvider extends FileConfigProvider {
+        private static final AtomicInteger CALLS = new AtomicInteger();
+
+        @Override
+        public ConfigData get(String path, Set<String> keys) {
+            return new ConfigData(Map.of("key", path + CALLS.incrementAndGet()));
+        }
+    }
+
+    @Test
+    void aPluginIsAskedOnceAndOnlyForTheFile() throws Exception {
+        NodeConfig config = load("config.providers=vault\nconfig.providers.vault.class="
+                + CountingProvider.class.getName()
+                + "\nbroker.rack=${vault:rack:key}\nmy.rack=${vault:rack:key}\nmy.template=${user:name}")
+                .config();
+
+        assertThat(config.get(ListenerKeys.BROKER_RACK)).contains("rack1");
+        assertThat(config.originals()).containsEntry("my.rack", "rack1").containsEntry("my.template",
+                "${user:name}");
+        assertThatThrownBy(() -> config.providers().resolveDynamic("ssl.key.password", "${vault:rack:key}"))
+                .hasMessageContaining("allowlist");
     }
 
     @Test

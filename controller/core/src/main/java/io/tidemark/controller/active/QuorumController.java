@@ -138,6 +138,10 @@ public final class QuorumController implements QuorumListener {
         return new Outcome.Unknown<>("This node lost leadership before the outcome was known.");
     }
 
+    public Shard shard() {
+        return shard;
+    }
+
     /**
      * Queues a command, which is decided in its turn.
      *

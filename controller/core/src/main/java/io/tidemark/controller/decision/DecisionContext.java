@@ -21,11 +21,12 @@ import java.util.Set;
  * @param attempts a random number for each attempt of the request, this one last; empty if it is never repeated
  * @param logEnds for elections among replicas that may all lack records
  * @param capacities limit the replicas that a request may add to each broker
+ * @param policies may refuse new topics and changes of configs
  */
 public record DecisionContext(long nowMs, Randomness randomness, NodeConfig config, Set<Integer> leaving,
         StepSize stepSize, PartitionQuota quota, String principal, List<Long> attempts,
         ReportedLogEnds logEnds,
-        ReplicaCapacities capacities) {
+        ReplicaCapacities capacities, PolicyVerdicts policies) {
     public DecisionContext {
         leaving = Set.copyOf(leaving);
         attempts = List.copyOf(attempts);
@@ -35,42 +36,48 @@ public record DecisionContext(long nowMs, Randomness randomness, NodeConfig conf
     public DecisionContext(long nowMs, Randomness randomness, NodeConfig config, Set<Integer> leaving,
             StepSize stepSize) {
         this(nowMs, randomness, config, leaving, stepSize, PartitionQuota.UNLIMITED, "", List.of(),
-                ReportedLogEnds.NONE, ReplicaCapacities.NONE);
+                ReportedLogEnds.NONE, ReplicaCapacities.NONE, PolicyVerdicts.NONE);
     }
 
     /** Returns the same context with the quota of a client. */
     public DecisionContext with(PartitionQuota ofClient) {
         return new DecisionContext(nowMs, randomness, config, leaving, stepSize, ofClient, principal,
                 attempts, logEnds,
-                capacities);
+                capacities, policies);
     }
 
     /** Returns the same context for a request of a principal. */
     public DecisionContext forPrincipal(String client) {
         return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, client, attempts,
                 logEnds,
-                capacities);
+                capacities, policies);
     }
 
     /** Returns the same context for a request that may be repeated. */
     public DecisionContext withAttempts(List<Long> numbers) {
         return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, numbers,
                 logEnds,
-                capacities);
+                capacities, policies);
     }
 
     /** Returns the same context with the reports of brokers. */
     public DecisionContext with(ReportedLogEnds reported) {
         return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, attempts,
                 reported,
-                capacities);
+                capacities, policies);
     }
 
     /** Returns the same context with the capacities of brokers. */
     public DecisionContext limitedBy(ReplicaCapacities reported) {
         return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, attempts,
                 logEnds,
-                reported);
+                reported, policies);
+    }
+
+    /** Returns the same context with the verdicts of policies. */
+    public DecisionContext checkedBy(PolicyVerdicts verdicts) {
+        return new DecisionContext(nowMs, randomness, config, leaving, stepSize, quota, principal, attempts,
+                logEnds, capacities, verdicts);
     }
 
     /** Returns whether a broker can be elected, or added to an ISR by a leader. */

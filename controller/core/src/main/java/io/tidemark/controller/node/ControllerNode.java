@@ -1,5 +1,6 @@
 package io.tidemark.controller.node;
 
+import io.tidemark.common.access.AuthorizerPlugin;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.Voter;
@@ -94,6 +95,7 @@ public final class ControllerNode implements AutoCloseable {
     public record Environment(BallastDisk disk, Clock clock, Randomness randomness, FaultHandler faults,
             StopRequest stop) {}
 
+    private final ControllerPlugins plugins;
     private final ShardGroup loop;
     private final BoundedPool workers;
     private final BoundedPool snapshots;
@@ -113,6 +115,7 @@ public final class ControllerNode implements AutoCloseable {
     private ControllerNode(NodeConfig config, Environment env, VoterFile file,
             MetadataLogDirectory directory, ClusterFormation formation) throws IOException {
         logins = PeerLogins.of(config, NodeConfig.Role.CONTROLLER);
+        plugins = ControllerPlugins.start(config, env, file.clusterId());
         loop = ShardGroup.start("controller", 1, env.faults());
         workers = new BoundedPool("controller-worker", WORKERS, MAX_WAITING_WORK, env.faults());
         snapshots = new BoundedPool("controller-snapshot", 2, MAX_WAITING_SNAPSHOTS, env.faults());
@@ -126,9 +129,7 @@ public final class ControllerNode implements AutoCloseable {
         RpcTransport transport = transport(config, exchange);
         admission = admission(config, env.disk(), transport);
         port = new RaftRpcServer(transport, snapshots);
-        raft = new RaftNode(RaftSettings.of(config, config.asVoter()),
-                new RaftEnvironment(shard(), transport, port,
-                        addresses, snapshots, env.faults(), logs(env)));
+        raft = raftNode(config, env, transport, addresses);
         searchQuorum(config.bootstrapServers(), transport, addresses);
         active = new QuorumController(shard(), env.clock(), env.randomness(), config, raft.quorum(),
                 env.faults(), formation, ControllerLimits.DEFAULT);
@@ -150,6 +151,12 @@ public final class ControllerNode implements AutoCloseable {
                 number -> BootstrapSearch.address(servers, number), QuorumSearch.ROUND_MS);
         shard().execute(
                 new QuorumSearch(shard(), calls, servers.size(), transport.handshake(), addresses)::begin);
+    }
+
+    private RaftNode raftNode(NodeConfig config, Environment env, RpcTransport transport,
+            ControllerAddresses addresses) {
+        return new RaftNode(RaftSettings.of(config, config.asVoter()),
+                new RaftEnvironment(shard(), transport, port, addresses, snapshots, env.faults(), logs(env)));
     }
 
     private void watchDisk(NodeConfig config, BallastDisk disk) {
@@ -202,7 +209,8 @@ public final class ControllerNode implements AutoCloseable {
         QuorumCommands quorum = new QuorumCommands(config, shard(), clock, active, raft, pulls, transport,
                 identity, others);
         HelloHandler hellos = new HelloHandler(identity, () -> exchange.votersOr(admission.voters()));
-        ForwardService forwards = new ForwardService(active, quorum.addTo(ServedCommands.of(lifecycle)));
+        ForwardService forwards = new ForwardService(active, quorum.addTo(ServedCommands.of(lifecycle)),
+                plugins.policies());
         CallServer calls = new ControllerCallServer(
                 hello -> exchange.respond(hello, hellos.handle(hello, active.committed(), whoIsActive())),
                 forwards, pulls, lifecycle);
@@ -254,7 +262,8 @@ public final class ControllerNode implements AutoCloseable {
             throws IOException, RaftRefused, IdentityRefused {
         ControllerNode controller = create(config, environment);
         try {
-            controller.port.setAccess(PeerAccess.of(config, controller.active::committed));
+            controller.port.setAccess(PeerAccess.of(config, controller.active::committed)
+                    .map(access -> access.consulting(controller.authorizer(), controller.shard())));
             new ControllerBinding(config).open(controller.port);
             boolean isNew = !VoterFile.hasLog(environment.disk(), RaftSettings.directory(config));
             List<Voter> firstVoters = isNew ? controller.admission.firstVoters(environment.stop())
@@ -327,6 +336,11 @@ public final class ControllerNode implements AutoCloseable {
         return List.copyOf(metrics);
     }
 
+    /** Returns the authorizer, if it is a plug-in. */
+    public Optional<AuthorizerPlugin> authorizer() {
+        return plugins.authorizer();
+    }
+
     /** Whether this controller knows an active one, which it may be itself. Must not be called on a shard. */
     public boolean hasLeader() {
         return raft.hasLeader();
@@ -362,6 +376,7 @@ public final class ControllerNode implements AutoCloseable {
 
     private void closeRest() {
         port.shutdown();
+        plugins.close();
         try {
             workers.close(REST_MS);
             snapshots.close(REST_MS);

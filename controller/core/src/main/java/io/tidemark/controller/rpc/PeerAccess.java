@@ -4,18 +4,24 @@ import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.AccessSettings;
+import io.tidemark.common.access.Authorizer;
+import io.tidemark.common.access.AuthorizerPlugin;
 import io.tidemark.common.access.StandardAuthorizer;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.port.Shard;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SslAuthenticationContext;
 import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
@@ -40,7 +46,7 @@ public final class PeerAccess {
         record Refused(String sentence) implements Verdict {}
 
         /**
-         * This controller has no metadata yet, and so no ACLs: the peer has to try again.
+         * This controller has no ACLs yet, or its plug-in has failed: the peer has to try again.
          *
          * @param sentence for the operator
          */
@@ -51,6 +57,9 @@ public final class PeerAccess {
 
     private static final AccessRight NEEDED = AccessRight.onCluster(AclOperation.CLUSTER_ACTION);
 
+    /** An authorizer that is a plug-in, and the loop that gets its answers. */
+    private record PeerPlugin(AuthorizerPlugin plugin, Shard shard) {}
+
     private final AccessSettings settings;
     private final Supplier<ClusterImage> committed;
     private final String listener;
@@ -59,6 +68,7 @@ public final class PeerAccess {
     /** By the ACLs of {@code acls}; null before the first metadata. */
     private @Nullable StandardAuthorizer authorizer;
     private AccessImage acls = ClusterImage.EMPTY.access();
+    private @Nullable PeerPlugin foreign;
 
     private PeerAccess(AccessSettings settings, Supplier<ClusterImage> committed, String listener,
             SslPrincipalMapper mapper) {
@@ -93,20 +103,42 @@ public final class PeerAccess {
         }
     }
 
+    /** Lets a plug-in, if there is one, decide instead of the ACLs. Called before the port opens. */
+    public PeerAccess consulting(Optional<AuthorizerPlugin> plugin, Shard shard) {
+        foreign = plugin.map(each -> new PeerPlugin(each, shard)).orElse(null);
+        return this;
+    }
+
     /**
      * Decides about a peer.
      *
      * @param user the principal by its login or the principal builder; empty if there is neither
+     * @param then runs on the event loop, at once unless a plug-in decides
      */
-    Verdict check(Channel channel, Optional<KafkaPrincipal> user) {
+    void check(Channel channel, Optional<KafkaPrincipal> user, Consumer<Verdict> then) {
         InetAddress host = channel.remoteAddress() instanceof InetSocketAddress remote ? remote.getAddress()
                 : InetAddress.getLoopbackAddress();
+        KafkaPrincipal principal;
         try {
-            return check(principal(channel, host, user), host);
+            principal = principal(channel, host, user);
         } catch (KafkaException e) {
-            return new Verdict.Refused(
-                    "The name in this node's certificate cannot be mapped: " + e.getMessage());
+            then.accept(new Verdict.Refused(
+                    "The name in this node's certificate cannot be mapped: " + e.getMessage()));
+            return;
         }
+        if (foreign == null || settings.superUsers().contains(AccessSettings.plain(principal)))
+            then.accept(check(principal, host));
+        else
+            ask(foreign.plugin(), foreign.shard(), principal, host, then);
+    }
+
+    private void ask(AuthorizerPlugin plugin, Shard shard, KafkaPrincipal principal, InetAddress host,
+            Consumer<Verdict> then) {
+        RequestHeader header = new RequestHeader(ApiKeys.ENVELOPE, (short) 0, "controller", 0);
+        plugin.evaluate(shard, plugin.context(header, listener, principal, host),
+                () -> decide(plugin, principal, host),
+                verdict -> then.accept(
+                        verdict.orElse(new Verdict.TooEarly("the authorizer has failed or timed out"))));
     }
 
     private KafkaPrincipal principal(Channel channel, InetAddress host, Optional<KafkaPrincipal> user) {
@@ -124,7 +156,11 @@ public final class PeerAccess {
         if (image.clusterId().isEmpty())
             return new Verdict.TooEarly(
                     principal + " is not a super user, and this controller has no ACLs yet");
-        return authorizer(image.access()).isAllowed(principal, host, NEEDED.operation(), NEEDED.type(),
+        return decide(authorizer(image.access()), principal, host);
+    }
+
+    private static Verdict decide(Authorizer by, KafkaPrincipal principal, InetAddress host) {
+        return by.isAllowed(principal, host, NEEDED.operation(), NEEDED.type(),
                 NEEDED.name())
                         ? PERMITTED
                         : new Verdict.Refused(

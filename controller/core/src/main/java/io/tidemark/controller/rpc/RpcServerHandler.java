@@ -133,10 +133,8 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
     private void onLogin(RpcFrame frame, PeerLogin result) {
         switch (result) {
-            case PeerLogin.Accepted(Optional<KafkaPrincipal> user) -> {
-                if (mayConnect(frame, user))
-                    serve(frame, frame.message());
-            }
+            case PeerLogin.Accepted(Optional<KafkaPrincipal> user) -> server.access().ifPresentOrElse(
+                    access -> authorize(frame, access, user), () -> serve(frame, frame.message()));
             case PeerLogin.Challenged(ByteString token) -> channel.writeAndFlush(
                     new RpcFrame(true, frame.correlationId(),
                             HelloResponse.newBuilder().setGssapiChallenge(token).build())
@@ -150,28 +148,44 @@ final class RpcServerHandler extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
-    private boolean mayConnect(RpcFrame frame, Optional<KafkaPrincipal> user) {
-        switch (server.access().map(each -> each.check(channel, user)).orElse(PeerAccess.PERMITTED)) {
-            case PeerAccess.Verdict.Permitted _ -> {
-                server.access().ifPresent(access -> recheckRegularly(access, user));
-                return true;
+    private void authorize(RpcFrame hello, PeerAccess access, Optional<KafkaPrincipal> user) {
+        checkingLogin = true;
+        access.check(channel, user, verdict -> {
+            checkingLogin = false;
+            if (closing || !channel.isActive())
+                return;
+            switch (verdict) {
+                case PeerAccess.Verdict.Permitted _ -> admit(hello, access, user);
+                case PeerAccess.Verdict.TooEarly(String sentence) -> refuse(Refusal.NOT_AUTHORIZED, sentence);
+                case PeerAccess.Verdict.Refused(String sentence) -> {
+                    server.refused().add(Refusal.NOT_AUTHORIZED, channel.remoteAddress(), sentence);
+                    turnAway(hello, sentence);
+                }
             }
-            case PeerAccess.Verdict.TooEarly(String sentence) -> refuse(Refusal.NOT_AUTHORIZED, sentence);
-            case PeerAccess.Verdict.Refused(String sentence) -> {
-                server.refused().add(Refusal.NOT_AUTHORIZED, channel.remoteAddress(), sentence);
-                turnAway(frame, sentence);
-            }
-        }
-        return false;
+        });
     }
 
-    private void recheckRegularly(PeerAccess access, Optional<KafkaPrincipal> user) {
+    private void admit(RpcFrame hello, PeerAccess access, Optional<KafkaPrincipal> user) {
+        try {
+            recheckLater(access, user);
+            serve(hello, hello.message());
+        } catch (RejectedExecutionException e) {
+            refuse(Refusal.OVERLOADED, e.getMessage());
+        }
+    }
+
+    private void recheckLater(PeerAccess access, Optional<KafkaPrincipal> user) {
         if (recheck != null)
             recheck.cancel(false);
-        recheck = channel.eventLoop().scheduleWithFixedDelay(() -> {
-            if (access.check(channel, user) instanceof PeerAccess.Verdict.Refused(String sentence))
-                refuse(Refusal.NOT_AUTHORIZED, sentence);
-        }, RECHECK_MS, RECHECK_MS, TimeUnit.MILLISECONDS);
+        if (!channel.isActive())
+            return;
+        recheck = channel.eventLoop().schedule(() -> access.check(channel, user, verdict -> {
+            switch (verdict) {
+                case PeerAccess.Verdict.Permitted _ -> recheckLater(access, user);
+                case PeerAccess.Verdict.TooEarly(String sentence) -> refuse(Refusal.NOT_AUTHORIZED, sentence);
+                case PeerAccess.Verdict.Refused(String sentence) -> refuse(Refusal.NOT_AUTHORIZED, sentence);
+            }
+        }), RECHECK_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Tells a peer why it is refused; late, so that guessing passwords is slow. */

@@ -22,6 +22,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,8 +36,15 @@ public final class ForwardService {
     private final QuorumController controller;
     private final CommandRegistry commandRegistry;
     private final MutationQuotas quotas = new MutationQuotas();
+    private final @Nullable PolicyPlugins policies;
 
     public ForwardService(QuorumController controller, CommandRegistry commandRegistry) {
+        this(controller, commandRegistry, null);
+    }
+
+    public ForwardService(QuorumController controller, CommandRegistry commandRegistry,
+            @Nullable PolicyPlugins policies) {
+        this.policies = policies;
         this.controller = controller;
         this.commandRegistry = commandRegistry;
     }
@@ -65,11 +73,21 @@ public final class ForwardService {
         }
         switch (handler) {
             case CommandRegistry.Handler.Queued(var decision) ->
-                controller.submit(new Forwarded(forwarded, decision, quotas),
+                submit(forwarded, decision,
                         outcome -> reply.accept(decided(forwarded, outcome)));
             case CommandRegistry.Handler.Immediate(var endpoint) ->
                 serve(connection, forwarded, endpoint, reply);
         }
+    }
+
+    private void submit(ForwardedRequest request, Decision<ApiMessage, ApiMessage> decision,
+            Consumer<Outcome<ForwardResponse>> done) {
+        Forwarded command = new Forwarded(request, decision, quotas);
+        if (policies != null && policies.appliesTo(request.key()))
+            new PolicyCheckedCommand<>(command, new Forwarded(request.withoutQuota(), decision, quotas))
+                    .submit(controller, policies, done);
+        else
+            controller.submit(command, done);
     }
 
     /**
@@ -110,13 +128,21 @@ public final class ForwardService {
     }
 
     private void changeMirror(ForwardRequest request, Consumer<ForwardResponse> reply) {
-        controller.submit(new ForwardedMirrorChange(request.getBody()), outcome -> reply.accept(
-                completed(outcome.map(this::ofMirror), (error, why) -> ofMirror(ChangeMirror.refused(error, why)))));
+        ForwardedMirrorChange command = new ForwardedMirrorChange(request.getBody());
+        Consumer<Outcome<MirrorResponse>> done = outcome -> reply.accept(
+                completed(outcome.map(this::ofMirror),
+                        (error, why) -> ofMirror(ChangeMirror.refused(error, why))));
+        if (policies != null && policies.hasAny())
+            new PolicyCheckedCommand<>(command, command).submit(controller, policies, done);
+        else
+            controller.submit(command, done);
     }
 
     private ForwardResponse ofMirror(MirrorResponse response) {
-        MirrorResponse body = response.toBuilder().setMetadataEndOffset(controller.committed().endOffset()).build();
-        return ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED).setBody(body.toByteString()).build();
+        MirrorResponse body = response.toBuilder().setMetadataEndOffset(controller.committed().endOffset())
+                .build();
+        return ForwardResponse.newBuilder().setStatus(CallStatus.ANSWERED).setBody(body.toByteString())
+                .build();
     }
 
     private void serve(CallerConnection connection, ForwardedRequest forwarded,

@@ -38,6 +38,10 @@ record ForwardedRequest(ApiKeys key, short version, ByteString body, String prin
                 request.getAttemptsList());
     }
 
+    ForwardedRequest withoutQuota() {
+        return new ForwardedRequest(key, version, body, principal, null, attempts);
+    }
+
     /**
      * Parses the body.
      *

@@ -2,7 +2,9 @@ package io.tidemark.controller.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -13,6 +15,9 @@ import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.rpc.PeerAccess.Verdict;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
@@ -47,22 +52,29 @@ class PeerAccessTest {
         PeerAccess access = PeerAccess.of(config("org.apache.kafka.metadata.authorizer.StandardAuthorizer"),
                 () -> image).orElseThrow();
         EmbeddedChannel channel = new EmbeddedChannel();
-        assertThat(access.check(channel, "root")).isInstanceOf(Verdict.Permitted.class);
-        assertThat(access.check(channel, "node")).isInstanceOf(Verdict.TooEarly.class);
+        assertThat(check(access, channel, "root")).isInstanceOf(Verdict.Permitted.class);
+        assertThat(check(access, channel, "node")).isInstanceOf(Verdict.TooEarly.class);
         image = image.replay(Events.clusterFormed("cluster"));
-        assertThat(access.check(channel, "node"))
+        assertThat(check(access, channel, "node"))
                 .isEqualTo(new Verdict.Refused("User:node may not ClusterAction the"
                         + " cluster: grant it that right, or add it to super.users of all nodes."));
         replay(MetadataRecord.newBuilder().setAclAdded(MAY_CONNECT));
-        assertThat(access.check(channel, "node")).isInstanceOf(Verdict.Permitted.class);
-        assertThat(access.check(channel, "")).isInstanceOf(Verdict.Refused.class).asString()
+        assertThat(check(access, channel, "node")).isInstanceOf(Verdict.Permitted.class);
+        assertThat(check(access, channel, "")).isInstanceOf(Verdict.Refused.class).asString()
                 .contains("User:ANONYMOUS");
         replay(MetadataRecord.newBuilder().setAclRemoved(AclRemoved.newBuilder().setId(MAY_CONNECT.getId())));
-        assertThat(access.check(channel, "node")).isInstanceOf(Verdict.Refused.class);
+        assertThat(check(access, channel, "node")).isInstanceOf(Verdict.Refused.class);
     }
 
     @Test
     void withoutAnAuthorizerNobodyIsChecked() throws IOException {
         assertThat(PeerAccess.of(config(""), () -> image)).isEmpty();
+    }
+
+    private static Verdict check(PeerAccess access, Channel channel, String user) {
+        List<Verdict> verdicts = new ArrayList<>();
+        access.check(channel, user.isEmpty() ? Optional.empty() : Optional.of(AccessSettings.principal(user)),
+                verdicts::add);
+        return verdicts.getFirst();
     }
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class ConfigurationStatusTest {
     /** Classes that only validate values; a key that nothing else reads has no effect. */
     private static final Set<String> CHECKS = Set.of("CrossChecks", "GroupRules", "TopicRules",
-            "BrokerRules");
+            "BrokerRules", "PluginChecks");
 
     /** Keys that are read for features that do not exist yet. */
     private static final Map<String, String> READ_FOR_NOTHING = Map.of(

@@ -53,6 +53,8 @@ class TidyTest {
                             "its checkpoints are written by I/O threads, never by a shard",
                             "broker/catalog/StoreRegistration",
                             "the lease is renewed by I/O threads, never by a shard",
+                            "broker/quota/QuotaPluginUpdates",
+                            "its callers are the threads of a plug-in, never a shard",
                             "common/tls/ListenerTls",
                             "key stores are loaded by I/O threads, never by a shard",
                             "common/tls/StoreExchange",

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
@@ -51,11 +52,15 @@ final class ApplicationTopics {
     /**
      * Begins to create topics with the rights of a client, unless this is under way.
      *
-     * @return why that is impossible, in a sentence; null if it is not
+     * @param done receives why that is impossible, in a sentence; null if it is not
      */
-    @Nullable
-    String create(List<InternalTopic> topics, ApiRequest<?> client) {
-        Predicate<String> mayCreate = rights.of(client);
+    void create(List<InternalTopic> topics, ApiRequest<?> client, Consumer<@Nullable String> done) {
+        rights.resolve(client, () -> topics.stream().map(InternalTopic::name),
+                mayCreate -> done.accept(createPermitted(topics, client, mayCreate.orElse(_ -> false))));
+    }
+
+    private @Nullable String createPermitted(List<InternalTopic> topics, ApiRequest<?> client,
+            Predicate<String> mayCreate) {
         List<String> refused = topics.stream().map(InternalTopic::name).filter(mayCreate.negate()).toList();
         if (!refused.isEmpty())
             return "The client is not authorized to create " + String.join(", ", refused) + ".";

@@ -11,6 +11,9 @@ import io.tidemark.broker.group.consumer.ConsumerHeartbeat;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.metadata.image.KnownFeatures;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
@@ -54,13 +57,19 @@ public final class ConsumerGroupHeartbeatApi
             return;
         }
         GroupClient client = GroupClient.of(request);
-        // Evaluated for each topic, so that a heartbeat which waits for a search does not keep outdated ACLs.
-        Predicate<String> isVisible = topic -> visibility.of(request).test(topic);
         groups.<ConsumerGroupHeartbeatResponseData>submit(request.body().groupId(),
                 (machine, step, callback) -> machine.consumers().heartbeat(
-                        new ConsumerHeartbeat(client, request.body(), isVisible, callback),
+                        new ConsumerHeartbeat(client, request.body(), topics -> visible(request, topics),
+                                callback),
                         step),
                 ConsumerGroupHeartbeatApi::refusal, responder::respond);
+    }
+
+    /** Evaluated for each step of a search, so that a heartbeat which waits does not keep outdated ACLs. */
+    private CompletableFuture<List<String>> visible(ApiRequest<?> request, List<String> topics) {
+        CompletableFuture<Optional<Predicate<String>>> rights = new CompletableFuture<>();
+        visibility.resolve(request, topics::stream, rights::complete);
+        return rights.thenApply(isVisible -> topics.stream().filter(isVisible.orElseThrow()).toList());
     }
 
     private static ConsumerGroupHeartbeatResponseData refusal(Errors error) {

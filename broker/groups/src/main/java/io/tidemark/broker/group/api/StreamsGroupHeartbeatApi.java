@@ -20,6 +20,7 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse.Status;
+import org.jspecify.annotations.Nullable;
 
 /**
  * StreamsGroupHeartbeat (key 88), versions 0 and 1: the only request by which members of a Kafka Streams application
@@ -72,13 +73,21 @@ public final class StreamsGroupHeartbeatApi
                 (machine, step, callback) -> machine.streams()
                         .heartbeat(new StreamsHeartbeat(client, request.body(), callback), step),
                 error -> StreamsHeartbeat.Result.refused(error, null),
-                result -> responder.respond(withTopics(result, request)));
+                result -> respond(result, request, responder));
     }
 
     /** Has missing topics created; the response says so if that is impossible. */
-    private StreamsGroupHeartbeatResponseData withTopics(StreamsHeartbeat.Result result,
-            ApiRequest<StreamsGroupHeartbeatRequestData> request) {
-        String problem = result.missing().isEmpty() ? null : topics.create(result.missing(), request);
+    private void respond(StreamsHeartbeat.Result result, ApiRequest<?> request,
+            Responder<StreamsGroupHeartbeatResponseData> responder) {
+        if (result.missing().isEmpty())
+            responder.respond(result.response());
+        else
+            topics.create(result.missing(), request,
+                    problem -> responder.respond(withProblem(result, problem)));
+    }
+
+    private static StreamsGroupHeartbeatResponseData withProblem(StreamsHeartbeat.Result result,
+            @Nullable String problem) {
         if (problem != null)
             result.response().status().stream()
                     .filter(each -> each.statusCode() == Status.MISSING_INTERNAL_TOPICS.code())

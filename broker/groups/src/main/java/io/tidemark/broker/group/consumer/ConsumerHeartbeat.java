@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
@@ -20,11 +21,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A ConsumerGroupHeartbeat.
  *
- * @param isVisible whether the client may know of a topic; a regular expression finds no others
+ * @param visible finds those of some topics that the client may know of; a regular expression finds no others
  * @param callback called once with the response
  */
 public record ConsumerHeartbeat(GroupClient client, ConsumerGroupHeartbeatRequestData body,
-        Predicate<String> isVisible, Consumer<ConsumerGroupHeartbeatResponseData> callback)
+        Function<List<String>, CompletableFuture<List<String>>> visible,
+        Consumer<ConsumerGroupHeartbeatResponseData> callback)
         implements
             MemberRequest<ConsumerGroupHeartbeatResponseData> {
     boolean isJoining() {

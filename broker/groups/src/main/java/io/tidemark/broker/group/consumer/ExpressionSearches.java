@@ -18,8 +18,10 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,9 @@ final class ExpressionSearches {
 
     /** How long the result of a search that took several steps is used, although topics or ACLs have changed. */
     static final long MAX_AGE_MS = 10_000;
+
+    /** How often a search checks for the answer of an authorizer that is a plug-in. */
+    private static final long POLL_MS = 5;
 
     /**
      * The result of a search, and the metadata in which it was made.
@@ -55,27 +60,41 @@ final class ExpressionSearches {
         private final ClientPattern pattern;
         private final int namesPerStep;
         private final ClusterImage image;
-        private final Predicate<String> isVisible;
+        private final Function<List<String>, CompletableFuture<List<String>>> visible;
         private final Iterator<String> names;
         private final List<String> matches = new ArrayList<>();
         private final List<ConsumerHeartbeat> waiting = new ArrayList<>();
+        /** The visible matches of the last step, until they are taken. */
+        private @Nullable CompletableFuture<List<String>> asked;
 
-        private Running(ClientPattern pattern, ClusterImage image, Predicate<String> isVisible) {
+        private Running(ClientPattern pattern, ClusterImage image,
+                Function<List<String>, CompletableFuture<List<String>>> visible) {
             this.pattern = pattern;
             this.namesPerStep = Math.clamp(WORK_PER_STEP / pattern.size(), 1, NAMES_PER_STEP);
             this.image = image;
-            this.isVisible = isVisible;
+            this.visible = visible;
             this.names = image.topics().names().iterator();
         }
 
         /** Compares the next names; returns whether these were the last ones. */
         private boolean advance() {
+            if (asked == null)
+                asked = visible.apply(nextMatches());
+            if (!asked.isDone())
+                return false;
+            matches.addAll(asked.join());
+            asked = null;
+            return !names.hasNext();
+        }
+
+        private List<String> nextMatches() {
+            List<String> next = new ArrayList<>();
             for (int i = 0; i < namesPerStep && names.hasNext(); i++) {
                 String name = names.next();
-                if (pattern.matches(name) && isVisible.test(name))
-                    matches.add(name);
+                if (pattern.matches(name))
+                    next.add(name);
             }
-            return !names.hasNext();
+            return next;
         }
     }
 
@@ -115,7 +134,7 @@ final class ExpressionSearches {
         }
         try {
             Running begun = new Running(ClientPattern.compile(search.expression()), metadata.get(),
-                    heartbeat.isVisible());
+                    heartbeat.visible());
             begun.waiting.add(heartbeat);
             running.put(search, begun);
         } catch (PatternSyntaxException e) {
@@ -131,13 +150,16 @@ final class ExpressionSearches {
             return;
         try {
             if (!current.advance()) {
-                step.setTimer(search, 0);
+                step.setTimer(search, current.asked == null ? 0 : POLL_MS);
                 return;
             }
-        } catch (PatternSyntaxException e) {
+        } catch (PatternSyntaxException | CompletionException e) {
             running.remove(search);
-            current.waiting.forEach(each -> each
-                    .refuse(HeartbeatFields.invalidExpression(search.expression(), e.getDescription())));
+            GroupRefusal refusal = e instanceof PatternSyntaxException invalid
+                    ? HeartbeatFields.invalidExpression(search.expression(), invalid.getDescription())
+                    : new GroupRefusal(Errors.COORDINATOR_NOT_AVAILABLE,
+                            "The authorizer has failed or timed out.");
+            current.waiting.forEach(each -> each.refuse(refusal));
             return;
         }
         running.remove(search);

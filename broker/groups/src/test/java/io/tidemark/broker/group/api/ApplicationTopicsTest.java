@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
@@ -24,6 +25,7 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ApplicationTopicsTest {
@@ -70,7 +72,7 @@ class ApplicationTopicsTest {
 
     @Test
     void topicsAreCreatedAsTheApplicationWants() {
-        assertThat(creator.create(List.of(WORDS, COUNTS), CLIENT)).isNull();
+        assertThat(create(creator, WORDS, COUNTS)).isNull();
         CreateTopicsRequestData request = controllers.requests.getFirst();
         CreatableTopic words = request.topics().find("words");
         assertThat(words.numPartitions()).isEqualTo(6);
@@ -82,44 +84,44 @@ class ApplicationTopicsTest {
 
     @Test
     void membersThatAskAtTheSameTimeCauseOneRequest() {
-        creator.create(List.of(WORDS), CLIENT);
-        creator.create(List.of(WORDS, COUNTS), CLIENT);
-        creator.create(List.of(WORDS, COUNTS), CLIENT);
+        create(creator, WORDS);
+        create(creator, WORDS, COUNTS);
+        create(creator, WORDS, COUNTS);
         assertThat(controllers.requests).extracting(each -> each.topics().iterator().next().name())
                 .containsExactly("words", "counts");
     }
 
     @Test
     void failedTopicIsReportedAndTriedAgainAfterAPause() {
-        creator.create(List.of(WORDS, COUNTS), CLIENT);
+        create(creator, WORDS, COUNTS);
         controllers.answer(Errors.TOPIC_ALREADY_EXISTS, Errors.INVALID_REPLICATION_FACTOR);
-        assertThat(creator.create(List.of(COUNTS), CLIENT)).contains("counts", "INVALID_REPLICATION_FACTOR",
+        assertThat(create(creator, COUNTS)).contains("counts", "INVALID_REPLICATION_FACTOR",
                 "as the test wants");
         assertThat(controllers.requests).hasSize(1);
         clock.advanceMs(5_000);
-        assertThat(creator.create(List.of(COUNTS), CLIENT)).isNull();
+        assertThat(create(creator, COUNTS)).isNull();
         controllers.answer(Errors.NONE);
-        assertThat(creator.create(List.of(COUNTS), CLIENT)).isNull();
+        assertThat(create(creator, COUNTS)).isNull();
     }
 
     @Test
     void requestWithoutAnAnswerIsRepeated() {
-        creator.create(List.of(WORDS), CLIENT);
+        create(creator, WORDS);
         clock.advanceMs(10_000);
-        creator.create(List.of(WORDS), CLIENT);
+        create(creator, WORDS);
         assertThat(controllers.requests).hasSize(2);
         controllers.clients.getLast().accept(new Outcome.Unknown<>("no controller answers"));
-        assertThat(creator.create(List.of(WORDS), CLIENT)).contains("words", "no controller answers");
+        assertThat(create(creator, WORDS)).contains("words", "no controller answers");
     }
 
     @Test
     void nothingIsCreatedForAClientThatMayNotCreateAllTopics() {
         ApplicationTopics limited = new ApplicationTopics(new TopicCreator(controllers), _ -> "words"::equals,
                 clock);
-        assertThat(limited.create(List.of(WORDS, COUNTS), CLIENT)).contains("counts")
+        assertThat(create(limited, WORDS, COUNTS)).contains("counts")
                 .doesNotContain("words");
         assertThat(controllers.requests).isEmpty();
-        assertThat(limited.create(List.of(WORDS), CLIENT)).isNull();
+        assertThat(create(limited, WORDS)).isNull();
         assertThat(controllers.requests).hasSize(1);
     }
 
@@ -127,7 +129,13 @@ class ApplicationTopicsTest {
     void anApplicationCannotRestoreATopic() {
         InternalTopic restored = new InternalTopic("words", 1, (short) 1,
                 new TreeMap<>(Map.of(RestoredTopic.CONFIG, "AAAAAAAAAAEAAAAAAAAAAQ:1")));
-        assertThat(creator.create(List.of(restored), CLIENT)).contains(RestoredTopic.CONFIG);
+        assertThat(create(creator, restored)).contains(RestoredTopic.CONFIG);
         assertThat(controllers.requests).isEmpty();
+    }
+
+    private static @Nullable String create(ApplicationTopics by, InternalTopic... topics) {
+        AtomicReference<@Nullable String> problem = new AtomicReference<>("no answer");
+        by.create(List.of(topics), CLIENT, problem::set);
+        return problem.get();
     }
 }

@@ -144,7 +144,7 @@ class TxnOffsetCommitApiTest {
         groups.coordinators().<ConsumerGroupHeartbeatResponseData>submit(
                 "g", (machine, step, done) -> machine.consumers().heartbeat(
                         new ConsumerHeartbeat(new GroupClient("client", "/host", (short) 1), joining,
-                                _ -> true, done),
+                                CompletableFuture::completedFuture, done),
                         step),
                 error -> new ConsumerGroupHeartbeatResponseData().setErrorCode(error.code()),
                 joined::complete);

@@ -17,6 +17,7 @@ import io.tidemark.common.config.NodeConfigs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -67,7 +68,7 @@ final class JoiningMembers {
                     new ConsumerGroupHeartbeatRequestData().setGroupId(groupId).setMemberId(memberId)
                             .setRebalanceTimeoutMs(TIMEOUT_MS).setSubscribedTopicNames(List.of(TOPIC))
                             .setTopicPartitions(List.of()),
-                    _ -> true, response -> done.accept(response.errorCode())), step);
+                    CompletableFuture::completedFuture, response -> done.accept(response.errorCode())), step);
             case SHARE -> groups.shares().heartbeat(new ShareHeartbeat(client,
                     new ShareGroupHeartbeatRequestData().setGroupId(groupId).setMemberId(memberId)
                             .setSubscribedTopicNames(List.of(TOPIC)),

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -87,7 +88,9 @@ final class ConsumerGroupsFixture {
     ConsumerGroupHeartbeatResponseData send(ConsumerGroupHeartbeatRequestData request) {
         AtomicReference<@Nullable ConsumerGroupHeartbeatResponseData> response = new AtomicReference<>();
         machine.step(step -> groups.consumers().heartbeat(new ConsumerHeartbeat(
-                new GroupClient("client", "/10.0.0.7", (short) 1), request, isVisible, response::set), step));
+                new GroupClient("client", "/10.0.0.7", (short) 1), request,
+                topics -> CompletableFuture.completedFuture(topics.stream().filter(isVisible).toList()),
+                response::set), step));
         machine.passMs(0);
         ConsumerGroupHeartbeatResponseData given = response.get();
         if (given == null)

@@ -16,6 +16,7 @@ import io.tidemark.broker.group.state.GroupMembers.Committer;
 import io.tidemark.broker.group.state.GroupRecord;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
@@ -101,7 +102,7 @@ class ConsumerGroupsTest {
         fixture.machine.log(Log.WAITS);
         fixture.machine.step(step -> fixture.groups.consumers().heartbeat(new ConsumerHeartbeat(
                 new GroupClient("client", "/10.0.0.7", (short) 1), joining("two", "a"),
-                _ -> true, _ -> {
+                CompletableFuture::completedFuture, _ -> {
                     throw new AssertionError("answered");
                 }), step));
 

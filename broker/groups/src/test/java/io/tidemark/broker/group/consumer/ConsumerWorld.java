@@ -11,6 +11,7 @@ import io.tidemark.sim.SeededRandomness;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.DescribedGroup;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -44,7 +45,7 @@ final class ConsumerWorld extends GroupSimulation<Set<Integer>, ModelMember> {
         coordinator().send(
                 (groups, callback, step) -> groups.consumers().heartbeat(
                         new ConsumerHeartbeat(new GroupClient("client", "/host", (short) 1),
-                                request.duplicate(), _ -> true, callback),
+                                request.duplicate(), CompletableFuture::completedFuture, callback),
                         step),
                 new ConsumerGroupHeartbeatResponseData().setErrorCode(Errors.NOT_COORDINATOR.code()),
                 onResponse);

@@ -15,6 +15,7 @@ import io.tidemark.sim.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
@@ -103,7 +104,8 @@ class RandomMigrationsTest {
                     group == null ? 1 : Math.max(1, group.memberEpoch(memberId)), new int[0]);
         };
         fixture.machine.step(step -> fixture.groups.consumers().heartbeat(
-                new ConsumerHeartbeat(new GroupClient("client", "/host", (short) 1), request, _ -> true,
+                new ConsumerHeartbeat(new GroupClient("client", "/host", (short) 1), request,
+                        CompletableFuture::completedFuture,
                         _ -> {}),
                 step));
     }

@@ -14,6 +14,7 @@ import io.tidemark.broker.registry.state.SubjectVersion;
 import io.tidemark.broker.registry.state.VersionIndex;
 import io.tidemark.broker.registry.state.VersionKey;
 import io.tidemark.common.access.AccessRight;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
@@ -149,9 +150,11 @@ record RegistryRequest(RoutedCall routed, RegistryImage image, ParsedSchemas sch
     /** Returns the schema in a body, if the caller may see what it refers to. */
     SchemaContent content(JsonNode body, SubjectName subject) {
         SchemaContent content = SchemaContent.from(body);
-        content.references().forEach(
-                each -> require(
-                        SubjectRights.of(AclOperation.DESCRIBE, each.target(subject.context()).subject())));
+        // All are checked before the first is refused, so that a plug-in is asked about them in one round.
+        List<SubjectName> hidden = content.references().stream()
+                .map(each -> each.target(subject.context()).subject())
+                .filter(each -> !maySee(each)).toList();
+        hidden.forEach(each -> require(SubjectRights.of(AclOperation.DESCRIBE, each)));
         return content;
     }
 

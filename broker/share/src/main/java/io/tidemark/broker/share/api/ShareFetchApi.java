@@ -21,7 +21,11 @@ import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.port.Countdown;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.ShareFetchRequestData.FetchTopic;
@@ -96,20 +100,29 @@ public final class ShareFetchApi
             return;
         }
         ConnectionShareSessions own = sessions.of(request.connection());
-        SessionLookup found = body.shareSessionEpoch() == ShareRequestMetadata.INITIAL_EPOCH
-                ? own.begin(groupId, memberId)
-                : own.find(groupId, memberId, body.shareSessionEpoch());
-        if (found.session() == null)
-            responder.respond(refusal(found.error()));
-        else
-            handle(request, own, found.session(), responder);
+        rights.resolve(request, () -> topics(body, own.topicIds(groupId, memberId)),
+                request.connection().hold(responder, mayRead -> {
+                    SessionLookup found = body.shareSessionEpoch() == ShareRequestMetadata.INITIAL_EPOCH
+                            ? own.begin(groupId, memberId)
+                            : own.find(groupId, memberId, body.shareSessionEpoch());
+                    if (found.session() == null)
+                        responder.respond(refusal(found.error()));
+                    else
+                        handle(request, own, found.session(), mayRead.orElse(_ -> false), responder);
+                }));
+    }
+
+    /** Returns the names of the topics in a request and in its session. */
+    private Stream<String> topics(ShareFetchRequestData body, Stream<Uuid> ofSession) {
+        return Stream.concat(body.topics().stream().map(FetchTopic::topicId), ofSession).distinct()
+                .map(partitions::topicName).filter(Objects::nonNull);
     }
 
     private void handle(ApiRequest<ShareFetchRequestData> request, ConnectionShareSessions own,
-            ShareSession session, Responder<ShareFetchResponseData> responder) {
+            ShareSession session, Predicate<String> mayRead, Responder<ShareFetchResponseData> responder) {
         ShareFetchRequestData body = request.body();
         List<AcknowledgementBatches> acknowledged = acknowledged(body, session);
-        SessionPartitions named = new SessionPartitions(session.inTurn(), partitions, rights.of(request));
+        SessionPartitions named = new SessionPartitions(session.inTurn(), partitions, mayRead);
         if (named.unknownCount() > MAX_UNKNOWN_PARTITIONS || !session.tryCharge()) {
             own.end(session.groupId(), String.valueOf(body.memberId()));
             responder.respond(refusal(Errors.SHARE_SESSION_LIMIT_REACHED));

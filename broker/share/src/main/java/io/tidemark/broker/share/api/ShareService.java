@@ -70,7 +70,7 @@ public final class ShareService implements BrokerService {
     public List<ApiHandler<?, ?>> handlers() {
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(stateHandlers(coordinators));
         handlers.add(new ShareFetchApi(context.images(), sessions, partitions,
-                context.authorization()::readableTopics,
+                context.authorization().readableTopics(),
                 context.config().get(ReplicationKeys.FETCH_MAX_BYTES)));
         handlers.add(new ShareAcknowledgeApi(context.images(), sessions, partitions));
         return handlers;

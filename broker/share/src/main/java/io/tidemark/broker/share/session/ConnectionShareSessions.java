@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ShareRequestMetadata;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,12 @@ public final class ConnectionShareSessions {
         return epoch == ShareRequestMetadata.FINAL_EPOCH || found.acceptEpoch(epoch)
                 ? new SessionLookup(Errors.NONE, found)
                 : SessionLookup.refused(Errors.INVALID_SHARE_SESSION_EPOCH);
+    }
+
+    /** Returns the topics of a member's session, if it has one, with repetitions. */
+    public Stream<Uuid> topicIds(String groupId, String memberId) {
+        ShareSession session = sessions.get(new SessionKey(groupId, memberId));
+        return session == null ? Stream.empty() : session.topicIds();
     }
 
     /** Ends a member's session, if there is one: its records are delivered to others. */

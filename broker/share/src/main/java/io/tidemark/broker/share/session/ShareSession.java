@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 
 /**
  * The partitions that a share consumer reads from this broker. Its size is limited by the partitions of the
@@ -106,5 +107,9 @@ public final class ShareSession {
         if (!all.isEmpty())
             Collections.rotate(all, -(Math.floorMod(fetches++, all.size())));
         return all;
+    }
+
+    Stream<Uuid> topicIds() {
+        return partitions.stream().map(SharePartitionId::topicId);
     }
 }

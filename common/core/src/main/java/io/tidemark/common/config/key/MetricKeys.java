@@ -9,7 +9,7 @@ public final class MetricKeys {
 
     public static final ConfigKey<Optional<String>> CLIENT_QUOTA_CALLBACK_CLASS = TABLE
             .optional("client.quota.callback.class", ValueType.CLASS_NAME)
-            .builtInClasses().doc("A Java class that decides on quotas.");
+            .served().doc("A [plug-in](../operations/plugins.md#quota-callback) that decides on quotas.");
     public static final ConfigKey<Integer> QUOTA_WINDOW_NUM = TABLE.count("quota.window.num", 11).atLeast(1)
             .served()
             .doc("The number of windows over which a client's rate is measured.");

@@ -135,10 +135,12 @@ public final class ReplicationKeys {
             .doc("The maximum number of partitions in one DescribeTopicPartitions response.");
     public static final ConfigKey<Optional<String>> CREATE_TOPIC_POLICY_CLASS_NAME = TABLE
             .optional("create.topic.policy.class.name", ValueType.CLASS_NAME)
-            .builtInClasses().doc("A Java class that may refuse new topics.");
+            .served()
+            .doc("A [plug-in](../operations/plugins.md#policies) of the controllers that may refuse new topics.");
     public static final ConfigKey<Optional<String>> ALTER_CONFIG_POLICY_CLASS_NAME = TABLE
             .optional("alter.config.policy.class.name", ValueType.CLASS_NAME)
-            .builtInClasses().doc("A Java class that may refuse changes of configs.");
+            .served()
+            .doc("A [plug-in](../operations/plugins.md#policies) of the controllers that may refuse changes of configs.");
 
     private ReplicationKeys() {}
 

@@ -17,12 +17,12 @@ public final class SecurityKeys {
 
     public static final ConfigKey<List<String>> CONFIG_PROVIDERS = TABLE.list("config.providers").served()
             .doc("The names of the providers that replace placeholders such as `${env:NAME}`. Each needs "
-                    + "`config.providers.NAME.class`: Kafka's provider for files, directories or the environment.");
+                    + "`config.providers.NAME.class`: Kafka's provider for files, directories or the environment, "
+                    + "or a [plug-in](../operations/plugins.md#config-providers).");
     public static final ConfigKey<String> AUTHORIZER_CLASS_NAME = TABLE.text("authorizer.class.name", "")
-            .matching(STANDARD_AUTHORIZER + " or empty: other authorizers cannot be loaded",
-                    each -> each.isEmpty() || each.equals(STANDARD_AUTHORIZER))
             .served().doc("With `" + STANDARD_AUTHORIZER + "`, ACLs decide what a principal may do; "
-                    + "empty means that all operations are allowed.");
+                    + "empty means that all operations are allowed. Another class is a "
+                    + "[plug-in](../operations/plugins.md#authorizer).");
     public static final ConfigKey<String> SUPER_USERS = TABLE.text("super.users", "").own()
             .matching("a list of principals such as User:ann, with semicolons between",
                     SecurityKeys::arePrincipals)
@@ -213,6 +213,11 @@ public final class SecurityKeys {
             .atLeast(1).served().doc("How often expired delegation tokens are removed.");
 
     private SecurityKeys() {}
+
+    /** Whether a value of {@code authorizer.class.name} names a plug-in. */
+    public static boolean isAuthorizerPlugin(String className) {
+        return !className.isEmpty() && !className.equals(STANDARD_AUTHORIZER);
+    }
 
     private static boolean arePrincipals(String text) {
         return Arrays.stream(text.split(";")).map(String::strip)

@@ -29,6 +29,11 @@ public final class ThreadKeys {
             .between(2, MAX_DISK_THREADS).served().own()
             .doc("The most threads that wait for disks at once: to flush, to open logs and to read what is not in "
                     + "the page cache. An idle one ends.");
+    public static final ConfigKey<Integer> PLUGIN_TIMEOUT_MS = TABLE.ms("plugin.timeout.ms", 10_000)
+            .atLeast(1)
+            .served().own()
+            .doc("How long a request waits for the threads of an authorizer, a policy or a quota callback that is a "
+                    + "[plug-in](../operations/plugins.md#failures). After that it is refused.");
 
     private ThreadKeys() {}
 

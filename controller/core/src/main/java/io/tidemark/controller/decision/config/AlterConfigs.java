@@ -49,7 +49,7 @@ public final class AlterConfigs implements Decision<AlterConfigsRequestData, Alt
         }
         for (String key : now.entries().keySet()) {
             if (!kept.contains(key))
-                operations.add(ConfigOperation.delete(key));
+                operations.add(ConfigOperation.omitted(key));
         }
         return operations;
     }

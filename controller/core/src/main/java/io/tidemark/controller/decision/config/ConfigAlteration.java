@@ -12,18 +12,23 @@ import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.decision.BoundedBatch;
 import io.tidemark.controller.decision.DecisionContext;
+import io.tidemark.controller.decision.PolicyVerdicts;
 import io.tidemark.controller.decision.Refusal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.server.policy.AlterConfigPolicy.RequestMetadata;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Alters the configs of the resources in a request in their order, each one as a whole or not at all; a change of one
@@ -63,8 +68,7 @@ final class ConfigAlteration {
                 case ConfigTarget.Missing(Refusal why) -> Optional.of(why);
                 case ConfigTarget.Found found when times.getOrDefault(found, 0) > 1 ->
                     refused(Errors.INVALID_REQUEST, "The same resource is in the request more than once.");
-                case ConfigTarget.Found found -> alter(found,
-                        resources.get(i).operations().apply(image.configs().of(found.resource())));
+                case ConfigTarget.Found found -> alter(found, resources.get(i));
             });
         }
         return refusals;
@@ -76,9 +80,10 @@ final class ConfigAlteration {
     }
 
     /** Applies operations to one resource; returns why they are refused, if they are. */
-    private Optional<Refusal> alter(ConfigTarget.Found target, List<ConfigOperation> operations) {
+    private Optional<Refusal> alter(ConfigTarget.Found target, Wanted request) {
         ConfigResource resource = target.resource();
         ConfigImage now = image.configs().of(resource);
+        List<ConfigOperation> operations = request.operations().apply(now);
         Map<String, String> result = new TreeMap<>(now.values());
         ConfigChanged.Builder event = ConfigChanged.newBuilder()
                 .setType(resource.type())
@@ -96,7 +101,27 @@ final class ConfigAlteration {
                 case AlteredKey.To to -> take(operation.key(), to, result, event);
             }
         }
-        return refuseTogether(target, result, event).or(() -> commit(resource, event));
+        return refuseTogether(target, result, event)
+                .or(() -> context.policies().refuse(() -> question(request, operations, now, result)))
+                .or(() -> commit(resource, event));
+    }
+
+    /**
+     * As in Kafka, a policy gets the resulting values of the keys that the request names, with null for a deleted one:
+     * for a broker all of these, otherwise those that change.
+     */
+    private static PolicyVerdicts.OfConfigs question(Wanted request, List<ConfigOperation> operations,
+            ConfigImage now,
+            Map<String, String> result) {
+        var type = org.apache.kafka.common.config.ConfigResource.Type.forId(request.type());
+        boolean isOfBroker = type == org.apache.kafka.common.config.ConfigResource.Type.BROKER;
+        Map<String, @Nullable String> altered = new TreeMap<>();
+        operations.stream().filter(each -> !each.isImplied()).map(ConfigOperation::key)
+                .filter(key -> isOfBroker || !Objects.equals(result.get(key), now.value(key)))
+                .forEach(key -> altered.put(key, result.get(key)));
+        return new PolicyVerdicts.OfConfigs(new RequestMetadata(
+                new org.apache.kafka.common.config.ConfigResource(type, request.name()),
+                Collections.unmodifiableMap(altered)));
     }
 
     private static void take(String key, AlteredKey.To to, Map<String, String> result,

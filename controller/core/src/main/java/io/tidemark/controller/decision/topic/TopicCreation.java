@@ -15,11 +15,13 @@ import io.tidemark.common.metadata.record.TopicCreated;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.decision.BoundedBatch;
 import io.tidemark.controller.decision.DecisionContext;
+import io.tidemark.controller.decision.PolicyVerdicts;
 import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.ReplicaRoom;
 import io.tidemark.controller.decision.config.TopicConfigs;
 import io.tidemark.controller.decision.placement.TopicLoad;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +33,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaA
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.server.policy.CreateTopicPolicy.RequestMetadata;
 
 /** Creates the topics of one request in their order. Not thread-safe. */
 final class TopicCreation {
@@ -93,9 +96,10 @@ final class TopicCreation {
     }
 
     private Outcome commit(CreatableTopic topic, NewPartitions.Placed partitions) {
-        Optional<Refusal> overQuota = context.quota().charge(partitions.replicas().size());
-        if (overQuota.isPresent())
-            return new Outcome.Refused(overQuota.get());
+        Optional<Refusal> refusal = context.policies().refuse(() -> question(topic, partitions))
+                .or(() -> context.quota().charge(partitions.replicas().size()));
+        if (refusal.isPresent())
+            return new Outcome.Refused(refusal.get());
         Optional<RestoredTopic> restored = restoreOf(topic).flatMap(RestoredTopic::parse);
         Uuid id = restored.map(each -> ids.take(each.topicId())).orElseGet(() -> ids.next(topic.name()));
         Map<String, String> own = stored(topic);
@@ -114,6 +118,19 @@ final class TopicCreation {
         room.take(partitions.replicas());
         return new Outcome.Created(id, partitions.replicas().size(), partitions.replicas().getFirst().size(),
                 own);
+    }
+
+    /** A policy gets either the manual assignment, or the sizes with the defaults filled in. */
+    private static PolicyVerdicts.OfTopic question(CreatableTopic topic, NewPartitions.Placed partitions) {
+        Map<String, String> configs = Collections.unmodifiableMap(own(topic));
+        if (topic.assignments().isEmpty())
+            return new PolicyVerdicts.OfTopic(new RequestMetadata(topic.name(), partitions.replicas().size(),
+                    (short) partitions.replicas().getFirst().size(), null, configs));
+        Map<Integer, List<Integer>> assignments = new TreeMap<>();
+        topic.assignments()
+                .forEach(each -> assignments.put(each.partitionIndex(), List.copyOf(each.brokerIds())));
+        return new PolicyVerdicts.OfTopic(
+                new RequestMetadata(topic.name(), null, null, assignments, configs));
     }
 
     /**

@@ -2,11 +2,14 @@ package io.tidemark.testing.conformance.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.KafkaCluster;
 import io.tidemark.testing.cluster.RawKafkaClient;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.TidemarkCluster;
+import io.tidemark.testing.conformance.plugin.SampleAuthorizer;
+import io.tidemark.testing.conformance.plugin.SampleJar;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -77,6 +80,17 @@ class AccessComparisonIT {
             assertThat(servedKeys(cluster.clientAddress(1))).as("a key that is served and not compared")
                     .isSubsetOf(Stream.concat(NOT_COMPARED.stream(),
                             AccessTableRun.requests().stream().map(AccessRequest::key)).toList());
+        }
+    }
+
+    @Test
+    void aPluginWithTheSameRulesGivesTheSameAnswers() throws Exception {
+        String settings = SETTINGS.replace(SecurityKeys.STANDARD_AUTHORIZER, SampleAuthorizer.class.getName())
+                .replace("super.users", "sample.super.users");
+        try (TidemarkCluster cluster = SampleJar.onClassPath(directory, settings)) {
+            cluster.startAll();
+            assertThat(String.join("\n", differences(AccessTable.parse(Files.readAllLines(RECORDED)),
+                    AccessTableRun.of(cluster.clientAddress(1))))).isEmpty();
         }
     }
 

@@ -14,7 +14,6 @@ import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.text.Printable;
-import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
@@ -23,8 +22,6 @@ import org.apache.kafka.common.resource.ResourceType;
 record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
     private static final String WITHHELD = "(withheld: it names something that you may not describe)";
     private static final int MAX_NAME_CHARS = 100;
-    private static final MirrorFinding HIDDEN_TOPICS = MirrorFinding.newBuilder().setKind("topic")
-            .setMessage("Topics that you may not describe are left out, so the whole lag is unknown.").build();
 
     /** Each operation except a description changes the cluster, or makes the node connect to another one. */
     static boolean needsAlter(NodeStatusRequest request) {
@@ -86,7 +83,7 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
                 .addAllTopics(complete.getTopicsList().stream().filter(each -> visible.mayDescribe(each.getName())).toList())
                 .addAllPartitions(complete.getPartitionsList().stream().filter(each -> visible.mayDescribe(each.getTopic())).toList())
                 .addAllFindings(complete.getFindingsList().stream().map(this::finding).toList())
-                .addAllFindings(hasHiddenTopics ? List.of(HIDDEN_TOPICS) : List.of()).setHasHiddenTopics(hasHiddenTopics)
+                .setHasHiddenTopics(hasHiddenTopics)
                 .build();
     }
 

@@ -67,15 +67,15 @@ final class MirrorRequests {
             return;
         }
         try {
-            pool.execute(() -> refuse(request).ifPresentOrElse(
+            pool.execute(() -> refuse(images.get(), request).ifPresentOrElse(
                     refusal -> counted.accept(refused(refusal.error(), refusal.why())), () -> serve(request, counted)));
         } catch (RejectedExecutionException full) {
             counted.accept(BUSY);
         }
     }
 
-    private Optional<Refusal> refuse(MirrorRequest request) {
-        ClusterImage image = images.get();
+    /** Returns why a request reaches neither the controllers nor a source; empty if it may. */
+    static Optional<Refusal> refuse(ClusterImage image, MirrorRequest request) {
         if (request.hasChange() || request.hasCheck())
             return MirrorRules.refuseLevel(image).or(() -> request.hasCheck() ? MirrorRules.refuseCheck(request.getCheck()) : refuseChange(request.getChange()));
         boolean isOfAll = request.hasDescribe() && request.getName().isEmpty();

@@ -36,13 +36,15 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
             case CHANGE -> actions(request.getChange(), topics);
             case DESCRIBE, OPERATION_NOT_SET -> Stream.empty();
         };
-        return actions.map(each -> "requests of mirror " + Printable.of(request.getName(), MAX_NAME_CHARS) + ": " + each);
+        return actions.map(each -> "requests of mirror " + Printable.of(request.getName(), MAX_NAME_CHARS)
+                + ": " + each);
     }
 
     private static Stream<String> actions(MirrorChange change, TopicsImage topics) {
         return switch (change.getChangeCase()) {
             case CREATE -> Stream.concat(
-                    Stream.of("create with " + MirrorEventFormatter.settings(change.getCreate().getDefinition())),
+                    Stream.of("create with "
+                            + MirrorEventFormatter.settings(change.getCreate().getDefinition())),
                     change.getCreate().getReversedTopicsList().stream()
                             .map(each -> "reverse " + name(each.getTopicId(), topics)));
             case ALTER -> Stream.of("alter " + MirrorChanged.getDescriptor().getFields().stream()
@@ -50,12 +52,14 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
                     .map(each -> each.getName()).toList()
                     + " to {" + MirrorEventFormatter.settings(change.getAlter().getDefinition()) + "}");
             case PROMOTE -> Stream.concat(
-                    change.getPromote().getTopicIdsList().stream().map(each -> "promote " + name(each, topics)),
+                    change.getPromote().getTopicIdsList().stream()
+                            .map(each -> "promote " + name(each, topics)),
                     change.getPromote().getEnds() ? Stream.of("end") : Stream.empty());
             case DELETE -> Stream.of("delete");
             case ADJUST -> change.getAdjust().getPartitionsList().stream()
-                    .map(each -> "adjust " + name(each.getTopicId(), topics) + (each.hasEra() ? " to era " + each.getEra()
-                            : MirrorEventFormatter.bounds(each.getPartition(), each.getBounds())));
+                    .map(each -> "adjust " + name(each.getTopicId(), topics)
+                            + (each.hasEra() ? " to era " + each.getEra()
+                                    : MirrorEventFormatter.bounds(each.getPartition(), each.getBounds())));
             case APPLY, CHANGE_NOT_SET -> Stream.of("an unsupported change");
         };
     }
@@ -80,8 +84,10 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
                 .setDefinition(mirror.toBuilder().setTopics(pattern(mirror.getTopics()))
                         .setExcludedTopics(pattern(mirror.getExcludedTopics()))
                         .setFollowDeletes(pattern(mirror.getFollowDeletes())))
-                .addAllTopics(complete.getTopicsList().stream().filter(each -> visible.mayDescribe(each.getName())).toList())
-                .addAllPartitions(complete.getPartitionsList().stream().filter(each -> visible.mayDescribe(each.getTopic())).toList())
+                .addAllTopics(complete.getTopicsList().stream()
+                        .filter(each -> visible.mayDescribe(each.getName())).toList())
+                .addAllPartitions(complete.getPartitionsList().stream()
+                        .filter(each -> visible.mayDescribe(each.getTopic())).toList())
                 .addAllFindings(complete.getFindingsList().stream().map(this::finding).toList())
                 .setHasHiddenTopics(hasHiddenTopics)
                 .build();
@@ -95,11 +101,13 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
     private MirrorFinding finding(MirrorFinding finding) {
         boolean isVisible = switch (finding.getKind()) {
             case "topic" -> visible.mayDescribe(finding.getName());
-            case "group" -> visible.client().may(AclOperation.DESCRIBE, ResourceType.GROUP, finding.getName());
+            case "group" ->
+                visible.client().may(AclOperation.DESCRIBE, ResourceType.GROUP, finding.getName());
             case "quota" -> visible.client().mayOnCluster(AclOperation.DESCRIBE_CONFIGS);
             default -> true;
         };
-        return isVisible && !visible.namesHiddenTopic(finding.getName() + " " + finding.getMessage()) ? finding
+        return isVisible && !visible.namesHiddenTopic(finding.getName() + " " + finding.getMessage())
+                ? finding
                 : finding.toBuilder().clearName().setMessage(WITHHELD).build();
     }
 }

@@ -47,7 +47,9 @@ class GuardedNodeStatusTest {
     private static final AccessRight ON_OPEN = GrantedRights.onTopic(AclOperation.DESCRIBE, "open");
     private static final String SECRET = "pay_roll-eu";
     private static final ClusterImage IMAGE = ClusterImage.EMPTY.replay(Events.topic(new Uuid(1, 1), "open"))
-            .replay(Events.topic(new Uuid(1, 2), SECRET)).replay(Events.record().setMirrorChanged(Events.mirror("m")).build()).replay(Events.mirrored(new Uuid(1, 2), "m", false));
+            .replay(Events.topic(new Uuid(1, 2), SECRET))
+            .replay(Events.record().setMirrorChanged(Events.mirror("m")).build())
+            .replay(Events.mirrored(new Uuid(1, 2), "m", false));
 
     /** What the handler got. */
     private NodeStatusRequest handled = OWN;
@@ -87,33 +89,41 @@ class GuardedNodeStatusTest {
     void eachRequestAboutAMirrorExceptItsDescriptionNeedsAlterAndIsAuditedWithoutSecrets() {
         MirrorTopicFilter all = MirrorTopicFilter.getDefaultInstance();
         for (MirrorRequest.Builder each : List.of(MirrorRequest.newBuilder().setCheck(Events.mirror("m")),
-                MirrorRequest.newBuilder().setSynchronize(all), MirrorRequest.newBuilder().setListSourceOffsets(all),
-                MirrorRequest.newBuilder().setChange(MirrorChange.newBuilder().setAlter(MirrorAlteration.newBuilder().setDefinition(Events.mirror("m")))),
-                MirrorRequest.newBuilder().setChange(MirrorChange.newBuilder().setCreate(MirrorCreation.newBuilder().setDefinition(Events.mirror("m")))))) {
+                MirrorRequest.newBuilder().setSynchronize(all),
+                MirrorRequest.newBuilder().setListSourceOffsets(all),
+                MirrorRequest.newBuilder()
+                        .setChange(MirrorChange.newBuilder()
+                                .setAlter(MirrorAlteration.newBuilder().setDefinition(Events.mirror("m")))),
+                MirrorRequest.newBuilder().setChange(MirrorChange.newBuilder()
+                        .setCreate(MirrorCreation.newBuilder().setDefinition(Events.mirror("m")))))) {
             NodeStatusRequest request = NodeStatusRequest.newBuilder().setMirror(each.setName("m")).build();
             assertThat(ask(request, DESCRIBE).getMissingRight()).endsWith("may not Alter the cluster");
             assertThat(handled).isEqualTo(OWN);
             ask(request, DESCRIBE, AccessRight.onCluster(AclOperation.ALTER));
             assertThat(handled).isEqualTo(request);
         }
-        assertThat(audited).hasSize(5).asString().contains("mirror m", "source:9092").doesNotContain("hunter2");
+        assertThat(audited).hasSize(5).asString().contains("mirror m", "source:9092")
+                .doesNotContain("hunter2");
     }
 
     @Test
     void aMirrorWithHiddenTopicsIsMarkedAsIncomplete() {
         NodeStatusRequest request = NodeStatusRequest.newBuilder()
-                .setMirror(MirrorRequest.newBuilder().setDescribe(MirrorTopicFilter.getDefaultInstance())).build();
+                .setMirror(MirrorRequest.newBuilder().setDescribe(MirrorTopicFilter.getDefaultInstance()))
+                .build();
         MirrorDescription.Builder mirror = complete.getMirrorBuilder().addMirrorsBuilder()
                 .setDefinition(Events.mirror("m").setTopics("open|" + SECRET));
         for (String each : List.of("open", SECRET))
-            mirror.addTopics(MirroredTopicDescription.newBuilder().setName(each)).addPartitions(CopyProgress.newBuilder().setTopic(each))
+            mirror.addTopics(MirroredTopicDescription.newBuilder().setName(each))
+                    .addPartitions(CopyProgress.newBuilder().setTopic(each))
                     .addFindings(MirrorFinding.newBuilder().setKind("topic").setName(each).setBlocking(true));
         assertThat(ask(request).hasMirror()).isFalse();
         MirrorDescription shown = ask(request, DESCRIBE, ON_OPEN).getMirror().getMirrors(0);
         assertThat(shown.toString()).contains("open").doesNotContain(SECRET);
         assertThat(shown.getHasHiddenTopics()).isTrue();
         assertThat(shown.getFindingsList()).filteredOn(MirrorFinding::getBlocking).hasSize(2);
-        assertThat(ask(request, DESCRIBE, ON_OPEN, GrantedRights.onTopic(AclOperation.DESCRIBE, SECRET))).isEqualTo(complete.build());
+        assertThat(ask(request, DESCRIBE, ON_OPEN, GrantedRights.onTopic(AclOperation.DESCRIBE, SECRET)))
+                .isEqualTo(complete.build());
     }
 
     @Test

@@ -40,22 +40,26 @@ record MirrorDescriptions(BiConsumer<String, Consumer<List<CopyProgress>>> progr
      */
     void describe(ClusterImage image, Collection<MirrorChanged> mirrors, Predicate<String> isWanted,
             Consumer<List<MirrorDescription>> done) {
-        List<MirrorDescription.Builder> all = mirrors.stream().map(each -> stored(image, each, isWanted)).toList();
+        List<MirrorDescription.Builder> all = mirrors.stream().map(each -> stored(image, each, isWanted))
+                .toList();
         Countdown pending = new Countdown(all.size() + 1,
                 () -> done.accept(all.stream().map(MirrorDescription.Builder::build).toList()));
         for (MirrorDescription.Builder each : all) {
             each.mergeFrom(synchronization.apply(each.getDefinition().getName()));
-            Set<String> copied = each.getTopicsList().stream().filter(topic -> !topic.getState().getPromoted())
+            Set<String> copied = each.getTopicsList().stream()
+                    .filter(topic -> !topic.getState().getPromoted())
                     .map(MirroredTopicDescription::getName).collect(Collectors.toSet());
             progress.accept(each.getDefinition().getName(), partitions -> {
-                partitions.stream().filter(partition -> copied.contains(partition.getTopic())).forEach(each::addPartitions);
+                partitions.stream().filter(partition -> copied.contains(partition.getTopic()))
+                        .forEach(each::addPartitions);
                 pending.countDown();
             });
         }
         pending.countDown();
     }
 
-    private static MirrorDescription.Builder stored(ClusterImage image, MirrorChanged mirror, Predicate<String> isWanted) {
+    private static MirrorDescription.Builder stored(ClusterImage image, MirrorChanged mirror,
+            Predicate<String> isWanted) {
         MirrorDescription.Builder description = MirrorDescription.newBuilder()
                 .setDefinition(MirrorsImage.withoutSecrets(mirror));
         for (MirroredTopicChanged state : image.mirrors().topicsOf(mirror.getName())) {

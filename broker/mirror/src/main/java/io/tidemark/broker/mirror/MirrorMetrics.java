@@ -24,8 +24,10 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** The metrics of the mirrored partitions that this broker leads. A lag is NaN while that of any partition is unknown. */
-record MirrorMetrics(int brokerId, Supplier<ClusterImage> images, MirrorDescriptions descriptions, ToLongFunction<String> copiedBytes)
-        implements MetricSource {
+record MirrorMetrics(int brokerId, Supplier<ClusterImage> images, MirrorDescriptions descriptions,
+        ToLongFunction<String> copiedBytes)
+        implements
+            MetricSource {
     private static final int TIMEOUT_MS = 5_000;
     private static final double MS_PER_SECOND = 1_000;
 
@@ -38,30 +40,40 @@ record MirrorMetrics(int brokerId, Supplier<ClusterImage> images, MirrorDescript
         try {
             described.get(TIMEOUT_MS, TimeUnit.MILLISECONDS).forEach(each -> add(page, each));
         } catch (ExecutionException | TimeoutException e) {
-            throw new ValuesUnavailableException("The shards did not describe the mirrors in " + TIMEOUT_MS + " ms", e);
+            throw new ValuesUnavailableException(
+                    "The shards did not describe the mirrors in " + TIMEOUT_MS + " ms", e);
         }
     }
 
     private void add(MetricPage page, MirrorDescription mirror) {
         String name = mirror.getDefinition().getName();
-        page.counter("tidemark_mirror_copied_bytes_total", "Bytes of records fetched from the source.", "mirror")
+        page.counter("tidemark_mirror_copied_bytes_total", "Bytes of records fetched from the source.",
+                "mirror")
                 .add(copiedBytes.applyAsLong(name), name);
         page.gauge("tidemark_mirror_paused", "1 if an operator has paused the mirror.", "mirror")
                 .add(mirror.getDefinition().getPaused() ? 1 : 0, name);
         page.gauge("tidemark_mirror_synchronization_age_seconds",
-                "Time since this broker last copied its part of the source's metadata; NaN if it never has.", "mirror")
-                .add(mirror.hasSynchronizedAgoMs() ? mirror.getSynchronizedAgoMs() / MS_PER_SECOND : Double.NaN, name);
-        page.gauge("tidemark_mirror_blocking_findings", "Topics, offsets or restrictions that are not copied.", "mirror")
-                .add(mirror.getFindingsList().stream().filter(each -> each.getBlocking() && !each.getPending()).count(), name);
+                "Time since this broker last copied its part of the source's metadata; NaN if it never has.",
+                "mirror")
+                .add(mirror.hasSynchronizedAgoMs() ? mirror.getSynchronizedAgoMs() / MS_PER_SECOND
+                        : Double.NaN, name);
+        page.gauge("tidemark_mirror_blocking_findings",
+                "Topics, offsets or restrictions that are not copied.", "mirror")
+                .add(mirror.getFindingsList().stream()
+                        .filter(each -> each.getBlocking() && !each.getPending()).count(), name);
         for (CopyState state : EnumSet.complementOf(EnumSet.of(CopyState.UNRECOGNIZED)))
-            page.gauge("tidemark_mirror_partitions", "Read-only partitions that this broker leads.", "mirror", "state")
-                    .add(mirror.getPartitionsList().stream().filter(each -> each.getState() == state).count(), name,
+            page.gauge("tidemark_mirror_partitions", "Read-only partitions that this broker leads.", "mirror",
+                    "state")
+                    .add(mirror.getPartitionsList().stream().filter(each -> each.getState() == state).count(),
+                            name,
                             state.name().toLowerCase(Locale.ROOT));
         Map<String, List<CopyProgress>> byTopic = mirror.getPartitionsList().stream()
                 .collect(Collectors.groupingBy(CopyProgress::getTopic));
         for (MirroredTopicDescription topic : mirror.getTopicsList()) {
             if (!topic.getState().getPromoted())
-                addLag(page, withUnreported(topic.getName(), byTopic.getOrDefault(topic.getName(), List.of())), name,
+                addLag(page,
+                        withUnreported(topic.getName(), byTopic.getOrDefault(topic.getName(), List.of())),
+                        name,
                         topic.getName());
         }
     }
@@ -84,9 +96,11 @@ record MirrorMetrics(int brokerId, Supplier<ClusterImage> images, MirrorDescript
             records += each.hasLagRecords() ? (double) each.getLagRecords() : Double.NaN;
             ms = Math.max(ms, each.hasLagMs() ? (double) each.getLagMs() : Double.NaN);
         }
-        page.gauge("tidemark_mirror_lag_records", "Records at the source that are not replicated here; NaN if unknown.",
+        page.gauge("tidemark_mirror_lag_records",
+                "Records at the source that are not replicated here; NaN if unknown.",
                 "mirror", "topic").add(records, labels);
-        page.gauge("tidemark_mirror_lag_seconds", "Time since the slowest partition was up to date; NaN if unknown.",
+        page.gauge("tidemark_mirror_lag_seconds",
+                "Time since the slowest partition was up to date; NaN if unknown.",
                 "mirror", "topic").add(ms / MS_PER_SECOND, labels);
     }
 }

@@ -68,7 +68,8 @@ final class MirrorRequests {
         }
         try {
             pool.execute(() -> refuse(images.get(), request).ifPresentOrElse(
-                    refusal -> counted.accept(refused(refusal.error(), refusal.why())), () -> serve(request, counted)));
+                    refusal -> counted.accept(refused(refusal.error(), refusal.why())),
+                    () -> serve(request, counted)));
         } catch (RejectedExecutionException full) {
             counted.accept(BUSY);
         }
@@ -85,11 +86,15 @@ final class MirrorRequests {
 
     private static Optional<Refusal> refuseChange(MirrorChange change) {
         if (change.hasApply())
-            return Optional.of(new Refusal(Errors.INVALID_REQUEST, "Only brokers may apply a source's metadata."));
-        boolean altersClient = change.getAlter().getFieldsList().contains(MirrorChanged.CLIENT_CONFIGS_FIELD_NUMBER);
+            return Optional
+                    .of(new Refusal(Errors.INVALID_REQUEST, "Only brokers may apply a source's metadata."));
+        boolean altersClient = change.getAlter().getFieldsList()
+                .contains(MirrorChanged.CLIENT_CONFIGS_FIELD_NUMBER);
         if (!change.hasCreate() && !altersClient)
             return Optional.empty();
-        return SourceClients.validate(altersClient ? change.getAlter().getDefinition() : change.getCreate().getDefinition())
+        return SourceClients
+                .validate(
+                        altersClient ? change.getAlter().getDefinition() : change.getCreate().getDefinition())
                 .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem));
     }
 
@@ -103,7 +108,8 @@ final class MirrorRequests {
                 synchronizer.listSourceOffsets(name, request.getListSourceOffsets().getTopics(), done);
             case CHANGE -> controller.submit(name, request.getChange(), done);
             case OPERATION_NOT_SET -> done.accept(
-                    refused(Errors.INVALID_REQUEST, "The broker does not support this request: upgrade all nodes."));
+                    refused(Errors.INVALID_REQUEST,
+                            "The broker does not support this request: upgrade all nodes."));
         }
     }
 
@@ -116,16 +122,19 @@ final class MirrorRequests {
         });
     }
 
-    private void describe(MirrorDescriptions source, String name, String filter, Consumer<MirrorResponse> done) {
+    private void describe(MirrorDescriptions source, String name, String filter,
+            Consumer<MirrorResponse> done) {
         ClusterImage image = images.get();
         List<MirrorChanged> mirrors = image.mirrors().all().stream()
                 .filter(each -> name.isEmpty() || each.getName().equals(name)).toList();
         try {
-            source.describe(image, mirrors, filter.isEmpty() ? _ -> true : ClientPattern.compile(filter)::matches,
+            source.describe(image, mirrors,
+                    filter.isEmpty() ? _ -> true : ClientPattern.compile(filter)::matches,
                     all -> done.accept(MirrorResponse.newBuilder().addAllMirrors(all).build()));
         } catch (PatternSyntaxException e) {
             done.accept(refused(Errors.INVALID_REGULAR_EXPRESSION,
-                    "The pattern of the topics is not a valid regular expression: " + e.getDescription() + "."));
+                    "The pattern of the topics is not a valid regular expression: " + e.getDescription()
+                            + "."));
         }
     }
 }

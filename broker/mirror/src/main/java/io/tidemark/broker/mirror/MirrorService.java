@@ -31,7 +31,8 @@ public final class MirrorService implements BrokerService {
     /** Written by the shard that applies the metadata. */
     private volatile @Nullable Parts parts;
 
-    public MirrorService(BrokerContext broker, GroupCoordinators groups, MirrorController controller, FaultHandler faults) {
+    public MirrorService(BrokerContext broker, GroupCoordinators groups, MirrorController controller,
+            FaultHandler faults) {
         this.broker = broker;
         this.groups = groups;
         this.controller = controller;
@@ -50,7 +51,8 @@ public final class MirrorService implements BrokerService {
     private Parts createParts() {
         int brokerId = broker.config().nodeId();
         SourceClients clients = new SourceClients(faults);
-        MirrorCopies copies = new MirrorCopies(broker.replicas(), brokerId, broker.clock(), clients, controller);
+        MirrorCopies copies = new MirrorCopies(broker.replicas(), brokerId, broker.clock(), clients,
+                controller);
         MirrorSynchronizer synchronizer = new MirrorSynchronizer(broker, groups, controller, clients,
                 broker.replicas().shards().getLast().shard(), faults);
         MirrorDescriptions descriptions = new MirrorDescriptions(copies::progress, synchronizer::describe);
@@ -78,7 +80,8 @@ public final class MirrorService implements BrokerService {
             done.run();
         };
         MirrorRequest wanted = request.getMirror();
-        if (wanted.hasDescribe() && wanted.getName().isEmpty() && broker.images().get().mirrors().all().isEmpty())
+        if (wanted.hasDescribe() && wanted.getName().isEmpty()
+                && broker.images().get().mirrors().all().isEmpty())
             respond.accept(MirrorResponse.getDefaultInstance());
         else
             broker.metadataShard().dispatch(() -> parts().requests().handle(wanted, respond),

@@ -16,7 +16,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 class MirrorRequestsTest {
-    private static final ClusterImage IMAGE = ClusterImage.EMPTY.replay(Events.featureLevel("metadata.version", 3))
+    private static final ClusterImage IMAGE = ClusterImage.EMPTY
+            .replay(Events.featureLevel("metadata.version", 3))
             .replay(Events.record().setMirrorChanged(Events.mirror("m")).build());
 
     private final MirrorRequest.Builder request = MirrorRequest.newBuilder().setName("m");
@@ -24,27 +25,32 @@ class MirrorRequestsTest {
     @Test
     void aClientCannotApplyMetadata() {
         request.getChangeBuilder().setApply(SourceMetadata.getDefaultInstance());
-        assertThat(MirrorRequests.refuse(IMAGE, request.build()).orElseThrow().why()).contains("Only brokers");
+        assertThat(MirrorRequests.refuse(IMAGE, request.build()).orElseThrow().why())
+                .contains("Only brokers");
     }
 
     @Test
     void alteredClientConfigsAreValidated() {
         request.getChangeBuilder().getAlterBuilder().addFields(MirrorChanged.CLIENT_CONFIGS_FIELD_NUMBER)
-                .getDefinitionBuilder().addClientConfigsBuilder().setKey("security.protocol").setValue("PIGEON");
-        assertThat(MirrorRequests.refuse(IMAGE, request.build())).map(Refusal::error).contains(Errors.INVALID_CONFIG);
+                .getDefinitionBuilder().addClientConfigsBuilder().setKey("security.protocol")
+                .setValue("PIGEON");
+        assertThat(MirrorRequests.refuse(IMAGE, request.build())).map(Refusal::error)
+                .contains(Errors.INVALID_CONFIG);
     }
 
     @Test
     void aNamedMirrorMustExist() {
         request.setDescribe(MirrorTopicFilter.getDefaultInstance());
         assertThat(MirrorRequests.refuse(IMAGE, request.build())).isEmpty();
-        assertThat(MirrorRequests.refuse(IMAGE, request.setName("n").build())).map(Refusal::error).contains(Errors.RESOURCE_NOT_FOUND);
+        assertThat(MirrorRequests.refuse(IMAGE, request.setName("n").build())).map(Refusal::error)
+                .contains(Errors.RESOURCE_NOT_FOUND);
     }
 
     @Test
     void aDescriptionHasNoSecrets() {
         List<MirrorDescription> described = new ArrayList<>();
-        new MirrorDescriptions((_, done) -> done.accept(List.of()), _ -> MirrorDescription.getDefaultInstance())
+        new MirrorDescriptions((_, done) -> done.accept(List.of()),
+                _ -> MirrorDescription.getDefaultInstance())
                 .describe(IMAGE, IMAGE.mirrors().all(), _ -> true, described::addAll);
         assertThat(described).asString().contains("ssl.key.password").doesNotContain("hunter2");
     }

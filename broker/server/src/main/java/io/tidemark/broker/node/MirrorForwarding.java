@@ -24,7 +24,8 @@ import org.apache.kafka.common.protocol.Errors;
  * @param shard owns the client, and applies the metadata
  */
 record MirrorForwarding(Shard shard, ForwardingToController.CallSender client, Supplier<ClusterImage> images)
-        implements MirrorController {
+        implements
+            MirrorController {
     /** Below the frames that controllers accept. */
     static final int MAX_BYTES = 8 << 20;
 
@@ -42,9 +43,12 @@ record MirrorForwarding(Shard shard, ForwardingToController.CallSender client, S
                     + " bytes: divide the topics among several mirrors, or do not copy ACLs."));
             return;
         }
-        ForwardRequest request = ForwardRequest.newBuilder().setApiKey(NodeStatusApi.KEY).setClientId(CLIENT_ID)
+        ForwardRequest request = ForwardRequest.newBuilder().setApiKey(NodeStatusApi.KEY)
+                .setClientId(CLIENT_ID)
                 .setBody(body.toByteString()).build();
-        shard.dispatch(() -> client.forward(request, TIMEOUT_MS, outcome -> await(response(outcome), TIMEOUT_MS, done)),
+        shard.dispatch(
+                () -> client.forward(request, TIMEOUT_MS,
+                        outcome -> await(response(outcome), TIMEOUT_MS, done)),
                 () -> done.accept(refused(Errors.BROKER_NOT_AVAILABLE, "The node is stopping.")));
     }
 
@@ -54,7 +58,8 @@ record MirrorForwarding(Shard shard, ForwardingToController.CallSender client, S
             case Outcome.NotDone<ByteString>(Errors error, String why) ->
                 refused(error, "The controllers have not made the change: " + why);
             case Outcome.Unknown<ByteString>(Errors error, String why) -> refused(error,
-                    "It is unknown whether the change was made (" + why + "): check 'tidemark mirror status'.");
+                    "It is unknown whether the change was made (" + why
+                            + "): check 'tidemark mirror status'.");
         };
     }
 
@@ -62,12 +67,14 @@ record MirrorForwarding(Shard shard, ForwardingToController.CallSender client, S
         try {
             return MirrorResponse.parseFrom(body);
         } catch (InvalidProtocolBufferException e) {
-            return refused(Errors.UNKNOWN_SERVER_ERROR, "Failed to parse the controller's response: " + e.getMessage());
+            return refused(Errors.UNKNOWN_SERVER_ERROR,
+                    "Failed to parse the controller's response: " + e.getMessage());
         }
     }
 
     private void await(MirrorResponse response, int leftMs, Consumer<MirrorResponse> done) {
-        if (response.getErrorCode() != Errors.NONE.code() || images.get().endOffset() >= response.getMetadataEndOffset())
+        if (response.getErrorCode() != Errors.NONE.code()
+                || images.get().endOffset() >= response.getMetadataEndOffset())
             done.accept(response);
         else if (leftMs > 0)
             shard.schedule(POLL_MS, () -> await(response, leftMs - POLL_MS, done));

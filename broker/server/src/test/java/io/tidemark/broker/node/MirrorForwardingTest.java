@@ -14,7 +14,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 class MirrorForwardingTest {
-    private static final Outcome<ByteString> COMMITTED = new Outcome.Answered<>(MirrorResponse.newBuilder().setMetadataEndOffset(1).build().toByteString());
+    private static final Outcome<ByteString> COMMITTED = new Outcome.Answered<>(
+            MirrorResponse.newBuilder().setMetadataEndOffset(1).build().toByteString());
 
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final List<Errors> results = new ArrayList<>();
@@ -22,7 +23,8 @@ class MirrorForwardingTest {
 
     private void submit(Outcome<ByteString> outcome) {
         new MirrorForwarding(scheduler.shard("metadata"), (_, _, done) -> done.accept(outcome), () -> image)
-                .submit("m", MirrorChange.getDefaultInstance(), response -> results.add(Errors.forCode((short) response.getErrorCode())));
+                .submit("m", MirrorChange.getDefaultInstance(),
+                        response -> results.add(Errors.forCode((short) response.getErrorCode())));
         scheduler.runForMs(1_000, 10_000);
     }
 

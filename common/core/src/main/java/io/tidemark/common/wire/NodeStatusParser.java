@@ -20,10 +20,12 @@ final class NodeStatusParser {
     static NodeStatusRequest parse(ByteBuffer body) throws IOException {
         if (body.remaining() <= NodeStatusApi.MAX_STATUS_REQUEST_BYTES)
             return NodeStatusRequest.parseFrom(body);
-        if (objects(CodedInputStream.newInstance(body.duplicate()), NodeStatusRequest.getDescriptor()) > MAX_OBJECTS)
+        if (objects(CodedInputStream.newInstance(body.duplicate()),
+                NodeStatusRequest.getDescriptor()) > MAX_OBJECTS)
             throw tooLarge(MAX_OBJECTS + " elements");
         NodeStatusRequest request = NodeStatusRequest.parseFrom(body);
-        if (request.getSerializedSize() - request.getMirror().getSerializedSize() > NodeStatusApi.MAX_STATUS_REQUEST_BYTES)
+        if (request.getSerializedSize()
+                - request.getMirror().getSerializedSize() > NodeStatusApi.MAX_STATUS_REQUEST_BYTES)
             throw tooLarge(NodeStatusApi.MAX_STATUS_REQUEST_BYTES + " bytes");
         return request;
     }

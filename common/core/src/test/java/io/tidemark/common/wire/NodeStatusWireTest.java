@@ -33,19 +33,26 @@ class NodeStatusWireTest {
     @Test
     void theReversalOfTwentyThousandTopicsFits() {
         UuidValue id = UuidValue.newBuilder().setHigh(-1).setLow(-1).build();
-        NodeStatusRequest request = reversal(20_000, MirroredTopicChanged.newBuilder().setTopicId(id).setSourceTopicId(id).setEra(2).build());
+        NodeStatusRequest request = reversal(20_000,
+                MirroredTopicChanged.newBuilder().setTopicId(id).setSourceTopicId(id).setEra(2).build());
         assertThat(decoder.decode(frame(0, request.toByteArray()))).isEqualTo(new NodeStatus(7, request));
     }
 
     @Test
     void aLargeRequestMustBeAboutAMirrorAndHaveFewObjects() {
-        assertMalformed(frame(0, reversal(NodeStatusParser.MAX_OBJECTS, MirroredTopicChanged.getDefaultInstance()).toByteArray()), Reason.FRAME_TOO_LARGE);
-        assertMalformed(frame(0, REQUEST.toBuilder().addTopics("x".repeat(NodeStatusApi.MAX_STATUS_REQUEST_BYTES)).build().toByteArray()), Reason.FRAME_TOO_LARGE);
+        assertMalformed(
+                frame(0, reversal(NodeStatusParser.MAX_OBJECTS, MirroredTopicChanged.getDefaultInstance())
+                        .toByteArray()),
+                Reason.FRAME_TOO_LARGE);
+        assertMalformed(frame(0, REQUEST.toBuilder()
+                .addTopics("x".repeat(NodeStatusApi.MAX_STATUS_REQUEST_BYTES)).build().toByteArray()),
+                Reason.FRAME_TOO_LARGE);
     }
 
     private static NodeStatusRequest reversal(int topics, MirroredTopicChanged each) {
         NodeStatusRequest.Builder request = NodeStatusRequest.newBuilder();
-        request.getMirrorBuilder().getChangeBuilder().getCreateBuilder().addAllReversedTopics(Collections.nCopies(topics, each));
+        request.getMirrorBuilder().getChangeBuilder().getCreateBuilder()
+                .addAllReversedTopics(Collections.nCopies(topics, each));
         return request.build();
     }
 

@@ -24,7 +24,8 @@ record ForwardedMirrorChange(ByteString body) implements ControllerCommand<Mirro
             return ChangeMirror.decide(image, request.getName(), request.getChange(), context);
         } catch (InvalidProtocolBufferException e) {
             return ControllerResult.withoutRecords(
-                    ChangeMirror.refused(Errors.INVALID_REQUEST, "Failed to parse " + this + ": " + e.getMessage()));
+                    ChangeMirror.refused(Errors.INVALID_REQUEST,
+                            "Failed to parse " + this + ": " + e.getMessage()));
         }
     }
 

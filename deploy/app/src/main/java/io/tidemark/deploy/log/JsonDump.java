@@ -88,7 +88,8 @@ final class JsonDump implements DumpSink, EventSink {
                 @OmitNull Optional<Map<String, Object>> event) {}
         MetadataRecord record = batch.getRecords(index);
         Optional<Message> event = record.getAllFields().values().stream().findFirst()
-                .map(each -> each instanceof MirrorChanged mirror ? MirrorsImage.withoutSecrets(mirror) : (Message) each);
+                .map(each -> each instanceof MirrorChanged mirror ? MirrorsImage.withoutSecrets(mirror)
+                        : (Message) each);
         String fate = switch (replayResult) {
             case ReplayResult.Replayed _ -> "replayed";
             case ReplayResult.Ignored _ -> "ignored";

@@ -15,10 +15,12 @@ class JsonDumpTest {
     @Test
     void theClientConfigsOfAMirrorHaveNoValues() {
         MetadataBatch.Builder batch = MetadataBatch.newBuilder();
-        batch.addRecordsBuilder().getMirrorChangedBuilder().addClientConfigsBuilder().setKey("sasl.custom").setValue("hunter2");
+        batch.addRecordsBuilder().getMirrorChangedBuilder().addClientConfigsBuilder().setKey("sasl.custom")
+                .setValue("hunter2");
         StringWriter out = new StringWriter();
         new JsonDump(new JsonLines(out), new DumpLimit(new PrintWriter(out), false, 1))
-                .event(new EntryPosition(Path.of("0.log"), 0, 1, 0), batch.build(), 0, new ReplayResult.Replayed(), "");
+                .event(new EntryPosition(Path.of("0.log"), 0, 1, 0), batch.build(), 0,
+                        new ReplayResult.Replayed(), "");
         assertThat(out.toString()).contains("sasl.custom").doesNotContain("hunter2");
     }
 }

@@ -52,7 +52,8 @@ public final class TransactionService implements BrokerService {
     @Override
     public void onDelta(ClusterDelta delta) {
         if (delta.mirrorsChanged())
-            producerIds.skipBelow(Era.firstProducerId(Era.ofProducerId(delta.after().producerIds().nextProducerId())));
+            producerIds.skipBelow(
+                    Era.firstProducerId(Era.ofProducerId(delta.after().producerIds().nextProducerId())));
     }
 
     /** Returns the verifier of transactional batches. */

@@ -24,7 +24,8 @@ public record MirrorsImage(TreePMap<String, MirrorChanged> byName,
 
     /** Returns a definition as it may be shown: its client configs have keys, but no values. */
     public static MirrorChanged withoutSecrets(MirrorChanged mirror) {
-        MirrorChanged.Builder shown = mirror.toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance());
+        MirrorChanged.Builder shown = mirror.toBuilder()
+                .setUnknownFields(UnknownFieldSet.getDefaultInstance());
         shown.getClientConfigsBuilderList().forEach(ConfigEntry.Builder::clearValue);
         return shown.build();
     }

@@ -40,7 +40,8 @@ public final class ImageTree {
                 TreeNode.folder("mirrors", () -> mirrors.all().stream()
                         .map(each -> TreeNode.leaf(each.getName(), MirrorEventFormatter.settings(each)))),
                 TreeNode.folder("mirrored-topics", () -> mirrors.byTopicId().entrySet().stream()
-                        .map(each -> TreeNode.leaf(Objects.requireNonNull(image.topics().topic(each.getKey())).name(),
+                        .map(each -> TreeNode.leaf(
+                                Objects.requireNonNull(image.topics().topic(each.getKey())).name(),
                                 MirrorEventFormatter.state(each.getValue())))));
     }
 

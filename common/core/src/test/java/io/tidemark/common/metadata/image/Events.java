@@ -186,13 +186,16 @@ public final class Events {
 
     /** Returns a valid definition, with the password "hunter2". */
     public static MirrorChanged.Builder mirror(String name) {
-        return MirrorChanged.newBuilder().setName(name).addBootstrapServers("source:9092").setSourceClusterId("source")
+        return MirrorChanged.newBuilder().setName(name).addBootstrapServers("source:9092")
+                .setSourceClusterId("source")
                 .setTopics(".*").setCopiesAccess(true)
                 .addClientConfigs(ConfigEntry.newBuilder().setKey("ssl.key.password").setValue("hunter2"));
     }
 
     public static MetadataRecord mirrored(Uuid topicId, String mirror, boolean isPromoted) {
-        return record().setMirroredTopicChanged(MirroredTopicChanged.newBuilder().setTopicId(UuidValues.of(topicId))
-                .setMirror(mirror).setEra(1).setPromoted(isPromoted)).build();
+        return record()
+                .setMirroredTopicChanged(MirroredTopicChanged.newBuilder().setTopicId(UuidValues.of(topicId))
+                        .setMirror(mirror).setEra(1).setPromoted(isPromoted))
+                .build();
     }
 }

@@ -16,7 +16,8 @@ class MirrorsImageTest {
             .setMirrorRemoved(MirrorRemoved.newBuilder().setName("m")).build();
 
     private final ClusterImage image = ClusterImage.EMPTY.replay(Events.topic(ID, "t"))
-            .replay(Events.record().setMirrorChanged(Events.mirror("m")).build()).replay(Events.mirrored(ID, "m", false));
+            .replay(Events.record().setMirrorChanged(Events.mirror("m")).build())
+            .replay(Events.mirrored(ID, "m", false));
 
     @Test
     void aDeletedTopicLosesItsState() {
@@ -34,7 +35,8 @@ class MirrorsImageTest {
 
     @Test
     void aCopyNeedsItsTopicAndItsMirror() {
-        for (MetadataRecord each : List.of(REMOVED, Events.mirrored(ID, "other", false), Events.mirrored(new Uuid(2, 2), "m", false)))
+        for (MetadataRecord each : List.of(REMOVED, Events.mirrored(ID, "other", false),
+                Events.mirrored(new Uuid(2, 2), "m", false)))
             assertThatThrownBy(() -> image.replay(each)).isInstanceOf(ContradictingRecord.class);
     }
 

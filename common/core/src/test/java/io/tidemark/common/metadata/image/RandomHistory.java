@@ -62,7 +62,8 @@ public final class RandomHistory {
         if (image.mirrors().mirror(name) == null || oneIn(5))
             return List.of(Events.record().setMirrorChanged(Events.mirror(name).setPaused(oneIn(2))).build());
         if (oneIn(2) && image.mirrors().topicsOf(name).stream().allMatch(MirroredTopicChanged::getPromoted))
-            return List.of(Events.record().setMirrorRemoved(MirrorRemoved.newBuilder().setName(name)).build());
+            return List
+                    .of(Events.record().setMirrorRemoved(MirrorRemoved.newBuilder().setName(name)).build());
         return pick(image.topics().all(), topic -> Events.mirrored(topic.id(), name, oneIn(2)));
     }
 

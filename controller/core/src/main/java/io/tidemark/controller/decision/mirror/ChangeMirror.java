@@ -44,7 +44,8 @@ public final class ChangeMirror {
         batch = new MirrorBatch(image);
     }
 
-    public static ControllerResult<MirrorResponse> decide(ClusterImage image, String name, MirrorChange change,
+    public static ControllerResult<MirrorResponse> decide(ClusterImage image, String name,
+            MirrorChange change,
             DecisionContext context) {
         ChangeMirror decision = new ChangeMirror(image, context);
         return MirrorRules.refuseLevel(image).or(() -> MirrorRules.refuseName(name))
@@ -64,7 +65,8 @@ public final class ChangeMirror {
             case ALTER -> ofExisting(name, mirror -> alter(mirror, change.getAlter()));
             case PROMOTE -> ofExisting(name, mirror -> promote(mirror, change.getPromote()));
             case DELETE -> ofExisting(name, this::delete);
-            case ADJUST -> ofExisting(name, _ -> new TopicTransitions(batch, name).adjust(change.getAdjust()));
+            case ADJUST ->
+                ofExisting(name, _ -> new TopicTransitions(batch, name).adjust(change.getAdjust()));
             case APPLY -> ofExisting(name, mirror -> apply(mirror, change.getApply()));
             case CHANGE_NOT_SET -> invalid("The controller does not support this change: upgrade all nodes.");
         };
@@ -128,14 +130,16 @@ public final class ChangeMirror {
         long left = batch.image().mirrors().topicsOf(mirror.getName()).stream()
                 .filter(each -> !each.getPromoted()).count();
         return left == 0 ? Optional.empty()
-                : invalid("The mirror " + mirror.getName() + " still has read-only topics (" + left + "): " + remedy);
+                : invalid("The mirror " + mirror.getName() + " still has read-only topics (" + left + "): "
+                        + remedy);
     }
 
     /** ACLs come first, so that new topics cannot take their room in the batch. */
     private Optional<Refusal> apply(MirrorChanged mirror, SourceMetadata source) {
         if (mirror.getPaused() || mirror.getEnded())
-            return invalid("The mirror " + mirror.getName() + (mirror.getEnded() ? " has ended" : " is paused")
-                    + ", and copies nothing.");
+            return invalid(
+                    "The mirror " + mirror.getName() + (mirror.getEnded() ? " has ended" : " is paused")
+                            + ", and copies nothing.");
         if (mirror.getCopiesAccess() && source.hasAcls())
             new CopiedAcls(batch, mirror.getName()).apply(source.getAcls());
         if (mirror.getCopiesAccess() && source.hasQuotas())

@@ -46,12 +46,14 @@ public final class CopiedAcls {
             if (isOwn || !marks.contains(each.getId().getHigh()))
                 missing.remove(acl);
             if (isOwn && !wanted.contains(acl) && (allows(acl) || !lacksDeny))
-                records.add(MetadataRecord.newBuilder().setAclRemoved(AclRemoved.newBuilder().setId(each.getId())).build());
+                records.add(MetadataRecord.newBuilder()
+                        .setAclRemoved(AclRemoved.newBuilder().setId(each.getId())).build());
         }
         missing.stream().filter(each -> !allows(each) || !lacksDeny)
                 .forEach(each -> records.add(CreateAcls.added(each, id(each))));
         batch.add(records).ifPresent(_ -> batch.report("acl", "", records.size()
-                + " changes of ACLs do not fit into one batch, so none is made: make some of them here.", true));
+                + " changes of ACLs do not fit into one batch, so none is made: make some of them here.",
+                true));
     }
 
     /** Returns whether applying the source's ACLs would change nothing. */
@@ -81,7 +83,8 @@ public final class CopiedAcls {
     private void leaveOut(StandardAcl acl, Refusal refusal) {
         lacksDeny |= !allows(acl);
         batch.report("acl", acl.toString(), refusal.why()
-                + (allows(acl) ? "" : " No further right is granted here until the source's ACL is corrected."),
+                + (allows(acl) ? ""
+                        : " No further right is granted here until the source's ACL is corrected."),
                 !allows(acl));
     }
 

@@ -29,8 +29,10 @@ final class CopiedQuotas {
 
     private static AlterClientQuotasRequestData request(ClientQuotaChanged quota) {
         List<EntityData> entity = quota.getEntityList().stream().map(each -> new EntityData()
-                .setEntityType(each.getType()).setEntityName(each.hasName() ? each.getName() : null)).toList();
-        OpData operation = new OpData().setKey(quota.getKey()).setValue(quota.getValue()).setRemove(!quota.hasValue());
+                .setEntityType(each.getType()).setEntityName(each.hasName() ? each.getName() : null))
+                .toList();
+        OpData operation = new OpData().setKey(quota.getKey()).setValue(quota.getValue())
+                .setRemove(!quota.hasValue());
         return new AlterClientQuotasRequestData()
                 .setEntries(List.of(new EntryData().setEntity(entity).setOps(List.of(operation))));
     }

@@ -17,7 +17,6 @@ import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.config.IncrementalAlterConfigs;
 import io.tidemark.controller.decision.topic.CreatePartitions;
 import io.tidemark.controller.decision.topic.CreateTopics;
-import org.apache.kafka.common.internals.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +26,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.config.ConfigResource.Type;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
@@ -90,9 +90,11 @@ final class CopiedTopics {
     private Optional<String> create(SourceTopicDefinition source) {
         CreatableTopic topic = new CreatableTopic().setName(source.getName())
                 .setNumPartitions(Math.clamp(source.getPartitionCount(), 0, BoundedBatch.MAX_NEW_PARTITIONS))
-                .setReplicationFactor((short) (mirror.getReplicationFactor() == 0 ? -1 : mirror.getReplicationFactor()));
+                .setReplicationFactor(
+                        (short) (mirror.getReplicationFactor() == 0 ? -1 : mirror.getReplicationFactor()));
         configs(source).filter(ConfigEntry::hasValue).forEach(
-                each -> topic.configs().add(new CreatableTopicConfig().setName(each.getKey()).setValue(each.getValue())));
+                each -> topic.configs()
+                        .add(new CreatableTopicConfig().setName(each.getKey()).setValue(each.getValue())));
         CreateTopicsRequestData request = new CreateTopicsRequestData();
         request.topics().add(topic);
         var decided = new CreateTopics().decide(batch.image(), request, context);
@@ -100,14 +102,16 @@ final class CopiedTopics {
         List<MetadataRecord> records = new ArrayList<>(CreatePartitions.inEra(FIRST_ERA, decided.records()));
         records.addAll(TopicTransitions.records(batch.image(),
                 MirroredTopicChanged.newBuilder().setTopicId(UuidValues.of(result.topicId()))
-                        .setMirror(mirror.getName()).setSourceTopicId(source.getId()).setEra(FIRST_ERA).build()));
+                        .setMirror(mirror.getName()).setSourceTopicId(source.getId()).setEra(FIRST_ERA)
+                        .build()));
         return add(result.errorMessage(), records).or(() -> missingPartitions(source, topic.numPartitions()));
     }
 
     private Optional<String> grow(SourceTopicDefinition source, int present) {
         int count = Math.min(source.getPartitionCount(), present + BoundedBatch.MAX_NEW_PARTITIONS);
         CreatePartitionsRequestData request = new CreatePartitionsRequestData();
-        request.topics().add(new CreatePartitionsTopic().setName(source.getName()).setCount(count).setAssignments(null));
+        request.topics().add(
+                new CreatePartitionsTopic().setName(source.getName()).setCount(count).setAssignments(null));
         var decided = CreatePartitions.forMirror().decide(batch.image(), request, context);
         return add(decided.response().results().getFirst().errorMessage(), decided.records())
                 .or(() -> missingPartitions(source, count));
@@ -120,14 +124,16 @@ final class CopiedTopics {
     private boolean hasOtherConfigs(SourceTopicDefinition source) {
         ConfigImage own = batch.image().configs().of(ConfigResource.topic(source.getName()));
         return configs(source)
-                .anyMatch(each -> !Objects.equals(own.value(each.getKey()), each.hasValue() ? each.getValue() : null));
+                .anyMatch(each -> !Objects.equals(own.value(each.getKey()),
+                        each.hasValue() ? each.getValue() : null));
     }
 
     private Optional<String> configure(SourceTopicDefinition source) {
         AlterConfigsResource resource = new AlterConfigsResource().setResourceType(Type.TOPIC.id())
                 .setResourceName(source.getName());
         configs(source).forEach(each -> resource.configs().add(new AlterableConfig().setName(each.getKey())
-                .setValue(each.getValue()).setConfigOperation((each.hasValue() ? OpType.SET : OpType.DELETE).id())));
+                .setValue(each.getValue())
+                .setConfigOperation((each.hasValue() ? OpType.SET : OpType.DELETE).id())));
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(resource);
         var decided = new IncrementalAlterConfigs().decide(batch.image(), request, context);

@@ -28,14 +28,16 @@ public final class MirrorRules {
     private static final int MAX_PORT = 65_535;
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9._-]{0,99}");
     private static final Pattern ADDRESS = Pattern.compile("[\\w.%:\\[\\]-]{1,255}:([1-9]\\d{0,4})");
-    private static final Pattern CLIENT_KEY = Pattern.compile("security\\.protocol|(ssl|sasl)\\.[\\w.-]{1,100}");
+    private static final Pattern CLIENT_KEY = Pattern
+            .compile("security\\.protocol|(ssl|sasl)\\.[\\w.-]{1,100}");
 
     private MirrorRules() {}
 
     public static Optional<Refusal> refuseLevel(ClusterImage image) {
         return image.features().level(KnownFeatures.METADATA_VERSION) >= KnownFeatures.WITH_MIRRORS
                 ? Optional.empty()
-                : Optional.of(new Refusal(Errors.UNSUPPORTED_VERSION, "Mirrors need level " + KnownFeatures.WITH_MIRRORS
+                : Optional.of(new Refusal(Errors.UNSUPPORTED_VERSION, "Mirrors need level "
+                        + KnownFeatures.WITH_MIRRORS
                         + " of metadata.version: upgrade all nodes, then run 'tidemark features upgrade'."));
     }
 
@@ -58,7 +60,8 @@ public final class MirrorRules {
         if (!mirror.getUnknownFields().asMap().isEmpty())
             return invalid("The mirror has a setting that this release does not support: upgrade all nodes.");
         if (mirror.getSourceClusterId().isEmpty())
-            return invalid("A mirror needs the cluster id of its source, which 'tidemark mirror create' reads.");
+            return invalid(
+                    "A mirror needs the cluster id of its source, which 'tidemark mirror create' reads.");
         if (mirror.getSourceClusterId().equals(ownClusterId))
             return invalid("The source has the id of this cluster: give the address of another cluster.");
         if (mirror.getMaxBytesPerSecond() < 0)
@@ -80,9 +83,11 @@ public final class MirrorRules {
     }
 
     private static Optional<Refusal> refuseServers(List<String> servers) {
-        return !servers.isEmpty() && servers.size() <= MAX_SERVERS && servers.stream().allMatch(MirrorRules::isAddress)
-                ? Optional.empty()
-                : invalid("A mirror needs from 1 to " + MAX_SERVERS + " addresses of its source, each as HOST:PORT.");
+        return !servers.isEmpty() && servers.size() <= MAX_SERVERS
+                && servers.stream().allMatch(MirrorRules::isAddress)
+                        ? Optional.empty()
+                        : invalid("A mirror needs from 1 to " + MAX_SERVERS
+                                + " addresses of its source, each as HOST:PORT.");
     }
 
     private static boolean isAddress(String server) {
@@ -96,7 +101,8 @@ public final class MirrorRules {
         Set<String> seen = new HashSet<>();
         for (ConfigEntry each : configs) {
             if (!CLIENT_KEY.matcher(each.getKey()).matches())
-                return invalid("The client configs of a mirror may only be security.protocol, ssl.* and sasl.*.");
+                return invalid(
+                        "The client configs of a mirror may only be security.protocol, ssl.* and sasl.*.");
             if (!each.hasValue() || !seen.add(each.getKey()))
                 return invalid("The client config " + each.getKey() + " must have exactly one value.");
         }
@@ -109,7 +115,8 @@ public final class MirrorRules {
             return Optional.empty();
         } catch (PatternSyntaxException e) {
             return Optional.of(new Refusal(Errors.INVALID_REGULAR_EXPRESSION,
-                    "The pattern of the " + what + " is not a valid regular expression: " + e.getDescription() + "."));
+                    "The pattern of the " + what + " is not a valid regular expression: " + e.getDescription()
+                            + "."));
         }
     }
 }

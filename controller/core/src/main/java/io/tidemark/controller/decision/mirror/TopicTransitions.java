@@ -67,15 +67,18 @@ final class TopicTransitions {
         if (was != null && !was.getPromoted())
             return was.getMirror().equals(mirror) && was.getSourceTopicId().equals(wanted.getSourceTopicId())
                     ? Optional.empty()
-                    : invalid("The mirror " + was.getMirror() + " already copies " + topic.name() + ": promote it first.");
+                    : invalid("The mirror " + was.getMirror() + " already copies " + topic.name()
+                            + ": promote it first.");
         if (Topic.isInternal(topic.name()) || configs.of(topic).get(TopicKeys.REMOTE_STORAGE_ENABLE))
             return invalid("The topic " + topic.name()
                     + " is internal or has remote storage, and cannot become a copy: leave it out.");
         int era = wanted.getEra();
         for (PartitionImage each : topic.partitions())
             era = Math.max(era, Era.of(each.leaderEpoch()) + 1);
-        return change(topic, MirroredTopicChanged.newBuilder().setTopicId(wanted.getTopicId()).setMirror(mirror)
-                .setSourceTopicId(wanted.getSourceTopicId()).setEra(era).build(), _ -> true);
+        return change(topic,
+                MirroredTopicChanged.newBuilder().setTopicId(wanted.getTopicId()).setMirror(mirror)
+                        .setSourceTopicId(wanted.getSourceTopicId()).setEra(era).build(),
+                _ -> true);
     }
 
     /** Makes topics writable. After a refusal the batch must be discarded. */
@@ -101,7 +104,8 @@ final class TopicTransitions {
         Map<UuidValue, List<CopyAdjustment>> byTopic = new LinkedHashMap<>();
         for (CopyAdjustment each : adjustments.getPartitionsList()) {
             MirrorBounds bounds = each.getBounds();
-            if (bounds.getBaseOffset() < 0 || bounds.getLogStartOffset() < 0 || bounds.getTruncationOffset() < 0)
+            if (bounds.getBaseOffset() < 0 || bounds.getLogStartOffset() < 0
+                    || bounds.getTruncationOffset() < 0)
                 return invalid("The bounds of a partition must not be negative.");
             byTopic.computeIfAbsent(each.getTopicId(), _ -> new ArrayList<>()).add(each);
         }
@@ -110,12 +114,14 @@ final class TopicTransitions {
             MirroredTopicChanged state = ownState(id);
             Optional<Refusal> refusal = topic == null || state == null || state.getPromoted() ? missing(id)
                     : adjustTopic(topic, state, ofTopic);
-            refusal.ifPresent(each -> batch.report("topic", topic == null ? "" : topic.name(), each.why(), false));
+            refusal.ifPresent(
+                    each -> batch.report("topic", topic == null ? "" : topic.name(), each.why(), false));
         });
         return Optional.empty();
     }
 
-    private Optional<Refusal> adjustTopic(TopicImage topic, MirroredTopicChanged was, List<CopyAdjustment> wanted) {
+    private Optional<Refusal> adjustTopic(TopicImage topic, MirroredTopicChanged was,
+            List<CopyAdjustment> wanted) {
         MirroredTopicChanged.Builder state = was.toBuilder().clearBounds();
         Map<Integer, MirrorBounds> bounds = new TreeMap<>();
         was.getBoundsList().forEach(each -> bounds.put(each.getPartition(), each));
@@ -135,15 +141,18 @@ final class TopicTransitions {
         }
         boolean beginsEra = state.getEra() > was.getEra();
         return !beginsEra && bounded.isEmpty() ? Optional.empty()
-                : change(topic, state.addAllBounds(bounds.values()).build(), each -> beginsEra || bounded.get(each));
+                : change(topic, state.addAllBounds(bounds.values()).build(),
+                        each -> beginsEra || bounded.get(each));
     }
 
     private Optional<Refusal> change(TopicImage topic, MirroredTopicChanged state, IntPredicate isConcerned) {
         if (state.getEra() > Era.MAX)
-            return invalid("The leader epochs of " + topic.name() + " are exhausted: move its records to a new topic.");
+            return invalid("The leader epochs of " + topic.name()
+                    + " are exhausted: move its records to a new topic.");
         List<MetadataRecord> records = new ArrayList<>(records(batch.image(), state));
         IntStream.range(0, topic.partitions().size()).filter(isConcerned)
-                .forEach(number -> new PartitionChangeBuilder(topic.id(), number, topic.partitions().get(number))
+                .forEach(number -> new PartitionChangeBuilder(topic.id(), number,
+                        topic.partitions().get(number))
                         .newLeaderEpoch(Era.firstEpoch(state.getEra())).toRecord().ifPresent(records::add));
         return batch.add(records);
     }
@@ -159,7 +168,8 @@ final class TopicTransitions {
 
     private Optional<Refusal> missing(UuidValue id) {
         return Optional.of(new Refusal(Errors.UNKNOWN_TOPIC_ID, "The topic with id " + UuidValues.toUuid(id)
-                + " was deleted, or is not copied by the mirror " + mirror + ": check its status, and try again."));
+                + " was deleted, or is not copied by the mirror " + mirror
+                + ": check its status, and try again."));
     }
 
     private static <T> Optional<Refusal> untilRefused(List<T> items, Function<T, Optional<Refusal>> change) {

@@ -93,8 +93,9 @@ public final class CreatePartitions
         if (topic == null)
             return refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The topic does not exist.");
         if (!isForMirror && image.mirrors().isReadOnly(topic.id()))
-            return refused(Errors.POLICY_VIOLATION, "The topic is a mirror's read-only copy: add the partitions"
-                    + " at the source, or run 'tidemark mirror promote' first.");
+            return refused(Errors.POLICY_VIOLATION,
+                    "The topic is a mirror's read-only copy: add the partitions"
+                            + " at the source, or run 'tidemark mirror promote' first.");
         if (Topic.isInternal(topic.name()))
             return refused(Errors.INVALID_TOPIC_EXCEPTION, "Partitions cannot be added to " + topic.name()
                     + ": groups and transactions are found by the number of its partitions, and would lose their"
@@ -116,7 +117,8 @@ public final class CreatePartitions
         return switch (newPartitions(image, request, topic, context, batch, room)) {
             case NewPartitions.Refused(Refusal why) -> Optional.of(why);
             case NewPartitions.Placed placed -> context.quota().charge(placed.replicas().size()).or(() -> {
-                List<MetadataRecord> records = placed.toRecords(image, context, topic.id(), topic.partitions().size());
+                List<MetadataRecord> records = placed.toRecords(image, context, topic.id(),
+                        topic.partitions().size());
                 if (!batch.add(mirrored == null ? records : inEra(mirrored.getEra(), records)))
                     return Optional.of(BoundedBatch.tooLarge());
                 room.take(placed.replicas());

@@ -57,7 +57,8 @@ import org.junit.jupiter.api.Test;
 class ChangeMirrorTest {
     private static final int ERA_1 = Era.firstEpoch(1);
 
-    private final DecisionContext context = ClusterImages.context("remote.log.storage.system.enable=true", "remote.log.storage.url=file:///unused");
+    private final DecisionContext context = ClusterImages.context("remote.log.storage.system.enable=true",
+            "remote.log.storage.url=file:///unused");
     private ClusterImage image = ClusterImages.withTopic(ClusterImages.ofBrokers(3), "local", 0)
             .replay(Events.clusterFormed("own")).replay(Events.featureLevel("metadata.version", 3));
 
@@ -81,11 +82,16 @@ class ChangeMirrorTest {
                 "regular expression", Events.mirror("n").setGroups("("),
                 "too complex", Events.mirror("n").setTopics("((a{999}){999}){999}"),
                 "may only be", Events.mirror("n").addClientConfigs(config("metric.reporters", "x")),
-                "bytes", Events.mirror("n").addClientConfigs(config("ssl.x", "x".repeat(MirrorRules.MAX_DEFINITION_BYTES))),
+                "bytes",
+                Events.mirror("n")
+                        .addClientConfigs(config("ssl.x", "x".repeat(MirrorRules.MAX_DEFINITION_BYTES))),
                 "name of a mirror", Events.mirror("a b"),
                 "already exists", Events.mirror("m").setTopics("x"))
-                .forEach((why, mirror) -> assertThat(ChangeMirror.decide(image, mirror.getName(), create(mirror).build(), context)
-                        .response().getErrorMessage()).contains(why).doesNotContain("hunter2"));
+                .forEach((why,
+                        mirror) -> assertThat(
+                                ChangeMirror.decide(image, mirror.getName(), create(mirror).build(), context)
+                                        .response().getErrorMessage())
+                                .contains(why).doesNotContain("hunter2"));
     }
 
     @Test
@@ -120,17 +126,20 @@ class ChangeMirrorTest {
     @Test
     void configsFollowAndAnInvalidOneHoldsBackOnlyItsTopic() {
         assertThat(accept(apply(source("c", 1).addConfigs(config("retention.ms", "x")),
-                source("a", 2).addConfigs(config("retention.ms", "5")).addConfigs(config("remote.storage.enable", "true")))))
+                source("a", 2).addConfigs(config("retention.ms", "5"))
+                        .addConfigs(config("remote.storage.enable", "true")))))
                 .singleElement().matches(MirrorFinding::getBlocking);
         assertThat(image.topics().topic("c")).isNull();
-        assertThat(image.configs().of(ConfigResource.topic("a")).values()).isEqualTo(Map.of("retention.ms", "5"));
+        assertThat(image.configs().of(ConfigResource.topic("a")).values())
+                .isEqualTo(Map.of("retention.ms", "5"));
         accept(apply(source("a", 2).addConfigs(ConfigEntry.newBuilder().setKey("retention.ms"))));
         assertThat(image.configs().of(ConfigResource.topic("a")).values()).isEmpty();
     }
 
     @Test
     void whatExceedsOneDecisionIsReportedAndFollowsLater() {
-        MirrorChange.Builder change = apply(source("wide", BoundedBatch.MAX_NEW_PARTITIONS + 1), source("c", 1));
+        MirrorChange.Builder change = apply(source("wide", BoundedBatch.MAX_NEW_PARTITIONS + 1),
+                source("c", 1));
         assertThat(decide(change).getFindingsList()).hasSize(2).allMatch(MirrorFinding::getBlocking);
         assertThat(accept(change)).isEmpty();
         assertThat(epochs("wide")).hasSize(BoundedBatch.MAX_NEW_PARTITIONS + 1);
@@ -147,7 +156,9 @@ class ChangeMirrorTest {
         accept(promote(true, "a", "b"));
         assertThat(epochs("a")).containsExactly(ERA_1 + 3, ERA_1 + 1);
         refuse(apply(source("c", 1)), "ended");
-        assertThat(accept(adjust(adjustment("a").setBounds(MirrorBounds.newBuilder().setTruncationOffset(0))))).hasSize(1);
+        assertThat(
+                accept(adjust(adjustment("a").setBounds(MirrorBounds.newBuilder().setTruncationOffset(0)))))
+                .hasSize(1);
         assertThat(epochs("a")).containsExactly(ERA_1 + 3, ERA_1 + 1);
     }
 
@@ -161,7 +172,8 @@ class ChangeMirrorTest {
 
     @Test
     void onlyAMirrorWithoutReadOnlyTopicsIsDeleted() {
-        MirrorChange.Builder delete = MirrorChange.newBuilder().setDelete(MirrorDeletion.getDefaultInstance());
+        MirrorChange.Builder delete = MirrorChange.newBuilder()
+                .setDelete(MirrorDeletion.getDefaultInstance());
         refuse(delete, "promote them");
         accept(promote(false, "a", "b"));
         accept(delete);
@@ -173,7 +185,8 @@ class ChangeMirrorTest {
         refuse(reverse("local", "a"), "already copies");
         accept(adjust(adjustment("a").setBounds(MirrorBounds.newBuilder().setBaseOffset(5))));
         accept(promote(true, "a", "b"));
-        image = image.replay(Events.config(ConfigResourceType.TOPIC, "b", Map.of("remote.storage.enable", "true")));
+        image = image.replay(
+                Events.config(ConfigResourceType.TOPIC, "b", Map.of("remote.storage.enable", "true")));
         refuse(reverse("a", "b"), "remote storage");
         accept(reverse("local", "a"));
         assertThat(epochs("local")).containsOnly(ERA_1);
@@ -186,12 +199,15 @@ class ChangeMirrorTest {
     void clientsMayAddPartitionsAndRemoteStorageOnlyAfterThePromotion() {
         CreatePartitionsRequestData grow = new CreatePartitionsRequestData();
         grow.topics().add(new CreatePartitionsTopic().setName("b").setCount(2).setAssignments(null));
-        AlterConfigsResource resource = new AlterConfigsResource().setResourceType(Type.TOPIC.id()).setResourceName("b");
+        AlterConfigsResource resource = new AlterConfigsResource().setResourceType(Type.TOPIC.id())
+                .setResourceName("b");
         resource.configs().add(new AlterableConfig().setName("remote.storage.enable").setValue("true"));
         IncrementalAlterConfigsRequestData tier = new IncrementalAlterConfigsRequestData();
         tier.resources().add(resource);
-        assertThat(new CreatePartitions().decide(image, grow, context).response().toString()).contains("mirror promote");
-        assertThat(new IncrementalAlterConfigs().decide(image, tier, context).response().toString()).contains("mirror promote");
+        assertThat(new CreatePartitions().decide(image, grow, context).response().toString())
+                .contains("mirror promote");
+        assertThat(new IncrementalAlterConfigs().decide(image, tier, context).response().toString())
+                .contains("mirror promote");
         accept(promote(false, "b"));
         assertThat(new IncrementalAlterConfigs().decide(image, tier, context).records()).hasSize(1);
         image = ClusterImages.replayed(image, new CreatePartitions().decide(image, grow, context).records());
@@ -211,7 +227,8 @@ class ChangeMirrorTest {
     @Test
     void whileADenyCannotBeCopiedRightsAreOnlyTakenAway() {
         accept(acls(acl("User:revoked", true), acl("User:barred", false)));
-        assertThat(accept(acls(acl("User:*", true), acl("User:eve", false), acl("User:x", false).toBuilder().setOperation(0).build())))
+        assertThat(accept(acls(acl("User:*", true), acl("User:eve", false),
+                acl("User:x", false).toBuilder().setOperation(0).build())))
                 .singleElement().matches(MirrorFinding::getBlocking);
         assertThat(principals()).containsExactly("User:barred", "User:eve");
     }
@@ -220,7 +237,8 @@ class ChangeMirrorTest {
     void anUnknownQuotaDoesNotHoldBackOthers() {
         MirrorChange.Builder change = apply();
         for (String key : List.of("unknown", "producer_byte_rate"))
-            change.getApplyBuilder().getQuotasBuilder().addQuotas(Events.quota("user", "ann", key, 10).getClientQuotaChanged());
+            change.getApplyBuilder().getQuotasBuilder()
+                    .addQuotas(Events.quota("user", "ann", key, 10).getClientQuotaChanged());
         assertThat(accept(change)).map(MirrorFinding::getName).containsExactly("unknown of user ann");
         assertThat(image.quotas().byEntity()).hasSize(1);
     }
@@ -264,7 +282,8 @@ class ChangeMirrorTest {
     }
 
     private static MirrorChange.Builder alter(int field, MirrorChanged.Builder mirror) {
-        return MirrorChange.newBuilder().setAlter(MirrorAlteration.newBuilder().addFields(field).setDefinition(mirror));
+        return MirrorChange.newBuilder()
+                .setAlter(MirrorAlteration.newBuilder().addFields(field).setDefinition(mirror));
     }
 
     private MirrorChange.Builder reverse(String... topics) {
@@ -280,7 +299,8 @@ class ChangeMirrorTest {
     }
 
     private CopyAdjustment.Builder adjustment(String name) {
-        return CopyAdjustment.newBuilder().setTopicId(UuidValues.of(topic(name).id())).setLeaderEpoch(epochs(name).getFirst());
+        return CopyAdjustment.newBuilder().setTopicId(UuidValues.of(topic(name).id()))
+                .setLeaderEpoch(epochs(name).getFirst());
     }
 
     private static MirrorChange.Builder adjust(CopyAdjustment.Builder adjustment) {
@@ -293,7 +313,8 @@ class ChangeMirrorTest {
     }
 
     private static SourceTopicDefinition.Builder source(String name, int partitions) {
-        return SourceTopicDefinition.newBuilder().setName(name).setPartitionCount(partitions).setId(UuidValues.of(new Uuid(9, name.hashCode())));
+        return SourceTopicDefinition.newBuilder().setName(name).setPartitionCount(partitions)
+                .setId(UuidValues.of(new Uuid(9, name.hashCode())));
     }
 
     private static ConfigEntry config(String key, String value) {
@@ -301,12 +322,15 @@ class ChangeMirrorTest {
     }
 
     private static MirrorChange.Builder acls(AclAdded... acls) {
-        return MirrorChange.newBuilder().setApply(SourceMetadata.newBuilder().setAcls(SourceAcls.newBuilder().addAllAcls(List.of(acls))));
+        return MirrorChange.newBuilder().setApply(
+                SourceMetadata.newBuilder().setAcls(SourceAcls.newBuilder().addAllAcls(List.of(acls))));
     }
 
     private static AclAdded acl(String principal, boolean allows) {
         return AclAdded.newBuilder().setResourceType(ResourceType.TOPIC.code()).setResourceName("a")
-                .setPatternType(PatternType.LITERAL.code()).setPrincipal(principal).setHost("*").setOperation(AclOperation.READ.code())
-                .setPermissionType((allows ? AclPermissionType.ALLOW : AclPermissionType.DENY).code()).build();
+                .setPatternType(PatternType.LITERAL.code()).setPrincipal(principal).setHost("*")
+                .setOperation(AclOperation.READ.code())
+                .setPermissionType((allows ? AclPermissionType.ALLOW : AclPermissionType.DENY).code())
+                .build();
     }
 }

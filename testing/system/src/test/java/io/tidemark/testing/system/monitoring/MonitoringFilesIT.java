@@ -59,7 +59,8 @@ class MonitoringFilesIT {
         try (TidemarkCluster cluster = TidemarkCluster.create(home, LAUNCHER, 1,
                 "metrics.listener=127.0.0.1:" + port + "\nremote.log.storage.url=" + home.toUri() + "\n"
                         + authority.settings(home, authority.issue("CN=node")) + SETTINGS);
-                TidemarkCluster source = TidemarkCluster.create(Files.createDirectory(home.resolve("source")), LAUNCHER, 1, "")) {
+                TidemarkCluster source = TidemarkCluster.create(Files.createDirectory(home.resolve("source")),
+                        LAUNCHER, 1, "")) {
             cluster.startAll();
             commitOffset(cluster.bootstrapServers());
             mirrorTopic(source, cluster);

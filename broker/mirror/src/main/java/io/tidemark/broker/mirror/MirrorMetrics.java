@@ -61,6 +61,10 @@ record MirrorMetrics(int brokerId, Supplier<ClusterImage> images, MirrorDescript
                 "Topics, offsets or restrictions that are not copied.", "mirror")
                 .add(mirror.getFindingsList().stream()
                         .filter(each -> each.getBlocking() && !each.getPending()).count(), name);
+        addPartitions(page, mirror, name);
+    }
+
+    private void addPartitions(MetricPage page, MirrorDescription mirror, String name) {
         for (CopyState state : EnumSet.complementOf(EnumSet.of(CopyState.UNRECOGNIZED)))
             page.gauge("tidemark_mirror_partitions", "Read-only partitions that this broker leads.", "mirror",
                     "state")

@@ -78,7 +78,8 @@ final class MirrorRequests {
     /** Returns why a request reaches neither the controllers nor a source; empty if it may. */
     static Optional<Refusal> refuse(ClusterImage image, MirrorRequest request) {
         if (request.hasChange() || request.hasCheck())
-            return MirrorRules.refuseLevel(image).or(() -> request.hasCheck() ? MirrorRules.refuseCheck(request.getCheck()) : refuseChange(request.getChange()));
+            return MirrorRules.refuseLevel(image).or(() -> request.hasCheck()
+                    ? MirrorRules.refuseCheck(request.getCheck()) : refuseChange(request.getChange()));
         boolean isOfAll = request.hasDescribe() && request.getName().isEmpty();
         return isOfAll || image.mirrors().mirror(request.getName()) != null ? Optional.empty()
                 : Optional.of(MirrorRules.unknown(request.getName()));

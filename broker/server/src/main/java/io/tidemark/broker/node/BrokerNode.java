@@ -168,8 +168,7 @@ final class BrokerNode {
         String clusterId = clusterId();
         handshake.clusterId(clusterId);
         BrokerPlugins plugins = BrokerPlugins.start(config, environment, clusterId, images);
-        LogStore opened = BrokerLogs.open(config, environment, shards.size(),
-                budgets, clusterId);
+        LogStore opened = BrokerLogs.open(config, environment, shards.size(), budgets, clusterId);
         store = opened;
         ControllerClient started = client(clusterId, opened);
         client = started;

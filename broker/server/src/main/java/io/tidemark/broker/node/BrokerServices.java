@@ -48,8 +48,7 @@ final class BrokerServices {
      * @param isStopping whether the node is being stopped
      */
     BrokerServices(NodeContext context, MirrorController mirrors, Consumer<ConnectionLimits> network,
-            AddressQuotas addresses,
-            BooleanSupplier isStopping) {
+            AddressQuotas addresses, BooleanSupplier isStopping) {
         this.context = context;
         replicas = new ReplicaService(context);
         authorization = Authorization.of(context.config(), context.plugins().authorizer(), context.images(),
@@ -61,9 +60,8 @@ final class BrokerServices {
         long heapBytes = Runtime.getRuntime().maxMemory();
         registry = new RegistryService(broker, context.environment().faults(), heapBytes);
         List<BrokerService> features = List.of(new CoordinatorService(broker), share, groups, transactions,
-                registry,
                 new MirrorService(broker, groups.coordinators(), mirrors, context.environment().faults()),
-                new MemoryService(broker.budgets(), heapBytes, broker.metadataShard(), broker.clock()));
+                registry, memory(broker, heapBytes));
         quotas = new QuotaService(context, addresses);
         status = new StatusService(context, replicas, new ThrottleStatus(quotas.requests(), addresses),
                 features, isStopping);
@@ -78,6 +76,10 @@ final class BrokerServices {
                         context.environment().logLevels()),
                 new TlsService(context), new TelemetryService(broker, context.environment().faults()),
                 producerExpiration(), configPublisher(network), context.plugins());
+    }
+
+    private static BrokerService memory(BrokerContext broker, long heapBytes) {
+        return new MemoryService(broker.budgets(), heapBytes, broker.metadataShard(), broker.clock());
     }
 
     private BrokerService configPublisher(Consumer<ConnectionLimits> network) {

@@ -20,7 +20,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 
 /**
  * Makes a mirror's ACLs those of its source. The first half of their ids is a hash of the mirror's name, and the second
- * one of the rule: so they are told from local ACLs without any further state. Not thread-safe.
+ * one of the rule: this distinguishes them from local ACLs without any further state. Not thread-safe.
  */
 public final class CopiedAcls {
     private final MirrorBatch batch;

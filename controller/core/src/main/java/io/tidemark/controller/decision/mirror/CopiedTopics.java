@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
-import org.apache.kafka.common.config.ConfigResource.Type;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
@@ -129,7 +128,8 @@ final class CopiedTopics {
     }
 
     private Optional<String> configure(SourceTopicDefinition source) {
-        AlterConfigsResource resource = new AlterConfigsResource().setResourceType(Type.TOPIC.id())
+        AlterConfigsResource resource = new AlterConfigsResource()
+                .setResourceType(org.apache.kafka.common.config.ConfigResource.Type.TOPIC.id())
                 .setResourceName(source.getName());
         configs(source).forEach(each -> resource.configs().add(new AlterableConfig().setName(each.getKey())
                 .setValue(each.getValue())

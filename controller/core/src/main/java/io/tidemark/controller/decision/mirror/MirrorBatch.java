@@ -10,6 +10,7 @@ import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.Refusal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -47,7 +48,7 @@ final class MirrorBatch {
 
     /** Stores a definition, unless the mirror has it already. */
     Optional<Refusal> define(MirrorChanged mirror) {
-        return mirror.equals(image.mirrors().mirror(mirror.getName())) ? Optional.empty()
+        return Objects.equals(mirror, image.mirrors().mirror(mirror.getName())) ? Optional.empty()
                 : add(List.of(MetadataRecord.newBuilder().setMirrorChanged(mirror).build()));
     }
 

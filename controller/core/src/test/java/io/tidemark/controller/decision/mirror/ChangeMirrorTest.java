@@ -43,7 +43,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.config.ConfigResource.Type;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
@@ -199,7 +198,8 @@ class ChangeMirrorTest {
     void clientsMayAddPartitionsAndRemoteStorageOnlyAfterThePromotion() {
         CreatePartitionsRequestData grow = new CreatePartitionsRequestData();
         grow.topics().add(new CreatePartitionsTopic().setName("b").setCount(2).setAssignments(null));
-        AlterConfigsResource resource = new AlterConfigsResource().setResourceType(Type.TOPIC.id())
+        AlterConfigsResource resource = new AlterConfigsResource()
+                .setResourceType(org.apache.kafka.common.config.ConfigResource.Type.TOPIC.id())
                 .setResourceName("b");
         resource.configs().add(new AlterableConfig().setName("remote.storage.enable").setValue("true"));
         IncrementalAlterConfigsRequestData tier = new IncrementalAlterConfigsRequestData();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.pkitesting.X509Bundle;
 import io.tidemark.broker.http.RawHttpClient.Response;
+import io.tidemark.common.sasl.SampleLoginPlugins.EmployeeBuilder;
+import io.tidemark.common.sasl.SampleLoginPlugins.UserDirectory;
 import io.tidemark.common.sasl.TokenIssuer;
 import io.tidemark.common.tls.TestAuthority;
 import java.io.IOException;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logins by passwords, tokens and certificates, and what ends them. */
 @Timeout(60)
@@ -39,7 +42,8 @@ class HttpSecurityTest {
             + JAAS + "="
             + USERS + "user_bob=\"b\" user_admin=\"a\";\n";
     private static final String HTTPS = "http.listener=https://127.0.0.1:0\n";
-    private static final TestAuthority AUTHORITY = new TestAuthority("authority");
+    private static final String BUILDER = "principal.builder.class=" + EmployeeBuilder.class.getName() + "\n";
+private static final TestAuthority AUTHORITY = new TestAuthority("authority");
 
     @TempDir
     Path directory;
@@ -103,7 +107,25 @@ class HttpSecurityTest {
         assertThat(client.get("/admin", basic("bob:b")).status()).isEqualTo(401);
     }
 
-    @Test
+    @ParameterizedTest
+@ValueSource(strings = {"PLAIN", "SCRAM-SHA-256"})
+void pluginsCheckThePasswordAndBuildThePrincipal(String mechanism) throws Exception {
+TestHttpNode node = start("SASL_PLAINTEXT", BUILDER + "directory.password=secret\nsasl.enabled.mechanisms=" + mechanism
++ "\nsasl.server.callback.handler.class=" + UserDirectory.class.getName());
+node.setUser(ScramMechanism.SCRAM_SHA_256, "ann", "stored");
+
+assertThat(node.connect().get("/user", basic("ann:secret")).body()).isEqualTo("ann@SASL_PLAINTEXT");
+assertThat(node.connect().get("/user", basic("ann:stored")).status()).isEqualTo(401);
+assertThat(node.connect().get("/user", basic("throw:secret")).status()).isEqualTo(401);
+}
+
+@Test
+void aPrincipalBuilderNamesClientsWithoutALogin() throws Exception {
+assertThat(start("PLAINTEXT", BUILDER).connect().get("/user").body()).isEqualTo("ANONYMOUS@PLAINTEXT");
+assertThat(start("SSL", BUILDER + HTTPS + "ssl.client.auth=required").connect(tls(AUTHORITY, AUTHORITY.issue("CN=ann"))).get("/user").body()).isEqualTo("CN=ann@SSL");
+}
+
+@Test
     void aRequestWithoutALoginIsChallengedBeforeItsBody() throws Exception {
         Response response = start("SASL_PLAINTEXT", PASSWORDS).connect()
                 .send("POST / HTTP/1.1\nExpect: 100-continue\nContent-Length: 9\n\n").read();

@@ -5,6 +5,7 @@ import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.KerberosKeys;
 import io.tidemark.common.config.key.SecurityKeys;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,7 +156,8 @@ public final class NodeLogin implements AutoCloseable {
     private SaslClient client(String host) throws SaslException {
         String[] names = {mechanism.label()};
         SaslClient client = switch (mechanism) {
-            case GSSAPI -> Sasl.createSaslClient(names, null, credentials.serviceName(), host,
+            // As in Kafka, the principal of a node at an IP address has the name of that address.
+case GSSAPI -> Sasl.createSaslClient(names, null, credentials.serviceName(), new InetSocketAddress(host, 0).getHostName(),
                     Map.of(Sasl.SERVER_AUTH, "true"), callbacks);
             case PLAIN -> Sasl.createSaslClient(names, null, "kafka", host, Map.of(), callbacks);
             case SCRAM_SHA_256, SCRAM_SHA_512 -> new ScramSaslClient.ScramSaslClientFactory()

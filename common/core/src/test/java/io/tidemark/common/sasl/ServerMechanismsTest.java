@@ -16,6 +16,10 @@ import io.tidemark.common.metadata.image.ScramKey;
 import io.tidemark.common.metadata.record.DelegationTokenChanged;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.ScramCredentialChanged;
+import io.tidemark.common.sasl.SampleLoginPlugins.Employee;
+import io.tidemark.common.sasl.SampleLoginPlugins.EmployeeBuilder;
+import io.tidemark.common.sasl.SampleLoginPlugins.UserDirectory;
+import io.tidemark.common.sasl.SampleLoginPlugins.VaultLogin;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,6 +28,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import javax.security.sasl.SaslException;
@@ -88,7 +94,52 @@ class ServerMechanismsTest {
                 refused -> assertThat(refused.objection().sentence()).contains(cause));
     }
 
-    // ---- PLAIN
+    // ---- plug-ins
+
+private ServerMechanism withPlugins(String label) throws ConfigException {
+String prefix = "listener.name.client." + label.toLowerCase(Locale.ROOT) + ".";
+return offered("sasl.enabled.mechanisms=" + label, "principal.builder.class=" + EmployeeBuilder.class.getName(),
+prefix + "sasl.server.callback.handler.class=" + UserDirectory.class.getName(),
+"directory.password=of others", prefix + "directory.password=secret").find(label).orElseThrow();
+}
+
+private static void assertEmployee(LoginProgress progress, String name) {
+assertThat(progress).isInstanceOfSatisfying(LoginProgress.Complete.class,
+complete -> assertThat(complete.principal()).isEqualTo(new Employee(name + "@SASL_PLAINTEXT")));
+}
+
+@Test
+void aHandlerChecksPasswordsAndTheBuildersObjectIsKept() throws Exception {
+assertEmployee(logIn(withPlugins("PLAIN"), plainClient("ann", "secret")), "ann");
+assertRefused(logIn(withPlugins("PLAIN"), plainClient("ann", "wrong")), "did not accept User:ann");
+assertRefused(logIn(withPlugins("PLAIN"), plainClient("throw", "secret")), "the directory is down");
+String scram = "SCRAM-SHA-256";
+assertEmployee(logIn(withPlugins(scram), scramClient(scram, "secret")), "ann");
+assertRefused(logIn(withPlugins(scram), scramClient(scram, "wrong")), "did not accept User:ann");
+}
+
+@Test
+void pluginsSupplyTheNodesOwnCredentials() throws Exception {
+String handler = "listener.name.client.oauthbearer.sasl.login.callback.handler.class=" + UserDirectory.class.getName();
+ServerMechanism tokens = withPlugins("OAUTHBEARER");
+assertEmployee(logIn(tokens, config(OAUTH, handler, "directory.password=secret")), "bearer");
+assertRefused(logIn(tokens, config(OAUTH, handler, "directory.password=wrong")), "did not accept its token");
+assertEmployee(logIn(withPlugins("PLAIN"), config("listener.name.client.plain.sasl.jaas.config=" + PLAIN + ";",
+"listener.name.client.plain.sasl.login.class=" + VaultLogin.class.getName())), "vault");
+}
+
+@ParameterizedTest
+@ValueSource(strings = {"principal.builder.class", "sasl.server.callback.handler.class",
+"sasl.login.callback.handler.class", "sasl.client.callback.handler.class", "sasl.login.class"})
+void aClassThatCannotBeLoadedStopsTheStart(String key) {
+for (String prefix : List.of("", "listener.name.client.", "listener.name.client.plain.")) {
+String[] lines = {"sasl.enabled.mechanisms=PLAIN", prefix + key + "=com.example.Strict",
+"listener.name.client.plain.sasl.jaas.config=" + PLAIN + ";"};
+assertThatThrownBy(() -> logIn(offered(lines).find("PLAIN").orElseThrow(), config(lines))).hasMessageContaining(key);
+}
+}
+
+// ---- PLAIN
 
     @Test
     void aUserInTheJaasLineLogsInByPlain() throws ConfigException, SaslException {

@@ -2,6 +2,7 @@ package io.tidemark.broker.access;
 
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.LogLimiter;
 import io.tidemark.common.text.Printable;
@@ -76,6 +77,6 @@ final class AuditLog {
     }
 
     static String actor(KafkaPrincipal principal, InetAddress host) {
-        return principal + " from " + host.getHostAddress();
+        return AccessSettings.plain(principal) + " from " + host.getHostAddress();
     }
 }

@@ -1,7 +1,6 @@
 package io.tidemark.broker.api;
 
 import io.tidemark.broker.net.ClientConnection;
-import io.tidemark.common.access.AccessSettings;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -26,8 +25,8 @@ public record ApiRequest<Q extends ApiMessage>(ClientConnection connection, Requ
         return header.clientId();
     }
 
-    /** Returns the principal that sent the request, by type and name; the connection has the builder's object. */
+    /** Returns the principal that sent the request. */
     public KafkaPrincipal principal() {
-        return AccessSettings.plain(connection.principal());
+        return connection.principal();
     }
 }

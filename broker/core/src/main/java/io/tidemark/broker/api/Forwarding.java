@@ -1,5 +1,6 @@
 package io.tidemark.broker.api;
 
+import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.port.Outcome;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -25,6 +26,6 @@ public interface Forwarding {
      */
     default void forwardFor(ApiRequest<?> client, ApiKeys key, short version, ApiMessage body, long timeoutMs,
             Consumer<Outcome<ApiMessage>> done) {
-        forward(key, version, body, client.principal().toString(), timeoutMs, done);
+        forward(key, version, body, AccessSettings.plain(client.principal()).toString(), timeoutMs, done);
     }
 }

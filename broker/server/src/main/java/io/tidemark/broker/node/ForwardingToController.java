@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.Forwarding;
+import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.wire.BodyCodec;
@@ -44,7 +45,7 @@ final class ForwardingToController implements Forwarding {
     public void forwardFor(ApiRequest<?> client, ApiKeys key, short version, ApiMessage body, long timeoutMs,
             Consumer<Outcome<ApiMessage>> done) {
         String clientId = client.clientId() == null ? "" : client.clientId();
-        forward(key, version, request(key, version, body, client.principal().toString()).setClientId(clientId)
+        forward(key, version, request(key, version, body, AccessSettings.plain(client.principal()).toString()).setClientId(clientId)
                 .build(), timeoutMs, done);
     }
 

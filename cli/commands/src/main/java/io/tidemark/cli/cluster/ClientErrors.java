@@ -1,6 +1,7 @@
 package io.tidemark.cli.cluster;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.common.sasl.KerberosFailure;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -33,7 +34,9 @@ final class ClientErrors {
     }
 
     private static String sentence(String servers, Throwable cause) {
-        String reason = reason(cause);
+        if (KerberosFailure.isCauseOf(cause))
+return "Failed to log in by Kerberos: " + KerberosFailure.describe(cause);
+String reason = reason(cause);
         return switch (cause) {
             case TimeoutException _ -> "The cluster at " + servers + " did not answer in time (" + reason
                     + "); its nodes may be starting, have too many connections, or require security settings from --command-config";

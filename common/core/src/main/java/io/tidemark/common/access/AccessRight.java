@@ -5,6 +5,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** The right to do something with one resource. Immutable. */
 public record AccessRight(AclOperation operation, ResourceType type, String name) {
@@ -26,7 +27,7 @@ public record AccessRight(AclOperation operation, ResourceType type, String name
 
     /** Returns the sentence for a user who does not have this right, such as "User:ann may not Write topic orders". */
     public String missingFor(Object principal) {
-        return principal + " may not " + this;
+        return (principal instanceof KafkaPrincipal built ? AccessSettings.plain(built) : principal) + " may not " + this;
     }
 
     /** Returns the operation as {@code kafka-acls} prints it, and the resource: "Write topic orders". */

@@ -39,10 +39,8 @@ public final class KerberosFailure {
 
     /** Returns the innermost message of a failure, with the remedy if one is known. */
     public static String describe(Throwable failure) {
-        List<Throwable> causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .toList();
-        for (Remedy remedy : REMEDIES) {
+        List<Throwable> causes = causes(failure);
+for (Remedy remedy : REMEDIES) {
             for (Throwable cause : causes.reversed()) {
                 if (remedy.symptom().matcher(cause.toString()).find())
                     return message(cause) + "; " + remedy.text();
@@ -51,7 +49,16 @@ public final class KerberosFailure {
         return message(causes.getLast());
     }
 
-    private static String message(Throwable cause) {
+    /** Whether a failure comes from Java's Kerberos. */
+public static boolean isCauseOf(Throwable failure) {
+return causes(failure).stream().flatMap(cause -> Stream.of(cause.getStackTrace())).anyMatch(frame -> frame.getClassName().contains("Krb5"));
+}
+
+private static List<Throwable> causes(Throwable failure) {
+return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
+}
+
+private static String message(Throwable cause) {
         return Objects.requireNonNullElse(cause.getMessage(), cause.toString()).split("\n|\\. ", 2)[0];
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.api.security;
 
+import io.tidemark.common.access.AccessSettings;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** Decides which clients may use the requests about delegation tokens (KIP-48). */
@@ -11,6 +12,6 @@ final class DelegationTokenClients {
      * token, since the holder of one could prolong its access for ever.
      */
     static boolean mayRequest(KafkaPrincipal client) {
-        return !client.tokenAuthenticated() && !client.equals(KafkaPrincipal.ANONYMOUS);
+        return !client.tokenAuthenticated() && !AccessSettings.plain(client).equals(KafkaPrincipal.ANONYMOUS);
     }
 }

@@ -115,7 +115,8 @@ public final class TopicCreator {
         // All clients need the coordinators' topics, so these do not count towards the quota of the first one.
         if (client == null || topics.stream().allMatch(each -> Topic.isInternal(each.name())))
             forwarding.forward(ApiKeys.CREATE_TOPICS, version, request,
-                    client == null ? OWN_PRINCIPAL : AccessSettings.plain(client.principal()).toString(), TIMEOUT_MS, callback);
+                    client == null ? OWN_PRINCIPAL : AccessSettings.plain(client.principal()).toString(),
+                    TIMEOUT_MS, callback);
         else
             forwarding.forwardFor(client, ApiKeys.CREATE_TOPICS, version, request, TIMEOUT_MS, callback);
     }

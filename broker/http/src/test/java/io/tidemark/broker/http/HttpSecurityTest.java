@@ -43,7 +43,7 @@ class HttpSecurityTest {
             + USERS + "user_bob=\"b\" user_admin=\"a\";\n";
     private static final String HTTPS = "http.listener=https://127.0.0.1:0\n";
     private static final String BUILDER = "principal.builder.class=" + EmployeeBuilder.class.getName() + "\n";
-private static final TestAuthority AUTHORITY = new TestAuthority("authority");
+    private static final TestAuthority AUTHORITY = new TestAuthority("authority");
 
     @TempDir
     Path directory;
@@ -108,24 +108,28 @@ private static final TestAuthority AUTHORITY = new TestAuthority("authority");
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"PLAIN", "SCRAM-SHA-256"})
-void pluginsCheckThePasswordAndBuildThePrincipal(String mechanism) throws Exception {
-TestHttpNode node = start("SASL_PLAINTEXT", BUILDER + "directory.password=secret\nsasl.enabled.mechanisms=" + mechanism
-+ "\nsasl.server.callback.handler.class=" + UserDirectory.class.getName());
-node.setUser(ScramMechanism.SCRAM_SHA_256, "ann", "stored");
+    @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256"})
+    void pluginsCheckThePasswordAndBuildThePrincipal(String mechanism) throws Exception {
+        TestHttpNode node = start("SASL_PLAINTEXT",
+                BUILDER + "directory.password=secret\nsasl.enabled.mechanisms=" + mechanism
+                        + "\nsasl.server.callback.handler.class=" + UserDirectory.class.getName());
+        node.setUser(ScramMechanism.SCRAM_SHA_256, "ann", "stored");
 
-assertThat(node.connect().get("/user", basic("ann:secret")).body()).isEqualTo("ann@SASL_PLAINTEXT");
-assertThat(node.connect().get("/user", basic("ann:stored")).status()).isEqualTo(401);
-assertThat(node.connect().get("/user", basic("throw:secret")).status()).isEqualTo(401);
-}
+        assertThat(node.connect().get("/user", basic("ann:secret")).body()).isEqualTo("ann@SASL_PLAINTEXT");
+        assertThat(node.connect().get("/user", basic("ann:stored")).status()).isEqualTo(401);
+        assertThat(node.connect().get("/user", basic("throw:secret")).status()).isEqualTo(401);
+    }
 
-@Test
-void aPrincipalBuilderNamesClientsWithoutALogin() throws Exception {
-assertThat(start("PLAINTEXT", BUILDER).connect().get("/user").body()).isEqualTo("ANONYMOUS@PLAINTEXT");
-assertThat(start("SSL", BUILDER + HTTPS + "ssl.client.auth=required").connect(tls(AUTHORITY, AUTHORITY.issue("CN=ann"))).get("/user").body()).isEqualTo("CN=ann@SSL");
-}
+    @Test
+    void aPrincipalBuilderNamesClientsWithoutALogin() throws Exception {
+        assertThat(start("PLAINTEXT", BUILDER).connect().get("/user").body())
+                .isEqualTo("ANONYMOUS@PLAINTEXT");
+        assertThat(start("SSL", BUILDER + HTTPS + "ssl.client.auth=required")
+                .connect(tls(AUTHORITY, AUTHORITY.issue("CN=ann"))).get("/user").body())
+                .isEqualTo("CN=ann@SSL");
+    }
 
-@Test
+    @Test
     void aRequestWithoutALoginIsChallengedBeforeItsBody() throws Exception {
         Response response = start("SASL_PLAINTEXT", PASSWORDS).connect()
                 .send("POST / HTTP/1.1\nExpect: 100-continue\nContent-Length: 9\n\n").read();

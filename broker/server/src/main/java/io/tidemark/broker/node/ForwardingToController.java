@@ -45,8 +45,11 @@ final class ForwardingToController implements Forwarding {
     public void forwardFor(ApiRequest<?> client, ApiKeys key, short version, ApiMessage body, long timeoutMs,
             Consumer<Outcome<ApiMessage>> done) {
         String clientId = client.clientId() == null ? "" : client.clientId();
-        forward(key, version, request(key, version, body, AccessSettings.plain(client.principal()).toString()).setClientId(clientId)
-                .build(), timeoutMs, done);
+        forward(key, version,
+                request(key, version, body, AccessSettings.plain(client.principal()).toString())
+                        .setClientId(clientId)
+                        .build(),
+                timeoutMs, done);
     }
 
     private static ForwardRequest.Builder request(ApiKeys key, short version, ApiMessage body,

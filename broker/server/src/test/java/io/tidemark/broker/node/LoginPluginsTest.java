@@ -52,8 +52,9 @@ class LoginPluginsTest {
     Path root;
 
     private final Map<String, String> addresses = new TreeMap<>();
-    private final Map<String, String> protocols = new TreeMap<>(Map.of("OPEN", "PLAINTEXT", "BROKEN", "PLAINTEXT",
-            "TLS", "SSL", "USERS", "SASL_PLAINTEXT", "OTHERS", "SASL_SSL"));
+    private final Map<String, String> protocols = new TreeMap<>(
+            Map.of("OPEN", "PLAINTEXT", "BROKEN", "PLAINTEXT",
+                    "TLS", "SSL", "USERS", "SASL_PLAINTEXT", "OTHERS", "SASL_SSL"));
     private final List<Admin> clients = new ArrayList<>();
     private String stores = "";
     private @Nullable Node node;
@@ -62,25 +63,27 @@ class LoginPluginsTest {
         protocols.put("CONTROLLER", controllerProtocol);
         chooseAddresses();
         stores = AUTHORITY.settings(root, AUTHORITY.issue("CN=node"));
-        Path file = Files.writeString(root.resolve("server.properties"), stores + """
-                controller.quorum.voters=1@%1$s
-                listeners=%2$s
-                listener.security.protocol.map=%3$s
-                inter.broker.listener.name=OPEN
-                num.shards=1
-                ssl.client.auth=required
-                authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
-                super.users=User:%4$s
-                delegation.token.secret.key=secret
-                sasl.enabled.mechanisms=PLAIN
-                sasl.mechanism.controller.protocol=PLAIN
-                principal.builder.class=%5$s
-                sasl.server.callback.handler.class=%6$s
-                listener.name.controller.plain.sasl.client.callback.handler.class=%6$s
-                listener.name.controller.plain.sasl.jaas.config=%7$s;
-                directory.password=secret
-                """.formatted(addresses.get("CONTROLLER"), join(addresses, "://"), join(protocols, ":"), superUser,
-                EmployeeBuilder.class.getName(), UserDirectory.class.getName(), PLAIN));
+        Path file = Files.writeString(root.resolve("server.properties"),
+                stores + """
+                        controller.quorum.voters=1@%1$s
+                        listeners=%2$s
+                        listener.security.protocol.map=%3$s
+                        inter.broker.listener.name=OPEN
+                        num.shards=1
+                        ssl.client.auth=required
+                        authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+                        super.users=User:%4$s
+                        delegation.token.secret.key=secret
+                        sasl.enabled.mechanisms=PLAIN
+                        sasl.mechanism.controller.protocol=PLAIN
+                        principal.builder.class=%5$s
+                        sasl.server.callback.handler.class=%6$s
+                        listener.name.controller.plain.sasl.client.callback.handler.class=%6$s
+                        listener.name.controller.plain.sasl.jaas.config=%7$s;
+                        directory.password=secret
+                        """.formatted(addresses.get("CONTROLLER"), join(addresses, "://"),
+                        join(protocols, ":"), superUser,
+                        EmployeeBuilder.class.getName(), UserDirectory.class.getName(), PLAIN));
         node = new Node(new ConfigLoader(OsDisk.INSTANCE, root).load(file).config(),
                 new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE, SystemRandomness.INSTANCE,
                         new FailingFaultHandler(), LogLevels.NONE, "1.0", new StopRequest()));
@@ -117,7 +120,8 @@ class LoginPluginsTest {
                 ssl.endpoint.identification.algorithm=
                 sasl.mechanism=PLAIN
                 sasl.jaas.config=%s username="%s" password="secret";
-                """.formatted(listener.equals("CONTROLLER") ? "controllers" : "servers", addresses.get(listener),
+                """.formatted(listener.equals("CONTROLLER") ? "controllers" : "servers",
+                addresses.get(listener),
                 protocols.get(listener), PLAIN, user)));
         clients.add(Admin.create(settings));
         return clients.getLast();
@@ -136,7 +140,8 @@ class LoginPluginsTest {
         assertPrincipal(client("OPEN", ""), "ANONYMOUS@PLAINTEXT");
         assertPrincipal(client("TLS", ""), "CN=node@SSL");
         assertPrincipal(client("USERS", "ann"), "ann@SASL_PLAINTEXT");
-        assertThat(client("OTHERS", "ann").createDelegationToken().delegationToken().get().tokenInfo().ownerAsString())
+        assertThat(client("OTHERS", "ann").createDelegationToken().delegationToken().get().tokenInfo()
+                .ownerAsString())
                 .isEqualTo("User:ann@SASL_SSL");
         try (Socket refused = connect("BROKEN")) {
             assertThat(refused.getInputStream().readAllBytes()).isEmpty();
@@ -159,7 +164,8 @@ class LoginPluginsTest {
 
             assertPrincipal(connected, "ann@SASL_PLAINTEXT");
             assertPrincipal(client("OTHERS", "bob"), "bob@SASL_SSL");
-            assertThat(client("CONTROLLER", "").describeMetadataQuorum().quorumInfo().get().leaderId()).isOne();
+            assertThat(client("CONTROLLER", "").describeMetadataQuorum().quorumInfo().get().leaderId())
+                    .isOne();
         } finally {
             SampleLoginPlugins.HANGING.release(LOGIN_THREADS);
             for (Socket each : hanging)
@@ -169,7 +175,8 @@ class LoginPluginsTest {
     }
 
     private Socket connect(String listener) throws IOException {
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), URI.create("//" + addresses.get(listener)).getPort());
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(),
+                URI.create("//" + addresses.get(listener)).getPort());
         socket.setSoTimeout(60_000);
         return socket;
     }
@@ -185,7 +192,8 @@ class LoginPluginsTest {
     }
 
     private static void send(Socket socket, String frame) throws IOException {
-        socket.getOutputStream().write(ByteBuffer.allocate(Integer.BYTES + frame.length()).putInt(frame.length())
-                .put(frame.getBytes(StandardCharsets.US_ASCII)).array());
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(Integer.BYTES + frame.length()).putInt(frame.length())
+                        .put(frame.getBytes(StandardCharsets.US_ASCII)).array());
     }
 }

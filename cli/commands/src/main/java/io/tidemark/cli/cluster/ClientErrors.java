@@ -2,7 +2,10 @@ package io.tidemark.cli.cluster;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.common.sasl.KerberosFailure;
+import java.util.Map;
+import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -18,7 +21,12 @@ import org.jspecify.annotations.Nullable;
 final class ClientErrors {
     private ClientErrors() {}
 
-    static CommandException toCommandException(String servers, Throwable cause) {
+    static CommandException toCommandException(String servers, Map<String, Object> settings,
+            Throwable cause) {
+        // Kafka's client retries without reporting that it gets no service ticket.
+        if (cause instanceof TimeoutException && usesKerberos(settings))
+            return new CommandException(
+                    sentence(servers, cause) + ". With Kerberos, " + KerberosFailure.SERVICE_REMEDY, cause);
         return new CommandException(sentence(servers, cause), cause);
     }
 
@@ -33,10 +41,16 @@ final class ClientErrors {
         return null;
     }
 
+    private static boolean usesKerberos(Map<String, Object> settings) {
+        return String.valueOf(settings.get(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG)).startsWith("SASL")
+                && SaslConfigs.GSSAPI_MECHANISM.equals(settings.getOrDefault(SaslConfigs.SASL_MECHANISM,
+                        SaslConfigs.DEFAULT_SASL_MECHANISM));
+    }
+
     private static String sentence(String servers, Throwable cause) {
         if (KerberosFailure.isCauseOf(cause))
-return "Failed to log in by Kerberos: " + KerberosFailure.describe(cause);
-String reason = reason(cause);
+            return "Failed to log in by Kerberos: " + KerberosFailure.describe(cause);
+        String reason = reason(cause);
         return switch (cause) {
             case TimeoutException _ -> "The cluster at " + servers + " did not answer in time (" + reason
                     + "); its nodes may be starting, have too many connections, or require security settings from --command-config";

@@ -79,7 +79,7 @@ public final class ClusterClient implements AutoCloseable {
             RequestedRight requested = new RequestedRight();
             return new ClusterClient(settings, servers, new NotingAdmin(forAdmin, requested), requested);
         } catch (KafkaException e) {
-            throw ClientErrors.toCommandException(servers, e);
+            throw ClientErrors.toCommandException(servers, settings, e);
         }
     }
 
@@ -227,7 +227,7 @@ public final class ClusterClient implements AutoCloseable {
         // The missing right may be the one to find the controllers, which only their response names.
         if (refused != null && usesControllers())
             return new CommandException(String.valueOf(refused.getMessage()), cause);
-        return refused == null ? ClientErrors.toCommandException(servers, cause)
+        return refused == null ? ClientErrors.toCommandException(servers, settings, cause)
                 : new CommandException(requested.missing(refused, ClientPrincipal.of(settings)), cause);
     }
 

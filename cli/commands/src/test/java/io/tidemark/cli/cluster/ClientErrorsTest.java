@@ -2,13 +2,14 @@ package io.tidemark.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 class ClientErrorsTest {
     private static String message(Errors wrapped) {
-        return String.valueOf(ClientErrors.toCommandException("host:9092",
+        return String.valueOf(ClientErrors.toCommandException("host:9092", Map.of(),
                 new KafkaException("Failed to close", wrapped.exception())).getMessage());
     }
 

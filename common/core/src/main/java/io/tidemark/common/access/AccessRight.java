@@ -27,7 +27,8 @@ public record AccessRight(AclOperation operation, ResourceType type, String name
 
     /** Returns the sentence for a user who does not have this right, such as "User:ann may not Write topic orders". */
     public String missingFor(Object principal) {
-        return (principal instanceof KafkaPrincipal built ? AccessSettings.plain(built) : principal) + " may not " + this;
+        return (principal instanceof KafkaPrincipal built ? AccessSettings.plain(built) : principal)
+                + " may not " + this;
     }
 
     /** Returns the operation as {@code kafka-acls} prints it, and the resource: "Write topic orders". */

@@ -7,6 +7,10 @@ import java.util.stream.Stream;
 
 /** Adds the remedy to the errors of Java's Kerberos, which has no types for them. */
 public final class KerberosFailure {
+    /** What to check if a client gets no ticket for a node. */
+    public static final String SERVICE_REMEDY = "the KDC needs the principal SERVICE/HOST, with"
+            + " sasl.kerberos.service.name and the host name that the node advertises";
+
     /** Causes can form a cycle. */
     private static final int MAX_CAUSES = 8;
 
@@ -25,8 +29,7 @@ public final class KerberosFailure {
             new Remedy("Client not found",
                     "correct principal in the JAAS configuration, or create it at the KDC"),
             new Remedy("Server not found",
-                    "the KDC needs the principal SERVICE/HOST, with sasl.kerberos.service.name"
-                            + " and the host name that the node advertises"),
+                    SERVICE_REMEDY),
             new Remedy("Clock skew|not yet valid", "synchronize the clocks of clients, nodes and the KDC"),
             new Remedy("Checksum failed|Integrity check|Pre-authentication|version of key|Cannot find key",
                     "the keytab is older than the key at the KDC, or the ticket is for another principal: compare"
@@ -40,7 +43,7 @@ public final class KerberosFailure {
     /** Returns the innermost message of a failure, with the remedy if one is known. */
     public static String describe(Throwable failure) {
         List<Throwable> causes = causes(failure);
-for (Remedy remedy : REMEDIES) {
+        for (Remedy remedy : REMEDIES) {
             for (Throwable cause : causes.reversed()) {
                 if (remedy.symptom().matcher(cause.toString()).find())
                     return message(cause) + "; " + remedy.text();
@@ -50,15 +53,16 @@ for (Remedy remedy : REMEDIES) {
     }
 
     /** Whether a failure comes from Java's Kerberos. */
-public static boolean isCauseOf(Throwable failure) {
-return causes(failure).stream().flatMap(cause -> Stream.of(cause.getStackTrace())).anyMatch(frame -> frame.getClassName().contains("Krb5"));
-}
+    public static boolean isCauseOf(Throwable failure) {
+        return causes(failure).stream().flatMap(cause -> Stream.of(cause.getStackTrace()))
+                .anyMatch(frame -> frame.getClassName().contains("Krb5"));
+    }
 
-private static List<Throwable> causes(Throwable failure) {
-return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
-}
+    private static List<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
+    }
 
-private static String message(Throwable cause) {
+    private static String message(Throwable cause) {
         return Objects.requireNonNullElse(cause.getMessage(), cause.toString()).split("\n|\\. ", 2)[0];
     }
 }

@@ -101,10 +101,9 @@ public record LoginPlugins(DynamicBrokerConfig config, String listener, String m
         ConfigDef typed = new ConfigDef().withClientSaslSupport().withClientSslSupport();
         Map<String, Object> texts = new HashMap<>(settings);
         // Parsing would load the classes of other mechanisms, and of Kafka 3.
-        texts.entrySet().removeIf(line -> line.getKey().endsWith(".class") || line.getValue().equals(""));
+        texts.keySet().removeIf(name -> name.endsWith(".class"));
         try {
-            typed.parse(texts).forEach((name, value) -> settings.compute(name,
-                    (_, text) -> "".equals(text) && value instanceof String ? text : value));
+            settings.putAll(typed.parse(texts));
         } catch (KafkaException e) {
             throw new ConfigException(List.of("Failed to configure the plug-ins of the listener %s: %s."
                     .formatted(listener, e.getMessage())));

@@ -83,8 +83,7 @@ public final class LoginThreads {
     /** Describes the failure of a result of {@link #submit}. */
     public static Objection objection(Throwable failure) {
         return switch (failure) {
-            case CompletionException wrapper when wrapper.getCause() instanceof Throwable cause ->
-                objection(cause);
+            case CompletionException wrapper when wrapper.getCause() != null -> objection(wrapper.getCause());
             case RejectedExecutionException _ ->
                 new Objection("overload", "too many concurrent authentications");
             case TimeoutException _ -> new Objection("timeout",

@@ -99,7 +99,8 @@ public final class NodeLogin implements AutoCloseable {
         JaasContext context = JaasContext.loadClientContext(settings);
         return new NodeLogin(mechanism,
                 LoginManager.acquireLoginManager(context, mechanism.label(), loginClass(mechanism), settings),
-                standardCallbacks(mechanism, context.configurationEntries()), mechanism == SaslMechanism.GSSAPI);
+                standardCallbacks(mechanism, context.configurationEntries()),
+                mechanism == SaslMechanism.GSSAPI);
     }
 
     private static Class<? extends Login> loginClass(SaslMechanism mechanism) {
@@ -157,7 +158,8 @@ public final class NodeLogin implements AutoCloseable {
         String[] names = {mechanism.label()};
         SaslClient client = switch (mechanism) {
             // As in Kafka, the principal of a node at an IP address has the name of that address.
-case GSSAPI -> Sasl.createSaslClient(names, null, credentials.serviceName(), new InetSocketAddress(host, 0).getHostName(),
+            case GSSAPI -> Sasl.createSaslClient(names, null, credentials.serviceName(),
+                    new InetSocketAddress(host, 0).getHostName(),
                     Map.of(Sasl.SERVER_AUTH, "true"), callbacks);
             case PLAIN -> Sasl.createSaslClient(names, null, "kafka", host, Map.of(), callbacks);
             case SCRAM_SHA_256, SCRAM_SHA_512 -> new ScramSaslClient.ScramSaslClientFactory()

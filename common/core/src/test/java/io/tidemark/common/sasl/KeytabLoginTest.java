@@ -34,13 +34,16 @@ class KeytabLoginTest {
         private boolean isKdcDown;
 
         @Override
-        public void initialize(Subject subject, CallbackHandler handler, Map<String, ?> state, Map<String, ?> options) {
+        public void initialize(Subject subject, CallbackHandler handler, Map<String, ?> state,
+                Map<String, ?> options) {
             KeytabLoginTest test = (KeytabLoginTest) Objects.requireNonNull(options.get("test"));
             test.requests++;
             isKdcDown = test.isKdcDown;
             KerberosPrincipal name = new KerberosPrincipal("kafka/localhost@TIDEMARK.TEST");
-            subject.getPrivateCredentials().add(new KerberosTicket(new byte[1], name, name, new byte[16], 17, null,
-                    null, null, Date.from(Instant.ofEpochMilli(test.clock.wallMs() + 60 * MINUTE_MS)), null, null));
+            subject.getPrivateCredentials()
+                    .add(new KerberosTicket(new byte[1], name, name, new byte[16], 17, null,
+                            null, null, Date.from(Instant.ofEpochMilli(test.clock.wallMs() + 60 * MINUTE_MS)),
+                            null, null));
         }
 
         @Override
@@ -51,13 +54,16 @@ class KeytabLoginTest {
 
     @BeforeEach
     void logIn() throws LoginException {
-        login.configure(new ConfigDef().withClientSaslSupport().parse(Map.of()), "KafkaServer", new Configuration() {
-            @Override
-            public AppConfigurationEntry[] getAppConfigurationEntry(String section) {
-                return new AppConfigurationEntry[] {new AppConfigurationEntry(TicketModule.class.getName(),
-                        AppConfigurationEntry.LoginModuleControlFlag.REQUIRED, Map.of("test", KeytabLoginTest.this))};
-            }
-        }, new AbstractLogin.DefaultLoginCallbackHandler());
+        login.configure(new ConfigDef().withClientSaslSupport().parse(Map.of()), "KafkaServer",
+                new Configuration() {
+                    @Override
+                    public AppConfigurationEntry[] getAppConfigurationEntry(String section) {
+                        return new AppConfigurationEntry[] {
+                            new AppConfigurationEntry(TicketModule.class.getName(),
+                                    AppConfigurationEntry.LoginModuleControlFlag.REQUIRED,
+                                    Map.of("test", KeytabLoginTest.this))};
+                    }
+                }, new AbstractLogin.DefaultLoginCallbackHandler());
         login.login();
     }
 

@@ -16,7 +16,8 @@ class LoginThreadsTest {
         List<CompletableFuture<String>> hanging = Stream.generate(() -> threads.submit(answer::join))
                 .limit(LoginThreads.THREADS + LoginThreads.MAX_WAITING).toList();
 
-        assertThat(LoginThreads.objection(threads.submit(answer::join).exceptionNow()).kind()).isEqualTo("overload");
+        assertThat(LoginThreads.objection(threads.submit(answer::join).exceptionNow()).kind())
+                .isEqualTo("overload");
         answer.complete("late");
         assertThat(hanging).extracting(CompletableFuture::join).containsOnly("late");
     }

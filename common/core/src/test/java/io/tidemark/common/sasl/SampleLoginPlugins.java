@@ -76,7 +76,8 @@ public final class SampleLoginPlugins {
 
         @Override
         public void configure(Map<String, ?> configs, String mechanism, List<AppConfigurationEntry> entries) {
-            password = (String) Objects.requireNonNull(configs.get("directory.password"), "no directory.password");
+            password = (String) Objects.requireNonNull(configs.get("directory.password"),
+                    "no directory.password");
         }
 
         @Override
@@ -86,9 +87,11 @@ public final class SampleLoginPlugins {
                     case NameCallback name -> lookUp(name);
                     case PasswordCallback own -> own.setPassword(password.toCharArray());
                     case OAuthBearerTokenCallback own -> own.token(token());
-                    case PlainAuthenticateCallback plain -> plain.authenticated(password.equals(new String(plain.password())));
+                    case PlainAuthenticateCallback plain ->
+                        plain.authenticated(password.equals(new String(plain.password())));
                     case ScramCredentialCallback scram -> scram.scramCredential(credential());
-                    case OAuthBearerValidatorCallback bearer when bearer.tokenValue().equals(password) -> bearer.token(token());
+                    case OAuthBearerValidatorCallback bearer when bearer.tokenValue().equals(password) ->
+                        bearer.token(token());
                     case OAuthBearerValidatorCallback bearer -> bearer.error("invalid_token", null, null);
                     default -> throw new UnsupportedCallbackException(each);
                 }

@@ -96,50 +96,59 @@ class ServerMechanismsTest {
 
     // ---- plug-ins
 
-private ServerMechanism withPlugins(String label) throws ConfigException {
-String prefix = "listener.name.client." + label.toLowerCase(Locale.ROOT) + ".";
-return offered("sasl.enabled.mechanisms=" + label, "principal.builder.class=" + EmployeeBuilder.class.getName(),
-prefix + "sasl.server.callback.handler.class=" + UserDirectory.class.getName(),
-"directory.password=of others", prefix + "directory.password=secret").find(label).orElseThrow();
-}
+    private ServerMechanism withPlugins(String label) throws ConfigException {
+        String prefix = "listener.name.client." + label.toLowerCase(Locale.ROOT) + ".";
+        return offered("sasl.enabled.mechanisms=" + label,
+                "principal.builder.class=" + EmployeeBuilder.class.getName(),
+                prefix + "sasl.server.callback.handler.class=" + UserDirectory.class.getName(),
+                "directory.password=of others", prefix + "directory.password=secret").find(label)
+                .orElseThrow();
+    }
 
-private static void assertEmployee(LoginProgress progress, String name) {
-assertThat(progress).isInstanceOfSatisfying(LoginProgress.Complete.class,
-complete -> assertThat(complete.principal()).isEqualTo(new Employee(name + "@SASL_PLAINTEXT")));
-}
+    private static void assertEmployee(LoginProgress progress, String name) {
+        assertThat(progress).isInstanceOfSatisfying(LoginProgress.Complete.class,
+                complete -> assertThat(complete.principal())
+                        .isEqualTo(new Employee(name + "@SASL_PLAINTEXT")));
+    }
 
-@Test
-void aHandlerChecksPasswordsAndTheBuildersObjectIsKept() throws Exception {
-assertEmployee(logIn(withPlugins("PLAIN"), plainClient("ann", "secret")), "ann");
-assertRefused(logIn(withPlugins("PLAIN"), plainClient("ann", "wrong")), "did not accept User:ann");
-assertRefused(logIn(withPlugins("PLAIN"), plainClient("throw", "secret")), "the directory is down");
-String scram = "SCRAM-SHA-256";
-assertEmployee(logIn(withPlugins(scram), scramClient(scram, "secret")), "ann");
-assertRefused(logIn(withPlugins(scram), scramClient(scram, "wrong")), "did not accept User:ann");
-}
+    @Test
+    void aHandlerChecksPasswordsAndTheBuildersObjectIsKept() throws Exception {
+        assertEmployee(logIn(withPlugins("PLAIN"), plainClient("ann", "secret")), "ann");
+        assertRefused(logIn(withPlugins("PLAIN"), plainClient("ann", "wrong")), "did not accept User:ann");
+        assertRefused(logIn(withPlugins("PLAIN"), plainClient("throw", "secret")), "the directory is down");
+        String scram = "SCRAM-SHA-256";
+        assertEmployee(logIn(withPlugins(scram), scramClient(scram, "secret")), "ann");
+        assertRefused(logIn(withPlugins(scram), scramClient(scram, "wrong")), "did not accept User:ann");
+    }
 
-@Test
-void pluginsSupplyTheNodesOwnCredentials() throws Exception {
-String handler = "listener.name.client.oauthbearer.sasl.login.callback.handler.class=" + UserDirectory.class.getName();
-ServerMechanism tokens = withPlugins("OAUTHBEARER");
-assertEmployee(logIn(tokens, config(OAUTH, handler, "directory.password=secret")), "bearer");
-assertRefused(logIn(tokens, config(OAUTH, handler, "directory.password=wrong")), "did not accept its token");
-assertEmployee(logIn(withPlugins("PLAIN"), config("listener.name.client.plain.sasl.jaas.config=" + PLAIN + ";",
-"listener.name.client.plain.sasl.login.class=" + VaultLogin.class.getName())), "vault");
-}
+    @Test
+    void pluginsSupplyTheNodesOwnCredentials() throws Exception {
+        String handler = "listener.name.client.oauthbearer.sasl.login.callback.handler.class="
+                + UserDirectory.class.getName();
+        ServerMechanism tokens = withPlugins("OAUTHBEARER");
+        assertEmployee(logIn(tokens, config(OAUTH, handler, "directory.password=secret")), "bearer");
+        assertRefused(logIn(tokens, config(OAUTH, handler, "directory.password=wrong")),
+                "did not accept its token");
+        assertEmployee(
+                logIn(withPlugins("PLAIN"),
+                        config("listener.name.client.plain.sasl.jaas.config=" + PLAIN + ";",
+                                "listener.name.client.plain.sasl.login.class=" + VaultLogin.class.getName())),
+                "vault");
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"principal.builder.class", "sasl.server.callback.handler.class",
-"sasl.login.callback.handler.class", "sasl.client.callback.handler.class", "sasl.login.class"})
-void aClassThatCannotBeLoadedStopsTheStart(String key) {
-for (String prefix : List.of("", "listener.name.client.", "listener.name.client.plain.")) {
-String[] lines = {"sasl.enabled.mechanisms=PLAIN", prefix + key + "=com.example.Strict",
-"listener.name.client.plain.sasl.jaas.config=" + PLAIN + ";"};
-assertThatThrownBy(() -> logIn(offered(lines).find("PLAIN").orElseThrow(), config(lines))).hasMessageContaining(key);
-}
-}
+    @ParameterizedTest
+    @ValueSource(strings = {"principal.builder.class", "sasl.server.callback.handler.class",
+        "sasl.login.callback.handler.class", "sasl.client.callback.handler.class", "sasl.login.class"})
+    void aClassThatCannotBeLoadedStopsTheStart(String key) {
+        for (String prefix : List.of("", "listener.name.client.", "listener.name.client.plain.")) {
+            String[] lines = {"sasl.enabled.mechanisms=PLAIN", prefix + key + "=com.example.Strict",
+                "listener.name.client.plain.sasl.jaas.config=" + PLAIN + ";"};
+            assertThatThrownBy(() -> logIn(offered(lines).find("PLAIN").orElseThrow(), config(lines)))
+                    .hasMessageContaining(key);
+        }
+    }
 
-// ---- PLAIN
+    // ---- PLAIN
 
     @Test
     void aUserInTheJaasLineLogsInByPlain() throws ConfigException, SaslException {

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * shard; the tokens are computed on an executor, since SCRAM takes some thousand hashes.
  */
 final class LinkLogin {
-    
 
     /** The part of a session after which the node logs in again; kafka-clients does it after 85 to 95 %. */
     private static final double REPEAT_AFTER = 0.85;

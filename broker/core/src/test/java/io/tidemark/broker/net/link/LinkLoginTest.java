@@ -95,7 +95,8 @@ class LinkLoginTest {
     }
 
     private LinkLogin begin(Link link) {
-        LinkLogin login = new LinkLogin(shard, shard, credentials, LinkProfile.OWN_CLUSTER, "localhost", link);
+        LinkLogin login = new LinkLogin(shard, shard, credentials, LinkProfile.OWN_CLUSTER, "localhost",
+                link);
         shard.run(login::begin);
         return login;
     }

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes, clients and commands with a real KDC, configured as a Kafka installation is. */
 @Timeout(300)
+@SuppressWarnings("try") // An interrupt fails the test.
 class KerberosIT {
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -80,13 +81,16 @@ class KerberosIT {
                     "KafkaServer { %s };\nKafkaClient { %s };".formatted(kdc.add(SERVICE), ann));
             String flags = "-javaagent:of-kafka.jar -Djava.security.auth.login.config=%s -Djava.security.krb5.conf=%s"
                     .formatted(jaas, kdc.configuration());
-            try (TidemarkCluster cluster = TidemarkCluster.create(directory, node -> directory.resolve("data-" + node),
+            try (TidemarkCluster cluster = TidemarkCluster.create(directory,
+                    node -> directory.resolve("data-" + node),
                     LAUNCHER, NODES, _ -> TidemarkCluster.PATIENT + SETTINGS, new WithOptions(flags))) {
                 cluster.startAll();
                 writeUntilReauthenticated(client(cluster, ann));
 
                 assertThat(listTopics(cluster, flags, "").out()).contains("orders");
-                assertThat(listTopics(cluster, flags, "sasl.kerberos.service.name=other").err())
+                assertThat(listTopics(cluster, flags,
+                        "sasl.kerberos.service.name=other\nrequest.timeout.ms=1000\ndefault.api.timeout.ms=1000")
+                        .err())
                         .contains("the KDC needs the principal SERVICE/HOST");
                 assertThat(listTopics(cluster, flags, "sasl.jaas.config=" + ann.replace(".keytab", "")).err())
                         .contains("the keytab cannot be read");
@@ -144,7 +148,8 @@ class KerberosIT {
             assertRefused(line.replace("storeKey=true", ""), "set storeKey=true");
             assertRefused(JAAS + kdc.add("ann"), "is not of the form SERVICE/HOST@REALM");
             assertRefused(line + "sasl.kerberos.principal.to.local.rules=RULE:x", "Invalid rule: RULE:x");
-            assertThatThrownBy(() -> login(line)).hasMessageContaining("sasl.kerberos.service.name is not set");
+            assertThatThrownBy(() -> login(line))
+                    .hasMessageContaining("sasl.kerberos.service.name is not set");
 
             try (ServerMechanisms server = server(line); NodeLogin client = login(SERVICE_NAME + line)) {
                 kdc.changeKeys(SERVICE);
@@ -181,7 +186,8 @@ class KerberosIT {
     }
 
     private void assertRefused(String settings, String remedy) {
-        assertThatThrownBy(() -> server(settings)).isInstanceOf(ConfigException.class).hasMessageContaining(remedy);
+        assertThatThrownBy(() -> server(settings)).isInstanceOf(ConfigException.class)
+                .hasMessageContaining(remedy);
     }
 
     private ServerMechanisms server(String settings) throws Exception {

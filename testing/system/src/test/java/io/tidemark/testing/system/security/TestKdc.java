@@ -1,13 +1,17 @@
 package io.tidemark.testing.system.security;
 
 import io.tidemark.testing.cluster.FreePorts;
+import io.tidemark.testing.cluster.Polling;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.kerby.kerberos.kerb.KrbException;
 import org.apache.kerby.kerberos.kerb.server.SimpleKdcServer;
 
 /** Apache Kerby's KDC on the loopback interface, with a krb5.conf that looks nothing up in DNS. */
+@SuppressWarnings("try") // An interrupt fails the test.
 final class TestKdc implements AutoCloseable {
     static final String REALM = "TIDEMARK.TEST";
 
@@ -58,7 +62,18 @@ final class TestKdc implements AutoCloseable {
     }
 
     @Override
-    public void close() throws KrbException {
+    public void close() throws KrbException, InterruptedException {
         server.stop();
+        Polling polling = new Polling();
+        while (isListening())
+            polling.pause();
+    }
+
+    private boolean isListening() {
+        try (Socket probe = new Socket(InetAddress.getLoopbackAddress(), server.getKdcTcpPort())) {
+            return probe.isConnected();
+        } catch (IOException refused) {
+            return false;
+        }
     }
 }

@@ -25,6 +25,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.EventLoopShard;
+import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.HostNames;
 import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.ShardGroup;
@@ -104,15 +105,14 @@ final class BrokerNode {
         this.config = config;
         this.environment = environment;
         budgets = config.newMemoryBudgets(Runtime.getRuntime().maxMemory());
-        shards = ShardGroup.start(config.get(ThreadKeys.NUM_SHARDS), environment.faults());
-        metadata = ShardGroup.start("metadata", 1, environment.faults());
+        FaultHandler faults = environment.faults();
+        shards = ShardGroup.start(config.get(ThreadKeys.NUM_SHARDS), faults);
+        metadata = ShardGroup.start("metadata", 1, faults);
         progress = new StuckShardDetector(shards.all(), environment.clock());
-        io = new BoundedPool("io", config.get(ThreadKeys.NUM_DISK_THREADS), MAX_WAITING_IO,
-                environment.faults());
-        workers = new BoundedPool("rpc-worker", WORKERS, MAX_WAITING_WORK, environment.faults());
-        handshakes = new BoundedPool("tls-handshake", shards.size(), MAX_WAITING_HANDSHAKES,
-                environment.faults());
-        lookups = HostNames.newPool("lookup", environment.faults());
+        io = new BoundedPool("io", config.get(ThreadKeys.NUM_DISK_THREADS), MAX_WAITING_IO, faults);
+        workers = new BoundedPool("rpc-worker", WORKERS, MAX_WAITING_WORK, faults);
+        handshakes = new BoundedPool("tls-handshake", shards.size(), MAX_WAITING_HANDSHAKES, faults);
+        lookups = HostNames.newPool("lookup", faults);
         httpEndpoint = config.get(ListenerKeys.HTTP_LISTENER).isEmpty() ? null : HttpEndpoint.of(config);
         tls = BrokerTls.load(config, httpEndpoint);
         handshake = new BrokerHandshake(config.nodeId());

@@ -80,17 +80,6 @@ public final class KeyBuilder<T> {
         return this;
     }
 
-    /** Allows only the classes whose behavior is built in, or none, for a class that would otherwise be skipped. */
-    public KeyBuilder<T> builtInClasses(String... names) {
-        List<String> known = List.of(names);
-        String description = known.isEmpty() ? "empty, since classes cannot be loaded"
-                : String.join(" or ", known) + ", since other classes cannot be loaded";
-        return matching(description, value -> {
-            String name = type.writer().apply(value);
-            return name.isEmpty() || known.contains(name);
-        });
-    }
-
     public KeyBuilder<T> eachOneOf(String... texts) {
         validator = new Validator.EachOneOf<>(List.of(texts), true);
         return this;

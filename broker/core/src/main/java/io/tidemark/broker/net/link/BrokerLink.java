@@ -310,7 +310,8 @@ public final class BrokerLink implements RequestLink {
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             OutOfMemory.escalate(cause);
             // With TLS 1.3, a certificate is rejected after the client's handshake is complete.
-            fail(cause.getCause() instanceof SSLHandshakeException ? security.profile().describe(TlsFailure.of(cause))
+            fail(cause.getCause() instanceof SSLHandshakeException
+                    ? security.profile().describe(TlsFailure.of(cause))
                     : cause.toString());
         }
     }

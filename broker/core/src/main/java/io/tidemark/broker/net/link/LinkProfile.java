@@ -9,7 +9,8 @@ import io.tidemark.broker.net.security.TlsFailure;
  * @param owner whose credentials are used, for messages
  * @param mechanismKey the setting that selects the SASL mechanism, for messages
  */
-record LinkProfile(boolean isOwnCluster, String clientId, int handshakeMs, String owner, String mechanismKey) {
+record LinkProfile(boolean isOwnCluster, String clientId, int handshakeMs, String owner,
+        String mechanismKey) {
     static final LinkProfile OWN_CLUSTER = new LinkProfile(true, BrokerLink.CLIENT_ID, 5_000, "this node's",
             "sasl.mechanism.inter.broker.protocol");
 
@@ -24,6 +25,6 @@ record LinkProfile(boolean isOwnCluster, String clientId, int handshakeMs, Strin
 
     String withRemedy(String problem) {
         return isOwnCluster ? problem : problem
-                        + "; compare the mirror's port, security.protocol and ssl.* settings with the source's listener";
+                + "; compare the mirror's port, security.protocol and ssl.* settings with the source's listener";
     }
 }

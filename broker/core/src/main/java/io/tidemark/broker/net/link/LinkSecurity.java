@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LinkSecurity {
     /** For a listener that speaks PLAINTEXT. */
-    public static final LinkSecurity NONE = new LinkSecurity(null, null, Runnable::run, LinkProfile.OWN_CLUSTER);
+    public static final LinkSecurity NONE = new LinkSecurity(null, null, Runnable::run,
+            LinkProfile.OWN_CLUSTER);
 
     /** Creates the client's side of a TLS connection. */
     public interface Encryption {
@@ -30,7 +31,8 @@ public final class LinkSecurity {
     private final Executor handshakes;
     private final LinkProfile profile;
 
-    private LinkSecurity(@Nullable Encryption tls, @Nullable NodeLogin login, Executor handshakes, LinkProfile profile) {
+    private LinkSecurity(@Nullable Encryption tls, @Nullable NodeLogin login, Executor handshakes,
+            LinkProfile profile) {
         this.tls = tls;
         this.login = login;
         this.handshakes = handshakes;

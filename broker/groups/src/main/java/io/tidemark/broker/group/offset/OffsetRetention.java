@@ -68,7 +68,8 @@ final class OffsetRetention implements RecordExpiry.Selection<GroupsState, Group
         for (Map.Entry<TopicPartition, CommittedOffset> entry : state.offsets(groupId).entrySet()) {
             if (tombstones.size() == maxOffsets)
                 return tombstones;
-            if (isExpired(entry.getValue(), emptySinceMs, nowMs) && !isMirrored.test(entry.getValue().topicId())
+            if (isExpired(entry.getValue(), emptySinceMs, nowMs)
+                    && !isMirrored.test(entry.getValue().topicId())
                     && !state.pendingOffsets(groupId).containsKey(entry.getKey())
                     && !(isInUse && members.isSubscribed(groupId, entry.getKey().topic())))
                 tombstones.add(new GroupRecord.OffsetDeleted(groupId, entry.getKey()));

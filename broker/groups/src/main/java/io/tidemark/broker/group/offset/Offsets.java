@@ -24,7 +24,8 @@ public final class Offsets {
     private final RecordExpiry<GroupsState, GroupRecord> expiry;
 
     /** @param isMirrored whether the topic with this id is a read-only copy */
-    public Offsets(GroupSettings settings, GroupMembers members, GroupBudgets budgets, Predicate<Uuid> isMirrored) {
+    public Offsets(GroupSettings settings, GroupMembers members, GroupBudgets budgets,
+            Predicate<Uuid> isMirrored) {
         this.members = members;
         this.commits = new OffsetCommits(settings.offsetMetadataMaxBytes(), members, budgets);
         this.deletions = new OffsetDeletions(members);

@@ -1,6 +1,5 @@
 package io.tidemark.broker.mirror.client;
 
-import org.apache.kafka.common.errors.InvalidConfigurationException;
 import io.tidemark.broker.mirror.port.SourceConnector;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.LinkSecurity;
@@ -25,6 +24,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javax.security.auth.login.LoginException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +73,8 @@ public final class SourceClients implements SourceConnector, AutoCloseable {
     }
 
     @Override
-    public RequestLink open(Shard shard, MirrorChanged mirror, String host, int port, BrokerLink.Listener listener) {
+    public RequestLink open(Shard shard, MirrorChanged mirror, String host, int port,
+            BrokerLink.Listener listener) {
         DeferredLink link = new DeferredLink();
         Key key = Key.of(mirror);
         CompletableFuture<Credentials> loading = credentials.computeIfAbsent(key,
@@ -98,7 +99,8 @@ public final class SourceClients implements SourceConnector, AutoCloseable {
         LinkSecurity.Encryption tls = settings.loadEncryption();
         try {
             NodeLogin login = settings.loadLogin();
-            return new Credentials(LinkSecurity.ofMirror(mirror.getName(), tls, login, pool), Optional.ofNullable(login));
+            return new Credentials(LinkSecurity.ofMirror(mirror.getName(), tls, login, pool),
+                    Optional.ofNullable(login));
         } catch (LoginException e) {
             throw new CompletionException(e);
         }

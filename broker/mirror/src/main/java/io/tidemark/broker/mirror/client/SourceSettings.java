@@ -41,17 +41,22 @@ final class SourceSettings {
     private static final String TOKEN_URL = SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL;
     private static final String ALLOWED_URLS = BrokerSecurityConfigs.ALLOWED_SASL_OAUTHBEARER_URLS_CONFIG;
 
-    private static final Set<String> FREE_KEYS = Set.of(JAAS, TOKEN_URL, "ssl.keystore.key", "ssl.key.password",
-            "ssl.keystore.certificate.chain", "ssl.truststore.certificates", "ssl.protocol", "ssl.enabled.protocols",
+    private static final Set<String> FREE_KEYS = Set.of(JAAS, TOKEN_URL, "ssl.keystore.key",
+            "ssl.key.password",
+            "ssl.keystore.certificate.chain", "ssl.truststore.certificates", "ssl.protocol",
+            "ssl.enabled.protocols",
             "ssl.cipher.suites", "ssl.endpoint.identification.algorithm", "ssl.keymanager.algorithm",
             "ssl.trustmanager.algorithm", "sasl.kerberos.service.name", "sasl.oauthbearer.scope",
-            "sasl.oauthbearer.client.credentials.client.id", "sasl.oauthbearer.client.credentials.client.secret",
-            "sasl.oauthbearer.scope.claim.name", "sasl.oauthbearer.sub.claim.name", "sasl.oauthbearer.header.urlencode");
+            "sasl.oauthbearer.client.credentials.client.id",
+            "sasl.oauthbearer.client.credentials.client.secret",
+            "sasl.oauthbearer.scope.claim.name", "sasl.oauthbearer.sub.claim.name",
+            "sasl.oauthbearer.header.urlencode");
 
     private static final Map<String, List<String>> CHOICES = Map.of(PROTOCOL, SecurityProtocol.names(),
             "ssl.keystore.type", List.of("PEM"), "ssl.truststore.type", List.of("PEM"),
             SaslConfigs.SASL_MECHANISM, Stream.of(SaslMechanism.values()).map(SaslMechanism::label).toList(),
-            SaslConfigs.SASL_LOGIN_CALLBACK_HANDLER_CLASS, List.of(OAuthBearerLoginCallbackHandler.class.getName()));
+            SaslConfigs.SASL_LOGIN_CALLBACK_HANDLER_CLASS,
+            List.of(OAuthBearerLoginCallbackHandler.class.getName()));
 
     /** kafka-clients would wait for a token endpoint for ever, with a lock that all logins of the process need. */
     private static final Map<String, String> DEFAULTS = Map.of(PROTOCOL, "PLAINTEXT",
@@ -61,8 +66,9 @@ final class SourceSettings {
     private static final List<String> MODULES = List.of(PlainLoginModule.class.getName(),
             ScramLoginModule.class.getName(), OAuthBearerLoginModule.class.getName());
 
-    private static final Pattern OPTION = Pattern.compile("username|password|tokenauth|serviceName|clientId|clientSecret"
-            + "|scope|extension_\\w+|unsecuredLogin\\w+|ssl\\.truststore\\.(type|certificates)");
+    private static final Pattern OPTION = Pattern
+            .compile("username|password|tokenauth|serviceName|clientId|clientSecret"
+                    + "|scope|extension_\\w+|unsecuredLogin\\w+|ssl\\.truststore\\.(type|certificates)");
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[\\w.-]{1,100}:[^}]{0,1000}}");
 
@@ -94,7 +100,8 @@ final class SourceSettings {
             return choices.stream().filter(value::equalsIgnoreCase).findFirst()
                     .orElseThrow(() -> refusal(key, "must be " + String.join(" or ", choices)));
         if (!FREE_KEYS.contains(key))
-            throw refusal(key, "is not allowed: remove it; docs/reference/mirror-sources.md lists the settings");
+            throw refusal(key,
+                    "is not allowed: remove it; docs/reference/mirror-sources.md lists the settings");
         if (key.equals(TOKEN_URL) && !isPermitted(value))
             throw refusal(key, "must be an HTTP or HTTPS URL that the brokers permit: add -D" + ALLOWED_URLS
                     + "=URL to their TIDEMARK_OPTS");
@@ -104,7 +111,8 @@ final class SourceSettings {
     /** A permitted file has the node's own token, which a mirror would send to its source. */
     private static boolean isPermitted(String url) {
         return (url.startsWith("https://") || url.startsWith("http://"))
-                && Stream.of(System.getProperty(ALLOWED_URLS, "").split(",")).map(String::strip).anyMatch(url::equals);
+                && Stream.of(System.getProperty(ALLOWED_URLS, "").split(",")).map(String::strip)
+                        .anyMatch(url::equals);
     }
 
     private void checkJaas() {
@@ -112,20 +120,24 @@ final class SourceSettings {
         try {
             entry = JaasContext.loadClientContext(values).configurationEntries().getFirst();
         } catch (RuntimeException invalid) {
-            throw refusal(JAAS, "is invalid: write MODULE required OPTION=\"VALUE\" ...; with one of " + MODULES);
+            throw refusal(JAAS,
+                    "is invalid: write MODULE required OPTION=\"VALUE\" ...; with one of " + MODULES);
         }
         if (!MODULES.contains(entry.getLoginModuleName()))
-            throw refusal(JAAS, "names " + Printable.of(entry.getLoginModuleName()) + ", which is not among " + MODULES
+            throw refusal(JAAS, "names " + Printable.of(entry.getLoginModuleName()) + ", which is not among "
+                    + MODULES
                     + ". For Kerberos leave it out, and add a section KafkaClient to the brokers' JAAS file");
         if (mechanism().equals(Optional.of(SaslMechanism.GSSAPI)))
             throw refusal(SaslConfigs.SASL_MECHANISM, "is missing or GSSAPI: name the mechanism of " + JAAS);
         for (String option : entry.getOptions().keySet())
             if (!OPTION.matcher(option).matches())
-                throw refusal(JAAS, "has the option " + Printable.of(option) + ", which is not allowed: remove it");
+            throw refusal(JAAS,
+                    "has the option " + Printable.of(option) + ", which is not allowed: remove it");
     }
 
     private static InvalidConfigurationException refusal(String key, String problem) {
-        return new InvalidConfigurationException("The mirror's setting " + Printable.of(key) + " " + problem + ".");
+        return new InvalidConfigurationException(
+                "The mirror's setting " + Printable.of(key) + " " + problem + ".");
     }
 
     private Optional<SaslMechanism> mechanism() {
@@ -142,11 +154,13 @@ final class SourceSettings {
         String identification = (String) values.get(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG);
         // Only an engine refuses unknown protocols and cipher suites.
         engines.createClientSslEngine("localhost", 0, identification);
-        return (_, host, port, handshakes) -> new SslHandler(engines.createClientSslEngine(host, port, identification), handshakes);
+        return (_, host, port, handshakes) -> new SslHandler(
+                engines.createClientSslEngine(host, port, identification), handshakes);
     }
 
     /** Gets the first token or ticket; null without SASL. Blocks. */
-    @Nullable NodeLogin loadLogin() throws LoginException {
+    @Nullable
+    NodeLogin loadLogin() throws LoginException {
         Optional<SaslMechanism> mechanism = mechanism();
         return mechanism.isEmpty() ? null : NodeLogin.ofClient(mechanism.get(), values);
     }

@@ -43,38 +43,47 @@ record AccessSync(SyncRound round) {
     /** Throws unless the source's ACLs are here afterwards. */
     void copyAcls() {
         DescribeAclsResponseData response = round.source().anyBroker().call(
-                new DescribeAclsRequest.Builder(AclBindingFilter.ANY).build().data(), DescribeAclsResponseData.class);
+                new DescribeAclsRequest.Builder(AclBindingFilter.ANY).build().data(),
+                DescribeAclsResponseData.class);
         Optional<AccessSettings> here = AccessSettings.of(round.here().broker().config());
         if (response.errorCode() == Errors.SECURITY_DISABLED.code()) {
             if (here.isPresent())
-                round.findings().note("acl", "", "The source has no authorizer, but this cluster has: its clients need ACLs here.");
+                round.findings().note("acl", "",
+                        "The source has no authorizer, but this cluster has: its clients need ACLs here.");
             return;
         }
-        SyncFailure.requireSuccess(response.errorCode(), "ACLs, without which no topic is created", "Describe");
+        SyncFailure.requireSuccess(response.errorCode(), "ACLs, without which no topic is created",
+                "Describe");
         Set<AclAdded> acls = new LinkedHashSet<>();
-        response.resources().forEach(resource -> resource.acls().forEach(each -> acls.add(acl(resource, each))));
+        response.resources()
+                .forEach(resource -> resource.acls().forEach(each -> acls.add(acl(resource, each))));
         round.report().setAclCount(acls.size());
         if (here.isEmpty() && !acls.isEmpty())
-            round.findings().block("acl", "", "The source has ACLs, but this cluster has no authorizer, so every client"
-                    + " may read the copies: set authorizer.class.name.");
+            round.findings().block("acl", "",
+                    "The source has ACLs, but this cluster has no authorizer, so every client"
+                            + " may read the copies: set authorizer.class.name.");
         if (here.isPresent() && here.get().allowsWithoutAcl())
             compareAllowEveryone();
         acls.removeIf(this::isOmitted);
-        if (differs(acls) && !round.apply(SourceMetadata.newBuilder().setAcls(SourceAcls.newBuilder().addAllAcls(acls))))
+        if (differs(acls) && !round
+                .apply(SourceMetadata.newBuilder().setAcls(SourceAcls.newBuilder().addAllAcls(acls))))
             throw new SyncFailure("No topic is created while ACLs of the source are missing here.");
     }
 
     private static AclAdded acl(DescribeAclsResource resource, AclDescription entry) {
-        return AclAdded.newBuilder().setResourceType(resource.resourceType()).setResourceName(resource.resourceName())
+        return AclAdded.newBuilder().setResourceType(resource.resourceType())
+                .setResourceName(resource.resourceName())
                 .setPatternType(resource.patternType()).setPrincipal(entry.principal()).setHost(entry.host())
                 .setOperation(entry.operation()).setPermissionType(entry.permissionType()).build();
     }
 
     /** Lists an invalid ACL that only allows. One that denies goes to the controllers, whose refusal is blocking. */
     private boolean isOmitted(AclAdded acl) {
-        Optional<String> problem = AclValidation.refusal(StandardAcl.of(acl)).or(() -> AclValidation.problem(StandardAcl.of(acl)))
+        Optional<String> problem = AclValidation.refusal(StandardAcl.of(acl))
+                .or(() -> AclValidation.problem(StandardAcl.of(acl)))
                 .filter(_ -> acl.getPermissionType() == AclPermissionType.ALLOW.code());
-        problem.ifPresent(why -> round.findings().note("acl", StandardAcl.of(acl).toString(), "Not copied: " + why));
+        problem.ifPresent(
+                why -> round.findings().note("acl", StandardAcl.of(acl).toString(), "Not copied: " + why));
         return problem.isPresent();
     }
 
@@ -87,35 +96,43 @@ record AccessSync(SyncRound round) {
     private void compareAllowEveryone() {
         int id = round.source().brokerIds().getFirst();
         DescribeConfigsRequestData request = new DescribeConfigsRequestData().setResources(List.of(
-                new DescribeConfigsResource().setResourceType(Type.BROKER.id()).setResourceName(Integer.toString(id))
+                new DescribeConfigsResource().setResourceType(Type.BROKER.id())
+                        .setResourceName(Integer.toString(id))
                         .setConfigurationKeys(List.of(ALLOW_EVERYONE))));
         Optional<DescribeConfigsResourceResult> there = round.source().broker(id)
                 .call(request, DescribeConfigsResponseData.class).results().stream()
-                .flatMap(each -> each.configs().stream()).filter(each -> each.name().equals(ALLOW_EVERYONE)).findFirst();
+                .flatMap(each -> each.configs().stream()).filter(each -> each.name().equals(ALLOW_EVERYONE))
+                .findFirst();
         if (there.isEmpty() || !Boolean.parseBoolean(there.get().value()))
-            round.findings().block("acl", ALLOW_EVERYONE, "It is true here, and false or hidden at the source, so"
-                    + " resources without ACLs may be open only here: set it to false.");
+            round.findings().block("acl", ALLOW_EVERYONE,
+                    "It is true here, and false or hidden at the source, so"
+                            + " resources without ACLs may be open only here: set it to false.");
     }
 
     /** Sets the source's quotas. None is removed: a copied one cannot be told from one that was set here. */
     void copyQuotas() {
         SourceAdmin.Broker broker = round.source().anyBroker();
         if (!broker.supports(ApiKeys.DESCRIBE_CLIENT_QUOTAS)) {
-            round.findings().note("quota", "", "Not copied: the source does not support DescribeClientQuotas.");
+            round.findings().note("quota", "",
+                    "Not copied: the source does not support DescribeClientQuotas.");
             return;
         }
-        var response = broker.call(new DescribeClientQuotasRequestData(), DescribeClientQuotasResponseData.class);
+        var response = broker.call(new DescribeClientQuotasRequestData(),
+                DescribeClientQuotasResponseData.class);
         SyncFailure.requireSuccess(response.errorCode(), "quotas", "DescribeConfigs");
         Set<ClientQuotaChanged> missing = response.entries().stream().flatMap(AccessSync::quotas)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         round.report().setQuotaCount(missing.size());
-        Set<ClientQuotaChanged> keys = missing.stream().map(AccessSync::withoutValue).collect(Collectors.toSet());
+        Set<ClientQuotaChanged> keys = missing.stream().map(AccessSync::withoutValue)
+                .collect(Collectors.toSet());
         round.here().image().quotas().byEntity().forEach((entity, quotas) -> quotas.forEach((key, quota) -> {
             if (!missing.remove(quota) && !keys.contains(withoutValue(quota)))
-                round.findings().note("quota", entity + ": " + key, "It exists only here; removals of quotas are not copied.");
+                round.findings().note("quota", entity + ": " + key,
+                        "It exists only here; removals of quotas are not copied.");
         }));
         missing.stream().gather(Gatherers.windowFixed(QUOTAS_PER_CHANGE)).forEach(
-                some -> round.apply(SourceMetadata.newBuilder().setQuotas(SourceQuotas.newBuilder().addAllQuotas(some))));
+                some -> round.apply(
+                        SourceMetadata.newBuilder().setQuotas(SourceQuotas.newBuilder().addAllQuotas(some))));
     }
 
     private static ClientQuotaChanged withoutValue(ClientQuotaChanged quota) {

@@ -1,6 +1,5 @@
 package io.tidemark.broker.mirror.sync;
 
-import org.apache.kafka.common.requests.DescribeConfigsResponse;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;
@@ -16,13 +15,15 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
+import org.apache.kafka.common.requests.DescribeConfigsResponse;
 
 /** Computes the configs with which a topic behaves here as at the source. Used once. */
 final class ConfigTranslation {
     private static final byte OF_TOPIC = DescribeConfigsResponse.ConfigSource.TOPIC_CONFIG.id();
     private static final byte BUILT_IN = DescribeConfigsResponse.ConfigSource.DEFAULT_CONFIG.id();
 
-    private static final Pattern OF_CLUSTER = Pattern.compile("remote\\..*|local\\.retention\\..*|.*\\.throttled\\.replicas");
+    private static final Pattern OF_CLUSTER = Pattern
+            .compile("remote\\..*|local\\.retention\\..*|.*\\.throttled\\.replicas");
 
     /** With this cluster's default in place of one of these, records could be deleted that the source keeps. */
     private static final Set<ConfigKey<?>> DELETING = Set.of(TopicKeys.CLEANUP_POLICY, TopicKeys.RETENTION_MS,
@@ -43,7 +44,8 @@ final class ConfigTranslation {
      * @param own the values that the topic has here
      * @param omitted gets each key that is not copied, and the reason
      */
-    ConfigTranslation(TopicConfig defaults, Map<String, String> own, int replicas, BiConsumer<String, String> omitted) {
+    ConfigTranslation(TopicConfig defaults, Map<String, String> own, int replicas,
+            BiConsumer<String, String> omitted) {
         this.defaults = defaults;
         this.own = own;
         this.replicas = replicas;
@@ -52,19 +54,24 @@ final class ConfigTranslation {
 
     /** Returns what to set and to remove here, given the effective configs at the source. */
     List<ConfigEntry> changes(List<DescribeConfigsResourceResult> source) {
-        List<DescribeConfigsResourceResult> visible = source.stream().filter(each -> each.value() != null).toList();
-        Set<String> names = visible.stream().map(DescribeConfigsResourceResult::name).collect(Collectors.toSet());
-        if (!names.contains(TopicKeys.RETENTION_MS.name()) || !names.contains(TopicKeys.CLEANUP_POLICY.name()))
+        List<DescribeConfigsResourceResult> visible = source.stream().filter(each -> each.value() != null)
+                .toList();
+        Set<String> names = visible.stream().map(DescribeConfigsResourceResult::name)
+                .collect(Collectors.toSet());
+        if (!names.contains(TopicKeys.RETENTION_MS.name())
+                || !names.contains(TopicKeys.CLEANUP_POLICY.name()))
             throw new SyncFailure("The source does not report its retention.ms and cleanup.policy.");
         for (DescribeConfigsResourceResult each : visible) {
             Optional<ConfigKey<?>> key = DynamicConfigKeys.TOPIC.find(each.name());
-            if (each.name().equals(TIMESTAMP_DIFFERENCE) && !names.contains(TopicKeys.MESSAGE_TIMESTAMP_AFTER_MAX_MS.name())) {
+            if (each.name().equals(TIMESTAMP_DIFFERENCE)
+                    && !names.contains(TopicKeys.MESSAGE_TIMESTAMP_AFTER_MAX_MS.name())) {
                 translate(TopicKeys.MESSAGE_TIMESTAMP_BEFORE_MAX_MS, each);
                 translate(TopicKeys.MESSAGE_TIMESTAMP_AFTER_MAX_MS, each);
             } else if (key.isPresent() && !OF_CLUSTER.matcher(each.name()).matches()) {
                 translate(key.get(), each);
             } else if (each.configSource() != BUILT_IN) {
-                omitted.accept(each.name(), key.isEmpty() ? "Tidemark has no such key" : "it belongs to a cluster");
+                omitted.accept(each.name(),
+                        key.isEmpty() ? "Tidemark has no such key" : "it belongs to a cluster");
             }
         }
         return changes;
@@ -74,12 +81,14 @@ final class ConfigTranslation {
         String text = DynamicConfigKeys.withoutDuplicates(key, source.value().strip());
         if (!(key.parse(text) instanceof Parsed.Good<T>(T value))) {
             if (DELETING.contains(key))
-                throw new SyncFailure("Its " + key + "=" + text + " is not valid here: change it at the source.");
+                throw new SyncFailure(
+                        "Its " + key + "=" + text + " is not valid here: change it at the source.");
             omitted.accept(key.name(), "the value is not valid here");
             return;
         }
         boolean isExplicit = source.configSource() == OF_TOPIC;
-        boolean isNeeded = key.equals(TopicKeys.MIN_INSYNC_REPLICAS) ? needsMinInsync(Integer.parseInt(text), isExplicit)
+        boolean isNeeded = key.equals(TopicKeys.MIN_INSYNC_REPLICAS)
+                ? needsMinInsync(Integer.parseInt(text), isExplicit)
                 : isExplicit || !value.equals(defaults.get(key));
         if (isNeeded && !text.equals(own.get(key.name())))
             changes.add(ConfigEntry.newBuilder().setKey(key.name()).setValue(text).build());
@@ -92,7 +101,8 @@ final class ConfigTranslation {
         if (wanted >= standard && wanted <= replicas)
             return isExplicit || wanted > standard;
         omitted.accept(TopicKeys.MIN_INSYNC_REPLICAS.name(),
-                wanted > replicas ? "it is above the number of replicas here" : "it is weaker than the default here");
+                wanted > replicas ? "it is above the number of replicas here"
+                        : "it is weaker than the default here");
         return false;
     }
 }

@@ -30,21 +30,24 @@ record CopiedOffsets(String group, Map<TopicIdPartition, OffsetFetchResponsePart
     static CopiedOffsets of(String group, OffsetFetchResponseData response, Map<String, TopicImage> copies) {
         Errors error = Errors.forCode(response.errorCode());
         if (error != Errors.NONE)
-            throw new SyncFailure("Failed to read its offsets: " + error + "." + (error == Errors.GROUP_AUTHORIZATION_FAILED
-                    ? " " + SyncFailure.grant("Describe", "--group '*'") : ""));
+            throw new SyncFailure(
+                    "Failed to read its offsets: " + error + "." + (error == Errors.GROUP_AUTHORIZATION_FAILED
+                            ? " " + SyncFailure.grant("Describe", "--group '*'") : ""));
         Map<TopicIdPartition, OffsetFetchResponsePartition> offsets = new LinkedHashMap<>();
         for (OffsetFetchResponseTopic topic : response.topics()) {
             TopicImage copy = copies.get(topic.name());
             for (OffsetFetchResponsePartition each : topic.partitions())
-                if (copy != null && each.partitionIndex() >= 0 && each.partitionIndex() < copy.partitions().size()
+                if (copy != null && each.partitionIndex() >= 0
+                        && each.partitionIndex() < copy.partitions().size()
                         && (each.committedOffset() >= 0 || each.errorCode() != Errors.NONE.code()))
-                    offsets.put(new TopicIdPartition(copy.id(), each.partitionIndex(), copy.name()), each);
+                offsets.put(new TopicIdPartition(copy.id(), each.partitionIndex(), copy.name()), each);
         }
         return new CopiedOffsets(group, offsets);
     }
 
     boolean isUnstable() {
-        return offsets.values().stream().anyMatch(each -> each.errorCode() == Errors.UNSTABLE_OFFSET_COMMIT.code());
+        return offsets.values().stream()
+                .anyMatch(each -> each.errorCode() == Errors.UNSTABLE_OFFSET_COMMIT.code());
     }
 
     /** Lowers offsets to the high watermarks here; after a failover a higher one would skip new records. */
@@ -54,11 +57,14 @@ record CopiedOffsets(String group, Map<TopicIdPartition, OffsetFetchResponsePart
         offsets.forEach((partition, offset) -> {
             long end = highWatermarks.getOrDefault(partition, -1L);
             if (offset.errorCode() != Errors.NONE.code()) {
-                findings.fail("group", group, "Failed to read its offsets: " + Errors.forCode(offset.errorCode()) + ".");
+                findings.fail("group", group,
+                        "Failed to read its offsets: " + Errors.forCode(offset.errorCode()) + ".");
             } else if (end < 0) {
-                findings.fail("group", group, "A leader of " + partition.topic() + " here has not reported its end offset.");
+                findings.fail("group", group,
+                        "A leader of " + partition.topic() + " here has not reported its end offset.");
             } else if (offset.committedOffset() > end) {
-                ahead.add("%d in %s, whose copy ends at %d".formatted(offset.committedOffset(), partition.topicPartition(), end));
+                ahead.add("%d in %s, whose copy ends at %d".formatted(offset.committedOffset(),
+                        partition.topicPartition(), end));
                 clamped.put(partition, offset.duplicate().setCommittedOffset(end)
                         .setCommittedLeaderEpoch(CommittedOffset.NO_LEADER_EPOCH));
             } else {
@@ -76,18 +82,24 @@ record CopiedOffsets(String group, Map<TopicIdPartition, OffsetFetchResponsePart
         Map<Uuid, OffsetCommitRequestTopic> topics = new LinkedHashMap<>();
         offsets.forEach((partition, offset) -> {
             if (isReadOnly.test(partition.topicId())
-                    && !stored.stream().allMatch(table -> isCurrent(table.get(partition.topicPartition()), offset, oldestMs)))
-                topics.computeIfAbsent(partition.topicId(), id -> new OffsetCommitRequestTopic().setTopicId(id).setName(partition.topic()))
-                        .partitions().add(new OffsetCommitRequestPartition().setPartitionIndex(partition.partition())
-                                .setCommittedOffset(offset.committedOffset()).setCommittedMetadata(offset.metadata())
+                    && !stored.stream().allMatch(
+                            table -> isCurrent(table.get(partition.topicPartition()), offset, oldestMs)))
+                topics.computeIfAbsent(partition.topicId(),
+                        id -> new OffsetCommitRequestTopic().setTopicId(id).setName(partition.topic()))
+                        .partitions()
+                        .add(new OffsetCommitRequestPartition().setPartitionIndex(partition.partition())
+                                .setCommittedOffset(offset.committedOffset())
+                                .setCommittedMetadata(offset.metadata())
                                 .setCommittedLeaderEpoch(offset.committedLeaderEpoch()));
         });
         return new OffsetCommitRequestData().setGroupId(group).setTopics(List.copyOf(topics.values()));
     }
 
-    private static boolean isCurrent(@Nullable CommittedOffset stored, OffsetFetchResponsePartition wanted, long oldestMs) {
+    private static boolean isCurrent(@Nullable CommittedOffset stored, OffsetFetchResponsePartition wanted,
+            long oldestMs) {
         return stored != null && stored.offset() == wanted.committedOffset()
-                && stored.leaderEpoch() == wanted.committedLeaderEpoch() && stored.commitTimestampMs() >= oldestMs
+                && stored.leaderEpoch() == wanted.committedLeaderEpoch()
+                && stored.commitTimestampMs() >= oldestMs
                 && stored.metadata().equals(Objects.requireNonNullElse(wanted.metadata(), ""));
     }
 }

@@ -69,19 +69,23 @@ final class GroupSync {
         // No broker lists or copies a group that has no coordinator, or moves to another one meanwhile.
         if (!round.source().brokerIds().containsAll(ofSource) || !ofSource.equals(sourceCoordinators()))
             findings.fail("group", "", "Some coordinators of the source are unavailable or have just moved.");
-        if (!round.isCheck() && (own.isEmpty() || own.contains(PartitionImage.NO_LEADER) || !own.equals(ownCoordinators())))
-            findings.fail("group", "", "Some partitions of " + OFFSETS_TOPIC + " here have no leader or have just moved.");
+        if (!round.isCheck() && (own.isEmpty() || own.contains(PartitionImage.NO_LEADER)
+                || !own.equals(ownCoordinators())))
+            findings.fail("group", "",
+                    "Some partitions of " + OFFSETS_TOPIC + " here have no leader or have just moved.");
     }
 
     private List<Integer> ownCoordinators() {
         TopicImage topic = here.image().topics().topic(OFFSETS_TOPIC);
         return topic == null ? List.of()
-                : IntStream.range(0, topic.partitions().size()).mapToObj(i -> topic.partitions().get(i).leader()).toList();
+                : IntStream.range(0, topic.partitions().size())
+                        .mapToObj(i -> topic.partitions().get(i).leader()).toList();
     }
 
     /** Returns none if the source does not show the topic. */
     private List<Integer> sourceCoordinators() {
-        MetadataRequestData request = new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName(OFFSETS_TOPIC)));
+        MetadataRequestData request = new MetadataRequestData()
+                .setTopics(List.of(new MetadataRequestTopic().setName(OFFSETS_TOPIC)));
         return round.source().metadata(round.source().anyBroker(), request).topics().stream()
                 .flatMap(each -> each.partitions().stream())
                 .sorted(Comparator.comparing(MetadataResponsePartition::partitionIndex))
@@ -90,7 +94,8 @@ final class GroupSync {
 
     /** States are read before offsets, so the offsets of an idle group include its members' last commits. */
     private void copyFrom(SourceAdmin.Broker broker) {
-        ListGroupsResponseData listed = broker.call(new ListGroupsRequestData(), ListGroupsResponseData.class);
+        ListGroupsResponseData listed = broker.call(new ListGroupsRequestData(),
+                ListGroupsResponseData.class);
         SyncFailure.requireSuccess(listed.errorCode(), "groups", "Describe");
         List<ListedGroup> groups = new ArrayList<>();
         for (ListedGroup each : listed.groups()) {
@@ -108,8 +113,9 @@ final class GroupSync {
 
     private boolean isCoordinatedHere(String group) {
         TopicImage topic = here.image().topics().topic(OFFSETS_TOPIC);
-        return topic != null && topic.partitions().get(CoordinatorRuntime.partitionOf(group, topic.partitions().size()))
-                .leader() == here.broker().images().brokerId();
+        return topic != null
+                && topic.partitions().get(CoordinatorRuntime.partitionOf(group, topic.partitions().size()))
+                        .leader() == here.broker().images().brokerId();
     }
 
     private void copy(SourceAdmin.Broker broker, List<ListedGroup> groups) {
@@ -126,18 +132,22 @@ final class GroupSync {
             commit(found);
     }
 
-    private static CompletableFuture<OffsetFetchResponseData> fetch(SourceAdmin.Broker broker, String group, boolean isStable) {
-        return broker.send(new OffsetFetchRequestData().setGroupId(group).setTopics(null).setRequireStable(isStable),
+    private static CompletableFuture<OffsetFetchResponseData> fetch(SourceAdmin.Broker broker, String group,
+            boolean isStable) {
+        return broker.send(
+                new OffsetFetchRequestData().setGroupId(group).setTopics(null).setRequireStable(isStable),
                 OffsetFetchResponseData.class::cast);
     }
 
-    private CopiedOffsets read(SourceAdmin.Broker broker, ListedGroup group, OffsetFetchResponseData response) {
+    private CopiedOffsets read(SourceAdmin.Broker broker, ListedGroup group,
+            OffsetFetchResponseData response) {
         String id = group.groupId();
         CopiedOffsets offsets = CopiedOffsets.of(id, response, copies);
         if (!offsets.offsets().isEmpty() && group.groupState().isEmpty())
             findings.note("group", "", "The source does not report whether its groups have members.");
         else if (!offsets.offsets().isEmpty() && !IDLE_STATES.contains(group.groupState()))
-            findings.delay("active group", id, "It has members at the source: stop them before the promotion.");
+            findings.delay("active group", id,
+                    "It has members at the source: stop them before the promotion.");
         if (!offsets.isUnstable())
             return offsets;
         findings.unstable(id);
@@ -148,7 +158,8 @@ final class GroupSync {
     private void commit(List<CopiedOffsets> groups) {
         Map<TopicIdPartition, Long> highest = new HashMap<>();
         groups.forEach(group -> group.offsets().forEach(
-                (partition, offset) -> highest.merge(partition, Math.max(0, offset.committedOffset()), Math::max)));
+                (partition, offset) -> highest.merge(partition, Math.max(0, offset.committedOffset()),
+                        Math::max)));
         Map<TopicIdPartition, Long> ends = here.highWatermarks(highest);
         Map<String, CompletableFuture<Errors>> results = new LinkedHashMap<>();
         groups.forEach(each -> results.put(each.group(), submit(each.clamped(ends, findings))));
@@ -166,8 +177,9 @@ final class GroupSync {
         CompletableFuture<Errors> result = new CompletableFuture<>();
         here.groups().<Errors>submit(offsets.group(), (machine, step, done) -> {
             OffsetCommitRequestData request = offsets.toCommit(
-List.of(step.newest().offsets(offsets.group()), step.committed().offsets(offsets.group())),
-here.image().mirrors()::isReadOnly, step.wallMs() - refreshMs());
+                    List.of(step.newest().offsets(offsets.group()),
+                            step.committed().offsets(offsets.group())),
+                    here.image().mirrors()::isReadOnly, step.wallMs() - refreshMs());
             if (here.broker().images().isSessionExpired())
                 // The metadata may lack a promotion.
                 done.accept(Errors.COORDINATOR_NOT_AVAILABLE);
@@ -176,18 +188,21 @@ here.image().mirrors()::isReadOnly, step.wallMs() - refreshMs());
             else if (request.topics().isEmpty())
                 done.accept(Errors.NONE);
             else
-                machine.offsets().commits().commit(request, response -> done.accept(firstError(response)), step);
+                machine.offsets().commits().commit(request, response -> done.accept(firstError(response)),
+                        step);
         }, error -> error, result::complete);
         return result;
     }
 
     /** An unchanged offset is committed again at this age, so most of its retention is left at the promotion. */
     private long refreshMs() {
-        return TimeUnit.MINUTES.toMillis(here.broker().config().get(GroupKeys.OFFSETS_RETENTION_MINUTES)) / 10;
+        return TimeUnit.MINUTES.toMillis(here.broker().config().get(GroupKeys.OFFSETS_RETENTION_MINUTES))
+                / 10;
     }
 
     private static Errors firstError(OffsetCommitResponseData response) {
         return response.topics().stream().flatMap(each -> each.partitions().stream())
-                .map(each -> Errors.forCode(each.errorCode())).filter(each -> each != Errors.NONE).findFirst().orElse(Errors.NONE);
+                .map(each -> Errors.forCode(each.errorCode())).filter(each -> each != Errors.NONE).findFirst()
+                .orElse(Errors.NONE);
     }
 }

@@ -54,7 +54,8 @@ final class MirrorScope {
     }
 
     private static boolean isInternal(MetadataResponseTopic topic) {
-        return (topic.isInternal() && !topic.name().equals(RegistryTopic.NAME)) || Topic.isInternal(topic.name())
+        return (topic.isInternal() && !topic.name().equals(RegistryTopic.NAME))
+                || Topic.isInternal(topic.name())
                 || topic.name().equals(REMOTE_LOG_METADATA);
     }
 
@@ -65,8 +66,9 @@ final class MirrorScope {
         if (state.getPromoted())
             return Relation.PROMOTED;
         Uuid copied = UuidValues.toUuid(state.getSourceTopicId());
-        return copied.equals(topic.topicId()) || copied.equals(Uuid.ZERO_UUID) || topic.topicId().equals(Uuid.ZERO_UUID)
-                ? Relation.MIRRORED : Relation.RECREATED;
+        return copied.equals(topic.topicId()) || copied.equals(Uuid.ZERO_UUID)
+                || topic.topicId().equals(Uuid.ZERO_UUID)
+                        ? Relation.MIRRORED : Relation.RECREATED;
     }
 
     private @Nullable MirroredTopicChanged stateOf(String name, ClusterImage image) {

@@ -82,7 +82,8 @@ public final class MirrorSynchronizer {
      * @param done gets an error, or one description of that round as {@link #describe} returns them
      */
     public void synchronize(String mirror, String filter, Consumer<MirrorResponse> done) {
-        respond(() -> worker(mirror).synchronize(filter).thenApply(round -> MirrorResponse.newBuilder().addMirrors(round).build()), done);
+        respond(() -> worker(mirror).synchronize(filter)
+                .thenApply(round -> MirrorResponse.newBuilder().addMirrors(round).build()), done);
     }
 
     /** Reads the source's offsets of the topics that match a filter, or of all if it is empty. */
@@ -93,11 +94,13 @@ public final class MirrorSynchronizer {
     /** Examines the source of a definition, and changes nothing. */
     public void check(MirrorChanged definition, Consumer<MirrorResponse> done) {
         respond(() -> CompletableFuture.supplyAsync(() -> SourceClients.validate(definition)
-                .map(problem -> refusal(Errors.INVALID_CONFIG, problem)).orElseGet(() -> examine(definition)), checks), done);
+                .map(problem -> refusal(Errors.INVALID_CONFIG, problem)).orElseGet(() -> examine(definition)),
+                checks), done);
     }
 
     private MirrorResponse examine(MirrorChanged definition) {
-        try (SourceClients temporary = clients.temporary(); SourceAdmin source = new SourceAdmin(shard, temporary, definition)) {
+        try (SourceClients temporary = clients.temporary();
+                SourceAdmin source = new SourceAdmin(shard, temporary, definition)) {
             return SyncRound.check(here, source);
         }
     }
@@ -109,14 +112,17 @@ public final class MirrorSynchronizer {
         return worker;
     }
 
-    private static void respond(Supplier<CompletableFuture<MirrorResponse>> request, Consumer<MirrorResponse> done) {
+    private static void respond(Supplier<CompletableFuture<MirrorResponse>> request,
+            Consumer<MirrorResponse> done) {
         var _ = CompletableFuture.completedFuture(request).thenCompose(Supplier::get)
-                .exceptionally(failure -> refusal(Objects.requireNonNullElse(failure.getCause(), failure))).thenAccept(done);
+                .exceptionally(failure -> refusal(Objects.requireNonNullElse(failure.getCause(), failure)))
+                .thenAccept(done);
     }
 
     private static MirrorResponse refusal(Throwable failure) {
         return failure instanceof RejectedExecutionException
-                ? refusal(Errors.THROTTLING_QUOTA_EXCEEDED, "Too many requests are waiting for a source: try again later.")
+                ? refusal(Errors.THROTTLING_QUOTA_EXCEEDED,
+                        "Too many requests are waiting for a source: try again later.")
                 : refusal(Errors.BROKER_NOT_AVAILABLE, SyncFailure.describe(failure));
     }
 

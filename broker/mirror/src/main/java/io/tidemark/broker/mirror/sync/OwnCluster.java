@@ -39,7 +39,8 @@ final class OwnCluster {
     private final MirrorController controller;
     private final Peers peers;
     private final EndOffsets ends;
-    private final AtomicReference<CompletableFuture<Boolean>> nextImage = new AtomicReference<>(new CompletableFuture<>());
+    private final AtomicReference<CompletableFuture<Boolean>> nextImage = new AtomicReference<>(
+            new CompletableFuture<>());
 
     OwnCluster(BrokerContext broker, GroupCoordinators groups, MirrorController controller) {
         this.broker = broker;
@@ -67,7 +68,8 @@ final class OwnCluster {
 
     /** Returns whether this broker is the one that copies topics, configs, ACLs and quotas. */
     boolean isLowestBroker() {
-        return image().brokers().all().stream().filter(each -> !each.isFenced()).mapToInt(BrokerImage::id).min()
+        return image().brokers().all().stream().filter(each -> !each.isFenced()).mapToInt(BrokerImage::id)
+                .min()
                 .equals(OptionalInt.of(broker.images().brokerId()));
     }
 
@@ -78,14 +80,17 @@ final class OwnCluster {
 
     /** Returns the free space of all unfenced brokers. */
     long freeBytes() {
-        return image().brokers().all().stream().filter(each -> !each.isFenced()).mapToLong(this::freeBytes).sum();
+        return image().brokers().all().stream().filter(each -> !each.isFenced()).mapToLong(this::freeBytes)
+                .sum();
     }
 
     private long freeBytes(BrokerImage peer) {
         CompletableFuture<Optional<ApiMessage>> done = new CompletableFuture<>();
-        peers.send(peer.id(), ApiKeys.DESCRIBE_LOG_DIRS.latestVersion(false), new DescribeLogDirsRequestData(),
+        peers.send(peer.id(), ApiKeys.DESCRIBE_LOG_DIRS.latestVersion(false),
+                new DescribeLogDirsRequestData(),
                 PEER_TIMEOUT_MS, response -> done.complete(Optional.ofNullable(response)));
-        if (SyncFailure.await(done).orElse(null) instanceof DescribeLogDirsResponseData response && !response.results().isEmpty())
+        if (SyncFailure.await(done).orElse(null) instanceof DescribeLogDirsResponseData response
+                && !response.results().isEmpty())
             return response.results().stream().mapToLong(each -> Math.max(0, each.usableBytes())).sum();
         throw new SyncFailure("Broker " + peer.id() + " here has not reported its free space.");
     }
@@ -97,8 +102,10 @@ final class OwnCluster {
     /** Waits a short time for the metadata to meet a condition. */
     void awaitImage(Predicate<ClusterImage> condition) {
         long deadlineMs = nowMs() + IMAGE_TIMEOUT_MS;
-        for (var next = nextImage.get(); !condition.test(image()) && nowMs() < deadlineMs; next = nextImage.get())
-            SyncFailure.await(next.copy().completeOnTimeout(false, deadlineMs - nowMs(), TimeUnit.MILLISECONDS));
+        for (var next = nextImage.get(); !condition.test(image())
+                && nowMs() < deadlineMs; next = nextImage.get())
+            SyncFailure
+                    .await(next.copy().completeOnTimeout(false, deadlineMs - nowMs(), TimeUnit.MILLISECONDS));
     }
 
     /** Sends changes to the active controller, and returns those that it has refused. */
@@ -107,7 +114,8 @@ final class OwnCluster {
         controller.submit(mirror, MirrorChange.newBuilder().setApply(changes).build(), done::complete);
         MirrorResponse response = SyncFailure.await(done);
         if (response.getErrorCode() != Errors.NONE.code())
-            throw new SyncFailure("The controllers have not applied the changes: " + response.getErrorMessage());
+            throw new SyncFailure(
+                    "The controllers have not applied the changes: " + response.getErrorMessage());
         return response.getFindingsList();
     }
 

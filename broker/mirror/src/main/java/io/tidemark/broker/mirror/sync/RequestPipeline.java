@@ -21,7 +21,8 @@ final class RequestPipeline implements BrokerLink.Listener {
     /** How long the broker may be silent while requests are waiting. */
     private static final int TIMEOUT_MS = 20_000;
 
-    private record Call<T>(short version, ApiMessage request, Function<ApiMessage, T> reader, CompletableFuture<T> result) {}
+    private record Call<T>(short version, ApiMessage request, Function<ApiMessage, T> reader,
+            CompletableFuture<T> result) {}
 
     private final Shard shard;
     private final String address;
@@ -34,7 +35,8 @@ final class RequestPipeline implements BrokerLink.Listener {
     RequestPipeline(Shard shard, SourceConnector connector, MirrorChanged mirror, Node broker) {
         this.shard = shard;
         address = broker.host() + ":" + broker.port();
-        shard.execute(() -> guarded(() -> link = connector.open(shard, mirror, broker.host(), broker.port(), this)));
+        shard.execute(() -> guarded(
+                () -> link = connector.open(shard, mirror, broker.host(), broker.port(), this)));
     }
 
     boolean isOpen() {

@@ -59,7 +59,8 @@ final class SourceAdmin implements AutoCloseable {
         short version(ApiKeys key) {
             Range own = Objects.requireNonNull(VERSIONS.get(key));
             ApiVersionsResponseData.ApiVersion served = versions.apiKeys().find(key.id);
-            return served == null || served.maxVersion() < own.oldest() || served.minVersion() > own.newest() ? -1
+            return served == null || served.maxVersion() < own.oldest() || served.minVersion() > own.newest()
+                    ? -1
                     : (short) Math.min(own.newest(), served.maxVersion());
         }
 
@@ -108,21 +109,24 @@ final class SourceAdmin implements AutoCloseable {
                 .setIncludeClusterAuthorizedOperations(hasRights)
                 .setIncludeTopicAuthorizedOperations(hasRights && withTopicRights));
         advertised.clear();
-        metadata.brokers().forEach(each -> advertised.put(each.nodeId(), new Node(each.nodeId(), each.host(), each.port())));
+        metadata.brokers().forEach(
+                each -> advertised.put(each.nodeId(), new Node(each.nodeId(), each.host(), each.port())));
         for (Node each : pipelines.keySet())
             if (!each.equals(contact) && !each.equals(advertised.get(each.id())))
-                disconnect(each);
+            disconnect(each);
         if (advertised.isEmpty())
             throw new SyncFailure("The source has no active broker.");
         return metadata;
     }
 
     MetadataResponseData metadata(Broker broker, MetadataRequestData request) {
-        MetadataResponseData metadata = broker.call(request.setAllowAutoTopicCreation(false), MetadataResponseData.class);
+        MetadataResponseData metadata = broker.call(request.setAllowAutoTopicCreation(false),
+                MetadataResponseData.class);
         String found = Objects.requireNonNullElse(metadata.clusterId(), "");
         if (!clusterId.isEmpty() && !clusterId.equals(found))
-            throw new SyncFailure("An address of the source leads to the cluster " + found + ", not to " + clusterId
-                    + ": check the mirror's addresses and the source's advertised.listeners.");
+            throw new SyncFailure(
+                    "An address of the source leads to the cluster " + found + ", not to " + clusterId
+                            + ": check the mirror's addresses and the source's advertised.listeners.");
         clusterId = found;
         return metadata;
     }
@@ -131,8 +135,10 @@ final class SourceAdmin implements AutoCloseable {
     Broker anyBroker() {
         if (contact != null && isConnected(contact))
             return connect(contact);
-        List<Node> candidates = Stream.concat(mirror.getBootstrapServersList().stream().map(SourceAdmin::parse),
-                advertised.values().stream().limit(MAX_FALLBACKS)).sorted(Comparator.comparing(each -> !isConnected(each))).toList();
+        List<Node> candidates = Stream
+                .concat(mirror.getBootstrapServersList().stream().map(SourceAdmin::parse),
+                        advertised.values().stream().limit(MAX_FALLBACKS))
+                .sorted(Comparator.comparing(each -> !isConnected(each))).toList();
         List<SyncFailure> failures = new ArrayList<>();
         for (Node each : candidates) {
             try {
@@ -142,7 +148,8 @@ final class SourceAdmin implements AutoCloseable {
                 failures.add(e);
             }
         }
-        throw failures.isEmpty() ? new SyncFailure("The mirror has no address of its source.") : failures.getFirst();
+        throw failures.isEmpty() ? new SyncFailure("The mirror has no address of its source.")
+                : failures.getFirst();
     }
 
     private static Node parse(String address) {
@@ -175,7 +182,8 @@ final class SourceAdmin implements AutoCloseable {
 
     private Broker open(Node node) {
         if (node.port() <= 0 || node.port() > MAX_PORT)
-            throw new SyncFailure("The source's address " + node.host() + ":" + node.port() + " has no valid port.");
+            throw new SyncFailure(
+                    "The source's address " + node.host() + ":" + node.port() + " has no valid port.");
         RequestPipeline pipeline = new RequestPipeline(shard, connector, mirror, node);
         pipelines.put(node, pipeline);
         if (isClosed)

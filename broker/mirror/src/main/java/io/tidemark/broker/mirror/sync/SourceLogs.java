@@ -41,7 +41,8 @@ final class SourceLogs {
         for (MetadataResponseTopic topic : topics) {
             for (MetadataResponsePartition each : topic.partitions()) {
                 if (each.leaderId() < 0)
-                    throw new SyncFailure(topic.name() + "-" + each.partitionIndex() + " has no leader at the source.");
+                    throw new SyncFailure(
+                            topic.name() + "-" + each.partitionIndex() + " has no leader at the source.");
                 led.computeIfAbsent(each.leaderId(), _ -> new TreeMap<>())
                         .computeIfAbsent(topic.name(), _ -> new ArrayList<>()).add(each.partitionIndex());
             }
@@ -50,12 +51,16 @@ final class SourceLogs {
 
     /** Returns all offsets or throws, with the sizes if those have been read. */
     List<SourceTopic> describe() {
-        Map<TopicPartition, Long> starts = offsets(ListOffsetsRequest.EARLIEST_TIMESTAMP, IsolationLevel.READ_UNCOMMITTED);
-        Map<TopicPartition, Long> stable = offsets(ListOffsetsRequest.LATEST_TIMESTAMP, IsolationLevel.READ_COMMITTED);
-        Map<TopicPartition, Long> ends = offsets(ListOffsetsRequest.LATEST_TIMESTAMP, IsolationLevel.READ_UNCOMMITTED);
+        Map<TopicPartition, Long> starts = offsets(ListOffsetsRequest.EARLIEST_TIMESTAMP,
+                IsolationLevel.READ_UNCOMMITTED);
+        Map<TopicPartition, Long> stable = offsets(ListOffsetsRequest.LATEST_TIMESTAMP,
+                IsolationLevel.READ_COMMITTED);
+        Map<TopicPartition, Long> ends = offsets(ListOffsetsRequest.LATEST_TIMESTAMP,
+                IsolationLevel.READ_UNCOMMITTED);
         return topics.stream().map(topic -> {
             SourceTopic.Builder described = SourceTopic.newBuilder().setName(topic.name())
-                    .addAllLogStartOffsets(values(topic, starts)).addAllLastStableOffsets(values(topic, stable))
+                    .addAllLogStartOffsets(values(topic, starts))
+                    .addAllLastStableOffsets(values(topic, stable))
                     .addAllHighWatermarks(values(topic, ends));
             if (!topic.topicId().equals(Uuid.ZERO_UUID))
                 described.setId(UuidValues.of(topic.topicId()));
@@ -67,12 +72,15 @@ final class SourceLogs {
 
     private static Stream<TopicPartition> partitions(MetadataResponseTopic topic) {
         // A topic with an error is listed without partitions, and must not pass as empty.
-        return IntStream.range(0, Math.max(1, topic.partitions().size())).mapToObj(i -> new TopicPartition(topic.name(), i));
+        return IntStream.range(0, Math.max(1, topic.partitions().size()))
+                .mapToObj(i -> new TopicPartition(topic.name(), i));
     }
 
     private static List<Long> values(MetadataResponseTopic topic, Map<TopicPartition, Long> found) {
         return partitions(topic).map(each -> Optional.ofNullable(found.get(each)).filter(value -> value >= 0)
-                .orElseThrow(() -> new SyncFailure("The source has not returned the offsets of " + each + "."))).toList();
+                .orElseThrow(
+                        () -> new SyncFailure("The source has not returned the offsets of " + each + ".")))
+                .toList();
     }
 
     private Map<TopicPartition, Long> offsets(long timestamp, IsolationLevel isolation) {
@@ -80,8 +88,10 @@ final class SourceLogs {
         led.forEach((leader, ofLeader) -> {
             ListOffsetsRequestData request = new ListOffsetsRequestData()
                     .setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID).setIsolationLevel(isolation.id());
-            ofLeader.forEach((name, numbers) -> request.topics().add(new ListOffsetsTopic().setName(name).setPartitions(
-                    numbers.stream().map(i -> new ListOffsetsPartition().setPartitionIndex(i).setTimestamp(timestamp)).toList())));
+            ofLeader.forEach((name, numbers) -> request.topics()
+                    .add(new ListOffsetsTopic().setName(name).setPartitions(
+                            numbers.stream().map(i -> new ListOffsetsPartition().setPartitionIndex(i)
+                                    .setTimestamp(timestamp)).toList())));
             responses.add(source.broker(leader).send(request, ListOffsetsResponseData.class::cast));
         });
         Map<TopicPartition, Long> offsets = new HashMap<>();
@@ -99,11 +109,15 @@ final class SourceLogs {
     void readSizes() {
         led.forEach((leader, ofLeader) -> {
             DescribeLogDirsRequestData request = new DescribeLogDirsRequestData();
-            ofLeader.forEach((name, numbers) -> request.topics().add(new DescribableLogDirTopic().setTopic(name).setPartitions(numbers)));
-            DescribeLogDirsResponseData response = source.broker(leader).call(request, DescribeLogDirsResponseData.class);
+            ofLeader.forEach((name, numbers) -> request.topics()
+                    .add(new DescribableLogDirTopic().setTopic(name).setPartitions(numbers)));
+            DescribeLogDirsResponseData response = source.broker(leader).call(request,
+                    DescribeLogDirsResponseData.class);
             SyncFailure.requireSuccess(response.errorCode(), "sizes", "Describe");
-            response.results().stream().flatMap(each -> each.topics().stream()).forEach(topic -> topic.partitions().forEach(
-                    each -> sizes.merge(new TopicPartition(topic.name(), each.partitionIndex()), each.partitionSize(), Math::max)));
+            response.results().stream().flatMap(each -> each.topics().stream())
+                    .forEach(topic -> topic.partitions().forEach(
+                            each -> sizes.merge(new TopicPartition(topic.name(), each.partitionIndex()),
+                                    each.partitionSize(), Math::max)));
         });
     }
 }

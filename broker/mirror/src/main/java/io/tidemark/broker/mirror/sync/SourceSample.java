@@ -48,7 +48,8 @@ final class SourceSample {
     /** Adds the rate to the report, which must have the topics' offsets. */
     void measure(MetadataResponseData metadata) {
         round.report().getTopicsList().stream().sorted(Comparator.comparing(SourceTopic::getBytes).reversed())
-                .forEach(topic -> metadata.topics().find(topic.getName()).partitions().forEach(each -> read(topic, each)));
+                .forEach(topic -> metadata.topics().find(topic.getName()).partitions()
+                        .forEach(each -> read(topic, each)));
         if (bytes >= Math.min(MIN_BYTES, maxBytes))
             round.report().setBytesPerSecond(Math.min(throttle, bytes * 1_000 / Math.max(1, elapsedMs())));
     }
@@ -62,10 +63,13 @@ final class SourceSample {
         long offset = topic.getLogStartOffsets(number);
         while (offset < topic.getHighWatermarks(number) && bytes < maxBytes && elapsedMs() < MAX_MS) {
             int wanted = (int) Math.min(FETCH_BYTES, maxBytes - bytes);
-            FetchPartition position = new FetchPartition().setPartition(number).setFetchOffset(offset).setPartitionMaxBytes(wanted);
+            FetchPartition position = new FetchPartition().setPartition(number).setFetchOffset(offset)
+                    .setPartitionMaxBytes(wanted);
             FetchRequestData request = new FetchRequestData().setMaxBytes(wanted)
-                    .setTopics(List.of(new FetchTopic().setTopic(topic.getName()).setPartitions(List.of(position))));
-            Chunk chunk = SyncFailure.await(round.source().broker(partition.leaderId()).send(request, SourceSample::chunk));
+                    .setTopics(List
+                            .of(new FetchTopic().setTopic(topic.getName()).setPartitions(List.of(position))));
+            Chunk chunk = SyncFailure
+                    .await(round.source().broker(partition.leaderId()).send(request, SourceSample::chunk));
             bytes += chunk.bytes();
             if (chunk.hasOldFormat())
                 round.findings().block("topic", topic.getName(), OLD_FORMAT);
@@ -77,7 +81,8 @@ final class SourceSample {
 
     /** Reads only the headers of the batches. */
     private static Chunk chunk(ApiMessage response) {
-        Records records = ((FetchResponseData) response).responses().stream().flatMap(each -> each.partitions().stream())
+        Records records = ((FetchResponseData) response).responses().stream()
+                .flatMap(each -> each.partitions().stream())
                 .findFirst().map(FetchResponse::recordsOrFail).orElse(MemoryRecords.EMPTY);
         long next = -1;
         for (RecordBatch batch : records.batches()) {

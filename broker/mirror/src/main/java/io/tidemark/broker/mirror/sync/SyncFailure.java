@@ -20,12 +20,14 @@ final class SyncFailure extends RuntimeException {
 
     /** Also describes other exceptions, which a source can cause with a response that makes no sense. */
     static String describe(Throwable failure) {
-        return failure instanceof SyncFailure ? String.valueOf(failure.getMessage()) : "Unexpected failure: " + failure;
+        return failure instanceof SyncFailure ? String.valueOf(failure.getMessage())
+                : "Unexpected failure: " + failure;
     }
 
     /** Returns the remedy for a missing right. */
     static String grant(String operation, String resource) {
-        return "At the source, run kafka-acls --add --allow-principal MIRROR_USER --operation " + operation + " " + resource;
+        return "At the source, run kafka-acls --add --allow-principal MIRROR_USER --operation " + operation
+                + " " + resource;
     }
 
     /** Throws if the source has refused to read something for which an operation on the cluster must be allowed. */
@@ -33,7 +35,8 @@ final class SyncFailure extends RuntimeException {
         Errors error = Errors.forCode(errorCode);
         if (error != Errors.NONE)
             throw new SyncFailure("Failed to read the source's " + what + ": " + error + "."
-                    + (error == Errors.CLUSTER_AUTHORIZATION_FAILED ? " " + grant(operation, "--cluster") : ""));
+                    + (error == Errors.CLUSTER_AUTHORIZATION_FAILED ? " " + grant(operation, "--cluster")
+                            : ""));
     }
 
     static <T> T await(CompletableFuture<T> result) {

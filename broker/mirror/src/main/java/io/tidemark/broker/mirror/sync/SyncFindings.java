@@ -37,8 +37,6 @@ final class SyncFindings {
         add(new Category(kind, true, true), name, message);
     }
 
-    
-
     /** Adds something that could not be read or applied, which makes the round incomplete. */
     void fail(String kind, String name, String message) {
         isComplete = false;
@@ -52,7 +50,8 @@ final class SyncFindings {
     }
 
     void add(MirrorFinding finding) {
-        add(new Category(finding.getKind(), finding.getBlocking(), finding.getPending()), finding.getName(), finding.getMessage());
+        add(new Category(finding.getKind(), finding.getBlocking(), finding.getPending()), finding.getName(),
+                finding.getMessage());
     }
 
     /** Runs a part of the round, and returns whether it has succeeded. */
@@ -82,7 +81,8 @@ final class SyncFindings {
     }
 
     private static MirrorFinding finding(Category category, String name, String message) {
-        return MirrorFinding.newBuilder().setKind(category.kind()).setBlocking(category.isBlocking()).setPending(category.isPending())
+        return MirrorFinding.newBuilder().setKind(category.kind()).setBlocking(category.isBlocking())
+                .setPending(category.isPending())
                 .setName(Printable.of(name, MAX_CHARS)).setMessage(Printable.of(message, MAX_CHARS)).build();
     }
 
@@ -96,8 +96,11 @@ final class SyncFindings {
     }
 
     List<MirrorFinding> toList() {
-        return Stream.concat(kept.stream(), counts.entrySet().stream().filter(each -> each.getValue() > MAX_PER_KIND)
-                .map(each -> finding(each.getKey(), "", (each.getValue() - MAX_PER_KIND) + " more are not listed.")))
+        return Stream
+                .concat(kept.stream(),
+                        counts.entrySet().stream().filter(each -> each.getValue() > MAX_PER_KIND)
+                                .map(each -> finding(each.getKey(), "",
+                                        (each.getValue() - MAX_PER_KIND) + " more are not listed.")))
                 .toList();
     }
 }

@@ -28,7 +28,8 @@ final class SyncRound {
     private final List<MetadataResponseTopic> topics;
     private final SourceReport.Builder report = SourceReport.newBuilder();
 
-    private SyncRound(OwnCluster here, SourceAdmin source, String filter, SyncFindings findings, boolean isCheck) {
+    private SyncRound(OwnCluster here, SourceAdmin source, String filter, SyncFindings findings,
+            boolean isCheck) {
         this.here = here;
         this.source = source;
         this.findings = findings;
@@ -52,12 +53,15 @@ final class SyncRound {
         round.run();
         round.checkRights();
         round.findings.attempt("source", "", round::measure);
-        return MirrorResponse.newBuilder().setSource(round.report).addAllFindings(round.findings.toList()).build();
+        return MirrorResponse.newBuilder().setSource(round.report).addAllFindings(round.findings.toList())
+                .build();
     }
 
     static MirrorResponse listOffsets(OwnCluster here, SourceAdmin source, String filter) {
         SyncRound round = new SyncRound(here, source, filter, new SyncFindings(), false);
-        return MirrorResponse.newBuilder().setSource(round.report.addAllTopics(new SourceLogs(source, round.topics).describe())).build();
+        return MirrorResponse.newBuilder()
+                .setSource(round.report.addAllTopics(new SourceLogs(source, round.topics).describe()))
+                .build();
     }
 
     private void run() {
@@ -93,32 +97,39 @@ final class SyncRound {
     private void compare(MetadataResponseTopic topic, ClusterImage image) {
         int count = TopicSync.partitionCount(topic.name(), image);
         switch (selection.relation(topic, image)) {
-            case PROMOTED -> {}
+            case PROMOTED -> {
+            }
             case CONFLICTING -> findings.block("topic", topic.name(),
                     "Another topic of this name exists here: delete it, or exclude the name from the mirror.");
             case RECREATED -> findings.block("topic", topic.name(),
                     "The source has deleted it and created another one, whose configs and offsets are not copied.");
             case MISSING, MIRRORED -> {
                 if (topic.partitions().isEmpty())
-                    findings.fail("topic", topic.name(), "The source lists no partitions: " + Errors.forCode(topic.errorCode()) + ".");
+                    findings.fail("topic", topic.name(),
+                            "The source lists no partitions: " + Errors.forCode(topic.errorCode()) + ".");
                 else if (!isCheck && count < topic.partitions().size())
-                    findings.block("topic", topic.name(), "So far %d of its %d partitions exist here.".formatted(count, topic.partitions().size()));
+                    findings.block("topic", topic.name(), "So far %d of its %d partitions exist here."
+                            .formatted(count, topic.partitions().size()));
             }
         }
     }
 
     private void checkRights() {
         if (report.getClusterId().equals(here.image().clusterId()))
-            findings.block("source", "", "The source has the id of this cluster: give the address of another one.");
+            findings.block("source", "",
+                    "The source has the id of this cluster: give the address of another one.");
         if (topics.isEmpty())
-            findings.note("topic", "", "No topic matches, among those that the mirror may describe at the source.");
+            findings.note("topic", "",
+                    "No topic matches, among those that the mirror may describe at the source.");
         for (MetadataResponseTopic each : topics)
             if (isDenied(each.topicAuthorizedOperations(), AclOperation.READ))
-                findings.block("topic", each.name(), "The mirror may not read it. " + SyncFailure.grant("Read", "--topic " + each.name()));
+            findings.block("topic", each.name(),
+                    "The mirror may not read it. " + SyncFailure.grant("Read", "--topic " + each.name()));
     }
 
     private static boolean isDenied(int operations, AclOperation operation) {
-        return operations != MetadataResponse.AUTHORIZED_OPERATIONS_OMITTED && (operations & (1 << operation.code())) == 0;
+        return operations != MetadataResponse.AUTHORIZED_OPERATIONS_OMITTED
+                && (operations & (1 << operation.code())) == 0;
     }
 
     private void measure() {
@@ -130,12 +141,14 @@ final class SyncRound {
     }
 
     private void checkSpace() {
-        long needed = report.getTopicsList().stream().filter(each -> here.image().topics().topic(each.getName()) == null)
+        long needed = report.getTopicsList().stream()
+                .filter(each -> here.image().topics().topic(each.getName()) == null)
                 .mapToLong(SourceTopic::getBytes).sum() * here.replicationFactor(source.mirror());
         long free = here.freeBytes();
         if (needed > free)
-            findings.block("disk", "", "The copies need %d MiB, and %d MiB are free here: add disks, or mirror fewer topics."
-                    .formatted(needed >> 20, free >> 20));
+            findings.block("disk", "",
+                    "The copies need %d MiB, and %d MiB are free here: add disks, or mirror fewer topics."
+                            .formatted(needed >> 20, free >> 20));
     }
 
     /** Applies changes, unless this is a check. Returns false if the controllers have refused an essential part. */

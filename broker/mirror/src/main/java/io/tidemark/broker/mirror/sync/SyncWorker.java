@@ -76,18 +76,22 @@ final class SyncWorker {
     private void repeat(SourceAdmin admin) {
         run(admin, "");
         if (isActive(admin))
-            schedule(admin, incompleteRounds == 0 ? INTERVAL_MS : Backoff.doubledMs(FIRST_RETRY_MS, INTERVAL_MS, incompleteRounds - 1));
+            schedule(admin, incompleteRounds == 0 ? INTERVAL_MS
+                    : Backoff.doubledMs(FIRST_RETRY_MS, INTERVAL_MS, incompleteRounds - 1));
     }
 
     private Result run(SourceAdmin admin, String filter) {
         long beganMs = here.nowMs();
-        SyncFindings findings = isActive(admin) ? SyncRound.synchronize(here, admin, filter) : new SyncFindings();
+        SyncFindings findings = isActive(admin) ? SyncRound.synchronize(here, admin, filter)
+                : new SyncFindings();
         if (!isActive(admin))
             findings.fail("source", "", "The mirror is paused, has ended or has just been changed.");
-        Result result = new Result(findings.isComplete() ? OptionalLong.of(beganMs) : last.completeAtMs(), findings.toList());
+        Result result = new Result(findings.isComplete() ? OptionalLong.of(beganMs) : last.completeAtMs(),
+                findings.toList());
         if (filter.isEmpty() && isActive(admin))
             publish(result, findings.isComplete());
-        LOG.debug("Synchronized mirror {} in {} ms with {} findings", mirror().getName(), here.nowMs() - beganMs, result.findings().size());
+        LOG.debug("Synchronized mirror {} in {} ms with {} findings", mirror().getName(),
+                here.nowMs() - beganMs, result.findings().size());
         return findings.isFinal() ? result : new Result(OptionalLong.empty(), result.findings());
     }
 
@@ -97,7 +101,8 @@ final class SyncWorker {
         if (isComplete)
             ofCompleteRound = result.findings();
         if (incompleteRounds == ROUNDS_BEFORE_WARNING)
-            LOG.warn("Failed to synchronize mirror {} {} times in a row; 'tidemark mirror status' shows why", mirror().getName(), incompleteRounds);
+            LOG.warn("Failed to synchronize mirror {} {} times in a row; 'tidemark mirror status' shows why",
+                    mirror().getName(), incompleteRounds);
         last = new Result(result.completeAtMs(), Stream.concat(result.findings().stream(),
                 ofCompleteRound.stream().filter(each -> !each.getBlocking())).distinct().toList());
     }
@@ -124,7 +129,8 @@ final class SyncWorker {
     }
 
     private MirrorDescription describe(Result result) {
-        MirrorDescription.Builder description = MirrorDescription.newBuilder().addAllFindings(result.findings());
+        MirrorDescription.Builder description = MirrorDescription.newBuilder()
+                .addAllFindings(result.findings());
         result.completeAtMs().ifPresent(atMs -> description.setSynchronizedAgoMs(here.nowMs() - atMs));
         return description.build();
     }

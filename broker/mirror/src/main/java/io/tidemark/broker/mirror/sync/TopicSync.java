@@ -49,20 +49,23 @@ final class TopicSync {
         omissions.forEach((omission, names) -> round.findings().note("config", omission.key(),
                 "Not copied, since %s: %s%s.".formatted(omission.reason(),
                         names.stream().limit(MAX_EXAMPLES).collect(Collectors.joining(", ")),
-                        names.size() > MAX_EXAMPLES ? " and " + (names.size() - MAX_EXAMPLES) + " more" : "")));
+                        names.size() > MAX_EXAMPLES ? " and " + (names.size() - MAX_EXAMPLES) + " more"
+                                : "")));
     }
 
     private void copy(List<MetadataResponseTopic> topics) {
         DescribeConfigsRequestData request = new DescribeConfigsRequestData().setResources(topics.stream()
                 .map(each -> new DescribeConfigsResource().setResourceType(Type.TOPIC.id())
-                        .setResourceName(each.name()).setConfigurationKeys(null)).toList());
+                        .setResourceName(each.name()).setConfigurationKeys(null))
+                .toList());
         Map<String, DescribeConfigsResult> configs = new HashMap<>();
         round.source().anyBroker().call(request, DescribeConfigsResponseData.class).results()
                 .forEach(each -> configs.put(each.resourceName(), each));
         SourceMetadata.Builder changes = SourceMetadata.newBuilder();
         for (MetadataResponseTopic each : topics)
             round.findings().attempt("topic", each.name(),
-                    () -> difference(each, configsOf(configs.get(each.name()))).ifPresent(changes::addTopics));
+                    () -> difference(each, configsOf(configs.get(each.name())))
+                            .ifPresent(changes::addTopics));
         if (changes.getTopicsCount() > 0 && round.apply(changes) && !round.isCheck())
             round.here().awaitImage(image -> changes.getTopicsList().stream()
                     .allMatch(each -> partitionCount(each.getName(), image) >= each.getPartitionCount()));
@@ -78,18 +81,23 @@ final class TopicSync {
             throw new SyncFailure("The source has not returned its configs.");
         Errors error = Errors.forCode(result.errorCode());
         if (error != Errors.NONE)
-            throw new SyncFailure("Failed to read its configs: " + error + "." + (error == Errors.TOPIC_AUTHORIZATION_FAILED
-                    ? " " + SyncFailure.grant("DescribeConfigs", "--topic " + result.resourceName()) : ""));
+            throw new SyncFailure("Failed to read its configs: " + error + "."
+                    + (error == Errors.TOPIC_AUTHORIZATION_FAILED
+                            ? " " + SyncFailure.grant("DescribeConfigs", "--topic " + result.resourceName())
+                            : ""));
         return result.configs();
     }
 
-    private Optional<SourceTopicDefinition> difference(MetadataResponseTopic topic, List<DescribeConfigsResourceResult> configs) {
+    private Optional<SourceTopicDefinition> difference(MetadataResponseTopic topic,
+            List<DescribeConfigsResourceResult> configs) {
         ClusterImage image = round.here().image();
         if (round.isCheck() && configs.stream().anyMatch(TopicSync::isOldFormat))
             round.findings().block("topic", topic.name(), SourceSample.OLD_FORMAT);
         List<ConfigEntry> changes = new ConfigTranslation(round.here().broker().images().settings().of(""),
-                image.configs().of(ConfigResource.topic(topic.name())).values(), replicas(image.topics().topic(topic.name())),
-                (key, reason) -> omissions.computeIfAbsent(new Omission(key, reason), _ -> new ArrayList<>()).add(topic.name()))
+                image.configs().of(ConfigResource.topic(topic.name())).values(),
+                replicas(image.topics().topic(topic.name())),
+                (key, reason) -> omissions.computeIfAbsent(new Omission(key, reason), _ -> new ArrayList<>())
+                        .add(topic.name()))
                 .changes(configs);
         if (changes.isEmpty() && partitionCount(topic.name(), image) >= topic.partitions().size())
             return Optional.empty();
@@ -105,7 +113,8 @@ final class TopicSync {
     }
 
     private static boolean isOldFormat(DescribeConfigsResourceResult config) {
-        return config.name().equals("message.format.version") && String.valueOf(config.value()).matches("0\\.(8|9|10)\\b.*");
+        return config.name().equals("message.format.version")
+                && String.valueOf(config.value()).matches("0\\.(8|9|10)\\b.*");
     }
 
     private int replicas(@Nullable TopicImage topic) {

@@ -34,24 +34,32 @@ record UncopiedState(SourceAdmin.Broker source, ClusterImage image, SyncFindings
         var response = source.call(new DescribeUserScramCredentialsRequestData(),
                 DescribeUserScramCredentialsResponseData.class);
         SyncFailure.requireSuccess(response.errorCode(), "SCRAM users", "Describe");
-        Set<String> here = image.access().scram().keySet().stream().map(ScramKey::user).collect(Collectors.toSet());
-        response.results().stream().filter(each -> !here.contains(each.user())).forEach(each -> findings.note("user",
-                each.user(), "A SCRAM password cannot be read from the source: create the user here."));
+        Set<String> here = image.access().scram().keySet().stream().map(ScramKey::user)
+                .collect(Collectors.toSet());
+        response.results().stream().filter(each -> !here.contains(each.user()))
+                .forEach(each -> findings.note("user",
+                        each.user(),
+                        "A SCRAM password cannot be read from the source: create the user here."));
     }
 
     /** An error means that the source has no tokens, or shows none on this listener. */
     private void listTokens() {
-        source.call(new DescribeDelegationTokenRequestData().setOwners(null), DescribeDelegationTokenResponseData.class)
+        source.call(new DescribeDelegationTokenRequestData().setOwners(null),
+                DescribeDelegationTokenResponseData.class)
                 .tokens().forEach(each -> findings.note("token", each.tokenId(),
-                        "Delegation tokens are not copied: " + each.principalName() + " needs a new one here."));
+                        "Delegation tokens are not copied: " + each.principalName()
+                                + " needs a new one here."));
     }
 
     private void listGroupConfigs(Predicate<String> isSelected) {
-        var response = source.call(new ListConfigResourcesRequestData().setResourceTypes(List.of(Type.GROUP.id())),
+        var response = source.call(
+                new ListConfigResourcesRequestData().setResourceTypes(List.of(Type.GROUP.id())),
                 ListConfigResourcesResponseData.class);
         SyncFailure.requireSuccess(response.errorCode(), "group configs", "DescribeConfigs");
         response.configResources().stream().map(each -> each.resourceName()).filter(isSelected)
-                .filter(name -> image.configs().of(new ConfigResource(ConfigResourceType.GROUP, name)).isEmpty())
-                .forEach(name -> findings.note("group config", name, "The configs of a group are not copied: set them here."));
+                .filter(name -> image.configs().of(new ConfigResource(ConfigResourceType.GROUP, name))
+                        .isEmpty())
+                .forEach(name -> findings.note("group config", name,
+                        "The configs of a group are not copied: set them here."));
     }
 }

@@ -24,18 +24,21 @@ class SourceClientsTest {
     @Test
     void usualSettingsAreValid() {
         assertThat(validate()).isEmpty();
-        assertThat(validate("security.protocol=sasl_ssl", "sasl.mechanism=SCRAM-SHA-512", "ssl.truststore.type=PEM",
+        assertThat(validate("security.protocol=sasl_ssl", "sasl.mechanism=SCRAM-SHA-512",
+                "ssl.truststore.type=PEM",
                 "ssl.endpoint.identification.algorithm=",
                 JAAS + "scram.ScramLoginModule required username=\"a\" password=\"${b}\";")).isEmpty();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ssl.keystore.location=secret", "ssl.engine.factory.class=secret", "config.providers=secret",
-            "sasl.login.class=secret", "sasl.login.callback.handler.class=secret", "sasl.kerberos.kinit.cmd=secret",
-            "ssl.key.password=${file:secret:key}", "ssl.keystore.type=PKCS11", "sasl.mechanism=OTHER",
-            URL + "http://localhost/secret", JAAS + "plain.PlainLoginModule required secret",
-            JAAS + "oauthbearer.OAuthBearerLoginModule required ssl.keystore.location=\"secret\";",
-            "sasl.jaas.config=com.sun.security.auth.module.Krb5LoginModule required keyTab=\"secret\";"})
+    @ValueSource(strings = {"ssl.keystore.location=secret", "ssl.engine.factory.class=secret",
+        "config.providers=secret",
+        "sasl.login.class=secret", "sasl.login.callback.handler.class=secret",
+        "sasl.kerberos.kinit.cmd=secret",
+        "ssl.key.password=${file:secret:key}", "ssl.keystore.type=PKCS11", "sasl.mechanism=OTHER",
+        URL + "http://localhost/secret", JAAS + "plain.PlainLoginModule required secret",
+        JAAS + "oauthbearer.OAuthBearerLoginModule required ssl.keystore.location=\"secret\";",
+        "sasl.jaas.config=com.sun.security.auth.module.Krb5LoginModule required keyTab=\"secret\";"})
     void aSettingOutsideTheListIsRefusedByNameWithoutItsValue(String line) {
         assertThat(validate(line).orElseThrow()).contains(line.split("=", 2)[0]).doesNotContain("secret");
     }

@@ -31,13 +31,16 @@ class ConfigTranslationTest {
     }
 
     private void report(String key, String value, byte origin) {
-        source.put(key, new DescribeConfigsResourceResult().setName(key).setValue(value).setConfigSource(origin));
+        source.put(key,
+                new DescribeConfigsResourceResult().setName(key).setValue(value).setConfigSource(origin));
     }
 
     private List<String> changes(Map<String, String> own) {
         TopicConfig defaults = new TopicDefaults(NodeConfigs.of(), Map.of(), Map.of()).forTopic(Map.of());
-        return new ConfigTranslation(defaults, own, 3, (key, _) -> omitted.add(key)).changes(List.copyOf(source.values()))
-                .stream().map(each -> each.getKey() + (each.hasValue() ? "=" + each.getValue() : " removed")).toList();
+        return new ConfigTranslation(defaults, own, 3, (key, _) -> omitted.add(key))
+                .changes(List.copyOf(source.values()))
+                .stream().map(each -> each.getKey() + (each.hasValue() ? "=" + each.getValue() : " removed"))
+                .toList();
     }
 
     @Test
@@ -51,7 +54,8 @@ class ConfigTranslationTest {
     @Test
     void aTopicsOwnValuesAreSetAndRemoved() {
         report("cleanup.policy", "delete", OF_TOPIC);
-        assertThat(changes(Map.of("retention.ms", "5"))).containsExactly("cleanup.policy=delete", "retention.ms removed");
+        assertThat(changes(Map.of("retention.ms", "5"))).containsExactly("cleanup.policy=delete",
+                "retention.ms removed");
     }
 
     @Test
@@ -76,7 +80,8 @@ class ConfigTranslationTest {
     @Test
     void theOldLimitOfTimestampsSetsBothNewOnes() {
         report("message.timestamp.difference.max.ms", "9", OF_TOPIC);
-        assertThat(changes(Map.of())).containsExactly("message.timestamp.before.max.ms=9", "message.timestamp.after.max.ms=9");
+        assertThat(changes(Map.of())).containsExactly("message.timestamp.before.max.ms=9",
+                "message.timestamp.after.max.ms=9");
     }
 
     @Test

@@ -17,14 +17,18 @@ class CopiedOffsetsTest {
     private static final TopicIdPartition PARTITION = new TopicIdPartition(new Uuid(7, 7), 0, "orders");
 
     private final SyncFindings findings = new SyncFindings();
-    private final OffsetFetchResponsePartition offset = new OffsetFetchResponsePartition().setCommittedOffset(10)
+    private final OffsetFetchResponsePartition offset = new OffsetFetchResponsePartition()
+            .setCommittedOffset(10)
             .setCommittedLeaderEpoch(3).setMetadata("note");
     private final CopiedOffsets offsets = new CopiedOffsets("shop", Map.of(PARTITION, offset));
 
     private List<String> committedUpTo(Map<TopicIdPartition, Long> ends) {
-        return offsets.clamped(ends, findings).toCommit(List.of(OffsetTable.EMPTY), _ -> true, 0).topics().stream()
+        return offsets.clamped(ends, findings).toCommit(List.of(OffsetTable.EMPTY), _ -> true, 0).topics()
+                .stream()
                 .flatMap(each -> each.partitions().stream())
-                .map(each -> each.committedOffset() + " " + each.committedLeaderEpoch() + " " + each.committedMetadata()).toList();
+                .map(each -> each.committedOffset() + " " + each.committedLeaderEpoch() + " "
+                        + each.committedMetadata())
+                .toList();
     }
 
     @Test

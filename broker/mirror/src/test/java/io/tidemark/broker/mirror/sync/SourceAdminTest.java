@@ -23,7 +23,8 @@ class SourceAdminTest {
     private final SourceClients clients = new SourceClients(faults);
     private final ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
     private final SourceAdmin source = new SourceAdmin(shards.shard(0), clients,
-            MirrorChanged.newBuilder().setName("old").addBootstrapServers("127.0.0.1:" + server.getLocalPort()).build());
+            MirrorChanged.newBuilder().setName("old")
+                    .addBootstrapServers("127.0.0.1:" + server.getLocalPort()).build());
 
     SourceAdminTest() throws IOException {
         server.setSoTimeout(60_000);
@@ -42,8 +43,10 @@ class SourceAdminTest {
         var metadata = CompletableFuture.supplyAsync(() -> source.metadata(false));
         try (Socket socket = server.accept()) {
             DataInputStream in = new DataInputStream(socket.getInputStream());
-            assertThat(in.readNBytes(in.readInt())).asString(StandardCharsets.US_ASCII).contains("tidemark-mirror-old");
-            socket.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n".getBytes(StandardCharsets.US_ASCII));
+            assertThat(in.readNBytes(in.readInt())).asString(StandardCharsets.US_ASCII)
+                    .contains("tidemark-mirror-old");
+            socket.getOutputStream()
+                    .write("HTTP/1.1 400 Bad Request\r\n".getBytes(StandardCharsets.US_ASCII));
             assertThatThrownBy(metadata::join).hasMessageContaining("invalid response");
         }
     }

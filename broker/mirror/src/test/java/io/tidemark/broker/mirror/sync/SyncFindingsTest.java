@@ -21,13 +21,15 @@ class SyncFindingsTest {
         for (int i = 0; i < SyncFindings.MAX_PER_KIND + 7; i++)
             findings.note("group", "g" + i, "listed");
         findings.block("group", "last", "blocks");
-        assertThat(findings.toList()).hasSize(SyncFindings.MAX_PER_KIND + 2).extracting(MirrorFinding::getMessage)
+        assertThat(findings.toList()).hasSize(SyncFindings.MAX_PER_KIND + 2)
+                .extracting(MirrorFinding::getMessage)
                 .endsWith("blocks", "7 more are not listed.");
     }
 
     @Test
     void onlyAnEssentialPartThatFailsMakesTheRoundIncomplete() {
-        Runnable denied = () -> SyncFailure.requireSuccess(Errors.CLUSTER_AUTHORIZATION_FAILED.code(), "ACLs", "Describe");
+        Runnable denied = () -> SyncFailure.requireSuccess(Errors.CLUSTER_AUTHORIZATION_FAILED.code(), "ACLs",
+                "Describe");
         findings.inform("user", denied);
         assertThat(findings.isComplete()).isTrue();
         assertThat(findings.attempt("acl", "", denied)).isFalse();

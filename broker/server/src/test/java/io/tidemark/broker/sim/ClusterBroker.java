@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  * A broker's machine with its disk, and its current process, if any: the product's replicas, ISR proposals and
  * fetchers. The state of one process is in {@link Incarnation}.
  */
-final class ClusterBroker {
+public final class ClusterBroker {
     /** The port of datagrams. Each datagram is a task for the process's first shard. */
     static final int PORT = 1;
 
@@ -73,7 +73,7 @@ final class ClusterBroker {
     private static final long PROPOSAL_TIMEOUT_MS = 150;
     private static final int LATE_MS = 1_500;
 
-    final int id;
+    public final int id;
     final SimulatedHost host;
     final ClusterWorld world;
     private final SeededRandomness random;
@@ -95,12 +95,12 @@ final class ClusterBroker {
     }
 
     /** One process (incarnation) of the broker. */
-    final class Incarnation {
+    public final class Incarnation {
         final SimulatedProcess process;
         final List<SimulatedShard> shards;
-        final MetadataCache images;
-        final ReplicaHost replicas;
-        final FetchSessionFactory fetchSessionFactory;
+        public final MetadataCache images;
+        public final ReplicaHost replicas;
+        public final FetchSessionFactory fetchSessionFactory;
         final LogStore store;
         private final ControllerContact contact;
         private final LogEndReporter logEnds;
@@ -163,7 +163,7 @@ final class ClusterBroker {
         }
 
         /** Returns the broker that the process belongs to. */
-        ClusterBroker broker() {
+        public ClusterBroker broker() {
             return ClusterBroker.this;
         }
 
@@ -183,7 +183,7 @@ final class ClusterBroker {
             pull();
         }
 
-        SimulatedShard first() {
+        public SimulatedShard first() {
             return shards.getFirst();
         }
 
@@ -193,7 +193,7 @@ final class ClusterBroker {
         }
 
         /** Returns the broker epoch; -1 before the registration. */
-        long epoch() {
+        public long epoch() {
             return epoch;
         }
 
@@ -269,6 +269,7 @@ final class ClusterBroker {
                 image = delta.after();
                 replicas.onDelta(delta);
                 logEnds.onDelta(delta);
+world.clients.onDelta(this, delta);
             }
         }
 
@@ -330,8 +331,7 @@ final class ClusterBroker {
         }
 
         /** Returns the replica of a partition, if it exists and its log is not being truncated. */
-        @Nullable
-        Partition readable(TopicIdPartition partition) {
+        public @Nullable Partition readable(TopicIdPartition partition) {
             ShardReplicas on = replicas.of(partition.topicPartition());
             SimulatedShard shard = (SimulatedShard) on.shard();
             return shard.call(
@@ -340,7 +340,7 @@ final class ClusterBroker {
         }
 
         /** Runs a test's code on the shard that owns a partition. */
-        <T> T onShardOf(TopicIdPartition partition, Supplier<T> what) {
+        public <T> T onShardOf(TopicIdPartition partition, Supplier<T> what) {
             return ((SimulatedShard) replicas.of(partition.topicPartition()).shard()).call(what);
         }
 
@@ -350,8 +350,7 @@ final class ClusterBroker {
         }
     }
 
-    @Nullable
-    Incarnation incarnation() {
+    public @Nullable Incarnation incarnation() {
         return life;
     }
 
@@ -364,11 +363,11 @@ final class ClusterBroker {
         return now != null && now.isPaused;
     }
 
-    boolean hasLostItsDisk() {
+    public boolean hasLostItsDisk() {
         return disk.isCrashed();
     }
 
-    void start() {
+    public void start() {
         disk.restart();
         Incarnation started = new Incarnation();
         life = started;
@@ -376,7 +375,7 @@ final class ClusterBroker {
     }
 
     /** Crashes now, or in one of the next operations of the disk. */
-    void crash(CrashKind kind, boolean inAnOperation) {
+    public void crash(CrashKind kind, boolean inAnOperation) {
         Incarnation current = life;
         if (current == null)
             return;
@@ -424,7 +423,7 @@ final class ClusterBroker {
         disk.faults().heal();
     }
 
-    void pause() {
+    public void pause() {
         Incarnation now = life;
         if (now == null)
             return;
@@ -432,7 +431,7 @@ final class ClusterBroker {
         now.process.pause();
     }
 
-    void resume() {
+    public void resume() {
         Incarnation now = life;
         if (now == null)
             return;

@@ -20,12 +20,12 @@ import java.util.OptionalInt;
  * @param segmentMs {@code segment.ms}; if it is set, old segments are compacted or deleted meanwhile
  * @param retentionBytes {@code retention.bytes} of topics that may lose records
  */
-record ClusterSeed(long seed, int brokers, int partitions, int replicas, int minInsync, boolean flushAll,
+public record ClusterSeed(long seed, int brokers, int partitions, int replicas, int minInsync, boolean flushAll,
         int shards, long chaosMs, int ioDelayMs, long lagMs, LinkLatency latency, int lostOneIn,
         int doubledOneIn, OptionalInt segmentMs, int retentionBytes) {
     private static final int NEVER = 1 << 30;
 
-    static ClusterSeed of(long seed, int brokers) {
+    public static ClusterSeed of(long seed, int brokers) {
         SeededRandomness random = new SeededRandomness(seed).fork("cluster of " + brokers);
         int replicas = brokers == 3 ? 3 : 3 + random.nextInt(brokers - 2);
         int[] delays = {0, 2, 10, 60};

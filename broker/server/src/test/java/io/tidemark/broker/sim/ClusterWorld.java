@@ -24,7 +24,7 @@ import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated cluster with its clients, and the faults that are injected, all from one seed. */
-final class ClusterWorld {
+public final class ClusterWorld {
     private static final long FIRST_TOPIC = 7;
     private static final int NEVER = 1 << 30;
     private static final long MAX_STEPS = 2_000_000;
@@ -40,20 +40,21 @@ final class ClusterWorld {
     /** Few, so that share coordinators write many snapshots. */
     static final int UPDATES_PER_SNAPSHOT = 7;
 
-    final ClusterSeed seed;
+    public final ClusterSeed seed;
     final SimulatedScheduler scheduler;
     final SeededRandomness random;
     final SimulatedNetwork network;
     final SimulatedHost controllerHost;
     final SimulatedHost clientHost;
-    final FailingFaultHandler faults = new FailingFaultHandler();
-    final SimulatedController controller;
+    public final FailingFaultHandler faults = new FailingFaultHandler();
+    public final SimulatedController controller;
     final Workload clients;
-    final List<SimulatedPartition> partitions = new ArrayList<>();
+    public final List<SimulatedPartition> partitions = new ArrayList<>();
     final List<ProduceAttempt> requests = new ArrayList<>();
     private final List<ClusterBroker> brokers = new ArrayList<>();
     private final Map<Integer, NodeConfig> configs = new TreeMap<>();
     private final ClusterInvariants invariants = new ClusterInvariants(this);
+    private final Runnable check;
     private final FaultInjector faultInjector;
     private final @Nullable SharedStore remoteStorage;
     private int values;
@@ -68,16 +69,26 @@ final class ClusterWorld {
     }
 
     ClusterWorld(long number, int brokerCount, Workload clients) {
+        this(ClusterSeed.of(number, brokerCount), new SimulatedScheduler(number), clients, null);
+    }
+
+    /**
+     * Creates a cluster with its own network, on a scheduler that other clusters may share.
+     *
+     * @param check replaces the invariants of a single cluster, unless it is null
+     */
+    public ClusterWorld(ClusterSeed seed, SimulatedScheduler scheduler, Workload clients, @Nullable Runnable check) {
         this.clients = clients;
-        seed = ClusterSeed.of(number, brokerCount);
-        random = new SeededRandomness(number).fork("cluster");
-        scheduler = new SimulatedScheduler(number);
+        this.seed = seed;
+        this.scheduler = scheduler;
+        this.check = check == null ? invariants::check : check;
+        random = new SeededRandomness(seed.seed()).fork("cluster");
         network = new SimulatedNetwork(scheduler, random);
         network.setLatency(seed.latency());
         network.datagrams(seed.lostOneIn(), seed.doubledOneIn());
         controllerHost = network.host("controller");
         clientHost = network.host("client");
-        for (int id = 0; id < brokerCount; id++)
+        for (int id = 0; id < seed.brokers(); id++)
             configs.put(id, config(id));
         controller = new SimulatedController(this, scheduler.shard("controller"), random.fork("controller"),
                 configOf(0));
@@ -86,7 +97,7 @@ final class ClusterWorld {
         clientHost.receiveDatagrams(ClusterBroker.PORT, scheduler.shard("client"),
                 (_, task) -> ((Runnable) task).run());
         remoteStorage = clients.hasRemoteStorage() ? new SharedStore(this) : null;
-        for (int id = 0; id < brokerCount; id++)
+        for (int id = 0; id < seed.brokers(); id++)
             brokers.add(new ClusterBroker(this, id, random.fork("broker " + id)));
         faultInjector = new FaultInjector(this, random.fork("misfortunes"));
     }
@@ -128,11 +139,11 @@ final class ClusterWorld {
         return scheduler.clock().elapsedMs();
     }
 
-    List<ClusterBroker> brokers() {
+    public List<ClusterBroker> brokers() {
         return brokers;
     }
 
-    ClusterBroker broker(int id) {
+    public ClusterBroker broker(int id) {
         return brokers.get(id);
     }
 
@@ -148,7 +159,7 @@ final class ClusterWorld {
         return next;
     }
 
-    int crashes() {
+    public int crashes() {
         return faultInjector.crashes();
     }
 
@@ -199,8 +210,7 @@ final class ClusterWorld {
         createTopics();
         runFor(500);
         withFaults.run();
-        network.datagrams(NEVER, NEVER);
-        faultInjector.end();
+        endFaults();
         if (remoteStorage != null)
             remoteStorage.heal(); // a replica that is far behind needs it to join
         converge("all are in sync", () -> allTakePart() && invariants.areAllInSync());
@@ -218,7 +228,28 @@ final class ClusterWorld {
         faults.assertNothingBroken();
     }
 
-    private boolean allTakePart() {
+    /** Injects one fault, which may take some time. */
+    public void injectFault() {
+        faultInjector.next();
+    }
+
+    /** Ends all faults, and starts the brokers that are down. */
+    public void endFaults() {
+        network.datagrams(NEVER, NEVER);
+        faultInjector.end();
+    }
+
+    /** Returns whether all replicas are in sync, and have committed logs of one length. */
+    public boolean hasConverged() {
+        return allTakePart() && invariants.hasConverged();
+    }
+
+    /** Describes the controller and all replicas, for the message of a failure. */
+    public String state() {
+        return invariants.state();
+    }
+
+    public boolean allTakePart() {
         return controller.image().brokers().all().stream().filter(BrokerImage::canLead).count() == brokers
                 .size();
     }
@@ -269,8 +300,8 @@ final class ClusterWorld {
         return Topic.isInternal(topic) && !topic.equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME);
     }
 
-    void runFor(long ms) {
-        scheduler.runForMs(ms, MAX_STEPS, CHECK_INTERVAL_MS, invariants::check);
+    public void runFor(long ms) {
+        scheduler.runForMs(ms, MAX_STEPS, CHECK_INTERVAL_MS, check);
     }
 
     private void converge(String what, BooleanSupplier condition) {
@@ -279,10 +310,15 @@ final class ClusterWorld {
             if (nowMs() > until)
                 throw new AssertionError("Timed out waiting until " + what + ": " + invariants.state());
             runFor(100);
-            for (ClusterBroker broker : brokers) {
-                if (!broker.isUp())
-                    faultInjector.start(broker);
-            }
+            startStopped();
+        }
+    }
+
+    /** Starts the brokers that are down. */
+    public void startStopped() {
+        for (ClusterBroker broker : brokers) {
+            if (!broker.isUp())
+                faultInjector.start(broker);
         }
     }
 }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
@@ -37,7 +38,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * commits their records immediately. Brokers receive them over the simulated network. Sweeps proceed in steps, with
  * other decisions in between.
  */
-final class SimulatedController {
+public final class SimulatedController {
     /** The kinds of sweeps for a broker; a later one takes precedence. */
     private enum Kind {
         ELECT, UNFENCE, HAND_OVER, FENCE, REGISTER
@@ -90,12 +91,12 @@ final class SimulatedController {
         shard.schedule(CHECK_MS, this::checkSessions);
     }
 
-    SimulatedShard shard() {
+    public SimulatedShard shard() {
         return shard;
     }
 
     /** Returns the image of all committed records. */
-    ClusterImage image() {
+    public ClusterImage image() {
         return image;
     }
 
@@ -112,12 +113,16 @@ final class SimulatedController {
     // ---- decisions
 
     <Q extends ApiMessage, R extends ApiMessage> R decide(Decision<Q, R> decision, Q request) {
-        ControllerResult<R> controllerResult = decision.decide(image, request, decisionContext());
+        return decide((now, context) -> decision.decide(now, request, context));
+    }
+
+    public <R> R decide(BiFunction<ClusterImage, DecisionContext, ControllerResult<R>> decision) {
+        ControllerResult<R> controllerResult = decision.apply(image, decisionContext());
         commit(controllerResult.records());
         return controllerResult.response();
     }
 
-    void commit(List<MetadataRecord> records) {
+    public void commit(List<MetadataRecord> records) {
         if (records.isEmpty())
             return;
         image = image.replay(records, image.endOffset() + 1).after();

@@ -2,6 +2,8 @@ package io.tidemark.broker.sim;
 
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
+import io.tidemark.replication.metadata.Mirroring;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.History;
 import io.tidemark.replication.partition.Partition;
@@ -10,16 +12,21 @@ import java.util.Objects;
 import org.apache.kafka.common.TopicIdPartition;
 
 /** A partition of the cluster, with the results that clients have received. */
-record SimulatedPartition(TopicIdPartition id, History history) {
-    PartitionImage in(ClusterImage image) {
+public record SimulatedPartition(TopicIdPartition id, History history) {
+    public PartitionImage in(ClusterImage image) {
         return Objects.requireNonNull(image.topics().partition(id.topicId(), id.partition()));
+    }
+
+    PartitionRegistration registrationIn(ClusterImage image) {
+        MirroredTopicChanged mirrored = image.mirrors().topic(id.topicId());
+        return PartitionRegistration.of(in(image), mirrored == null ? null : Mirroring.of(mirrored, id.partition()));
     }
 
     /** Returns whether a process leads the partition by the newest metadata, and has applied that. */
     boolean isLedBy(ClusterBroker.Incarnation incarnation) {
         Partition here = incarnation.readable(id);
         return here != null && here.isLeader()
-                && PartitionRegistration.of(in(incarnation.broker().world.controller.image()), null)
+                && registrationIn(incarnation.broker().world.controller.image())
                         .equals(here.registration());
     }
 

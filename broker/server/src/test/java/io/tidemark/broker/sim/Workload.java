@@ -1,5 +1,6 @@
 package io.tidemark.broker.sim;
 
+import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.replication.partition.History;
 import io.tidemark.replication.partition.Partition;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 
 /** A workload: the clients of a simulated cluster, with the responses that they have received. */
-interface Workload {
+public interface Workload {
     /** Returns the topics to create. */
     List<String> topics();
 
@@ -37,6 +38,9 @@ interface Workload {
 
     /** Called when a broker's process has been created, before anything runs in it. */
     default void onProcessCreated(ClusterBroker.Incarnation incarnation, Executor io) {}
+
+    /** Called when a process has passed a change of the metadata to its replicas. */
+    default void onDelta(ClusterBroker.Incarnation incarnation, ClusterDelta delta) {}
 
     /** Starts the clients, after the topics were created. */
     void begin(ClusterWorld world);

@@ -129,7 +129,8 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
         return new FetchResponseData().setSessionId(sessionId).setResponses(List.copyOf(topics.values()));
     }
 
-    private static FetchResponseData.PartitionData partition(int number, FetchedPartition fetched) {
+    /** Returns a partition's part of a response, and releases its records. */
+    public static FetchResponseData.PartitionData partition(int number, FetchedPartition fetched) {
         LogRegion region = fetched.records();
         FetchResponseData.PartitionData data = new FetchResponseData.PartitionData().setPartitionIndex(number)
                 .setErrorCode(fetched.error().code()).setHighWatermark(fetched.highWatermark())

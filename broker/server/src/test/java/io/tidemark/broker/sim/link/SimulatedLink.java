@@ -18,7 +18,7 @@ public final class SimulatedLink implements RequestLink, ConnectionEvents {
     private static final long CONNECT_TIMEOUT_MS = 1_000;
 
     /** A request in transit. */
-    record Request(short version, ApiMessage body) {}
+    public record Request(short version, ApiMessage body) {}
 
     private final SimulatedConnection connection;
     private final BrokerLink.Listener listener;

@@ -1,0 +1,37 @@
+package io.tidemark.broker.sim.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.sim.QuietLogging;
+import io.tidemark.sim.Seeds;
+import java.util.EnumMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Two clusters with faults on both sides and on their link. The campaign is {@code mirrors}. */
+@ExtendWith(QuietLogging.class)
+class MirrorSimulationTest {
+    private static final int SEEDS = 80;
+
+    @Test
+    void aCopyHasOneHistoryOfItsSourceAndKeepsItsOwnWritesAfterThePromotion() {
+        Map<Situation, Long> counts = new EnumMap<>(Situation.class);
+
+        int seeds = Seeds.forEach("mirrors", SEEDS, 5_000,
+                seed -> new MirrorWorld(seed).run().forEach((situation, count) -> counts.merge(situation, count, Long::sum)));
+
+        System.err.println("mirrors, " + seeds + " seeds: " + counts);
+        if (seeds >= SEEDS)
+            assertThat(counts).containsOnlyKeys(Situation.values());
+    }
+
+    @Test
+    void sameSeedGivesSameHistory() {
+        MirrorWorld one = new MirrorWorld(1);
+        MirrorWorld again = new MirrorWorld(1);
+
+        assertThat(again.run()).isEqualTo(one.run());
+        assertThat(again.scheduler.fingerprint()).isEqualTo(one.scheduler.fingerprint());
+    }
+}

@@ -274,6 +274,12 @@ public final class TestBroker implements AutoCloseable {
         apply(Events.config(ConfigResourceType.TOPIC, topic, Map.of(key, value)));
     }
 
+    /** Makes a topic a mirror's copy in the image; its leaders stay as they are. */
+    public void makeReadOnly(Uuid topicId) {
+        apply(Events.record().setMirrorChanged(Events.mirror("m")).build());
+        apply(Events.mirrored(topicId, "m", false));
+    }
+
     public void setShareVersion(int level) {
         apply(Events.featureLevel("share.version", level));
     }

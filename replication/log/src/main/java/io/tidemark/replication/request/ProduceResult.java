@@ -22,9 +22,6 @@ public record ProduceResult(Errors error, @Nullable String message, long baseOff
             "The topic is read-only while it is mirrored from another cluster. Write to that cluster, or run"
                     + " 'tidemark mirror promote'.");
 
-    /** The result of a batch that was not appended, and must not be sent again. */
-    public static final ProduceResult NOT_NEEDED = new ProduceResult(Errors.NONE, null, -1, -1, -1, -1);
-
     static ProduceResult failed(Errors error, @Nullable String message) {
         return new ProduceResult(error, message, -1, -1, -1, -1);
     }

@@ -87,13 +87,13 @@ final class LeaderAppends {
     }
 
     /**
-     * Returns the result of a coordinator's batch in a read-only partition, or null in another. A marker counts as
-     * written: its transaction is from before a reversal, and the source has ended it.
+     * Returns the result of a coordinator's batch in a read-only partition, or null in another. A marker must be
+     * sent again: the partition may have been promoted, and have another leader.
      */
     private @Nullable ProduceResult checkWritable(AppendOrigin origin) {
         if (!isr.registration().isReadOnly())
             return null;
-        return origin.endsTransactions() ? ProduceResult.NOT_NEEDED : ProduceResult.READ_ONLY;
+        return origin.endsTransactions() ? ProduceResult.failed(Errors.NOT_LEADER_OR_FOLLOWER) : ProduceResult.READ_ONLY;
     }
 
     /** Stages batches of a mirror's source, with their offsets and epochs. */

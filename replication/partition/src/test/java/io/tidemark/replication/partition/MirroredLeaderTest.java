@@ -65,8 +65,8 @@ class MirroredLeaderTest {
     }
 
     @Test
-    void aCoordinatorsMarkerSucceedsWithoutBeingWritten() {
-        assertThat(commit(0, 0)).isEqualTo(Errors.NONE);
+    void aCoordinatorMustSendItsMarkerAgain() {
+        assertThat(commit(0, 0)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         assertThat(it.log.logEndOffset()).isZero();
     }
 

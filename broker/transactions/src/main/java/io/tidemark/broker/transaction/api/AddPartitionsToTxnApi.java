@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
@@ -99,10 +100,9 @@ public final class AddPartitionsToTxnApi
             return;
         }
         ClusterImage image = images.get();
-        if (partitions.stream().anyMatch(each -> isMissing(image, each))) {
-            callback.accept(partitions.stream().map(each -> isMissing(image, each)
-                    ? Errors.UNKNOWN_TOPIC_OR_PARTITION
-                    : Errors.OPERATION_NOT_ATTEMPTED).toList());
+        if (partitions.stream().anyMatch(each -> checkWritable(image, each, version) != Errors.NONE)) {
+callback.accept(partitions.stream().map(each -> checkWritable(image, each, version))
+.map(each -> each == Errors.NONE ? Errors.OPERATION_NOT_ATTEMPTED : each).toList());
             return;
         }
         TransactionalProducer producer = new TransactionalProducer(transaction.transactionalId(),
@@ -116,8 +116,12 @@ public final class AddPartitionsToTxnApi
                     error -> callback.accept(partitions.stream().map(_ -> error).toList()));
     }
 
-    private static boolean isMissing(ClusterImage image, TopicPartition partition) {
-        return RequestedPartitions.find(image, partition.topic(), partition.partition()) == null;
+    /** A mirror's copy gets no markers. A leader that asks for one has applied its promotion earlier, and retries. */
+    private static Errors checkWritable(ClusterImage image, TopicPartition partition, short version) {
+TopicIdPartition found = RequestedPartitions.find(image, partition.topic(), partition.partition());
+if (found != null && !image.mirrors().isReadOnly(found.topicId()))
+return Errors.NONE;
+return found != null && version < AddPartitionsToTxnRule.FIRST_OF_BROKERS ? Errors.POLICY_VIOLATION : Errors.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
     private static List<TopicPartition> partitions(AddPartitionsToTxnTransaction transaction) {

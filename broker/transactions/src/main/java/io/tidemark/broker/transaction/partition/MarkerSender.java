@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends transaction markers to the leaders of their partitions, one request to each leader. Thread-safe.
  *
- * <p>UNKNOWN_TOPIC_OR_PARTITION is reported only when the partition was deleted according to this broker's own
- * metadata, which include every partition that the coordinator's records name. A leader that returns the error may only
- * be behind with its metadata.
+ * <p>UNKNOWN_TOPIC_OR_PARTITION is reported only when the partition was deleted, or has become a mirror's copy,
+ * according to this broker's own metadata, in which every partition that the coordinator's records name was writable
+ * once. A leader that returns the error may only be behind with its metadata.
  */
 public final class MarkerSender implements MarkerWriter {
     /** How long a leader may take to respond, in milliseconds: longer than it waits for the replicas. */
@@ -79,7 +79,7 @@ public final class MarkerSender implements MarkerWriter {
 
     private static @Nullable PartitionImage find(ClusterImage image, TopicPartition partition) {
         TopicImage topic = image.topics().topic(partition.topic());
-        return topic == null || partition.partition() >= topic.partitions().size() ? null
+        return topic == null || image.mirrors().isReadOnly(topic.id()) || partition.partition() >= topic.partitions().size() ? null
                 : topic.partitions().get(partition.partition());
     }
 

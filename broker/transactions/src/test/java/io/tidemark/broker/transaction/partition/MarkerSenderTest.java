@@ -30,7 +30,7 @@ class MarkerSenderTest {
     private static final Uuid TOPIC = new Uuid(1, 1);
     private static final TransactionEnd END = new TransactionEnd(5, (short) 4, false, 3, (short) 2);
 
-    private final ClusterImage image = ClusterImage.EMPTY.replay(List.of(Events.registered(1, 10),
+    private ClusterImage image = ClusterImage.EMPTY.replay(List.of(Events.registered(1, 10),
             Events.unfenced(1, 10), Events.registered(2, 20), Events.unfenced(2, 20),
             Events.topic(TOPIC, "t"), Events.created(Events.partition(TOPIC, 0, 1)),
             Events.created(Events.partition(TOPIC, 1, 1)), Events.created(Events.partition(TOPIC, 2, 2))), 8)
@@ -80,6 +80,17 @@ class MarkerSenderTest {
         sender.write(END, Set.of(gone, t(3)), results::add);
         assertThat(results).containsExactly(Map.of(gone, Errors.UNKNOWN_TOPIC_OR_PARTITION, t(3),
                 Errors.UNKNOWN_TOPIC_OR_PARTITION));
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void aTopicThatHasBecomeACopyGetsNoMarkers() {
+        image = image.replay(List.of(Events.record().setMirrorChanged(Events.mirror("m")).build(),
+                Events.mirrored(TOPIC, "m", false)), 10).after();
+
+        sender.write(END, Set.of(t(0)), results::add);
+
+        assertThat(results).containsExactly(Map.of(t(0), Errors.UNKNOWN_TOPIC_OR_PARTITION));
         assertThat(requests).isEmpty();
     }
 

@@ -20,9 +20,6 @@ import org.apache.kafka.common.protocol.Errors;
  * </pre>
  */
 final class CopySession {
-    /** A fetch by name does not notice a recreated topic, so the logs are compared again after such a pause. */
-    private static final int MAX_UNCHECKED_PAUSE_MS = 1_000;
-
     /** What the next request is for. */
     enum Step {
         /** Asks where an epoch of this log ends at the source. */
@@ -45,6 +42,10 @@ final class CopySession {
     private int askedEpoch;
     private long sourceStart;
     private long fetchedMs;
+    private boolean isByName;
+
+    /** When the last fetch that has succeeded was sent, or else the session began. */
+    private long checkedMs;
 
     CopySession(Clock clock, PartitionCopy copy, LeaderMirroring leader, SourceLeader source) {
         this.clock = clock;
@@ -53,7 +54,7 @@ final class CopySession {
         this.source = source;
         askedEpoch = leader.log().epochOfLastRecord();
         step = hasRecords() ? Step.FIND_EPOCH_END : Step.COPY;
-        fetchedMs = clock.monotonicMs();
+        checkedMs = clock.monotonicMs();
     }
 
     /** Returns whether the session goes on, which the other methods require. If not, it never does again. */
@@ -84,9 +85,7 @@ final class CopySession {
 
     /** Returns the offset for a fetch that is sent now. */
     long beginFetch(boolean isByTopicId) {
-        if (!isByTopicId && step == Step.COPY && hasRecords()
-                && clock.monotonicMs() - fetchedMs > MAX_UNCHECKED_PAUSE_MS)
-            step = Step.COMPARE;
+        isByName = !isByTopicId;
         fetchedMs = clock.monotonicMs();
         return switch (step) {
             case COMPARE -> end() - 1;
@@ -132,7 +131,11 @@ final class CopySession {
 
     /** @param isAll whether the response had room for more, so that the source has nothing else */
     void onFetched(SourceBatches batches, boolean isAll) {
-        if (batches.isUnreadable()) {
+        long elapsedMs = clock.monotonicMs() - checkedMs;
+        checkedMs = fetchedMs;
+        if (isByName && !copy.uncheckedTime().admit(elapsedMs)) {
+            copy.reconnect();
+        } else if (batches.isUnreadable()) {
             copy.halt(Halt.unreadable(end()));
         } else if (batches.highWatermark() < end()) {
             copy.interrupted("The source's high watermark is " + batches.highWatermark() + ", below offset "

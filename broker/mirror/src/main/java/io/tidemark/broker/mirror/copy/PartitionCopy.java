@@ -39,6 +39,7 @@ final class PartitionCopy {
     private final CopyAssignment assignment;
     private final LeaderMirroring leader;
     private final CopyLag lag;
+    private final UncheckedTime uncheckedTime = new UncheckedTime();
     private @Nullable CopySession session;
     private @Nullable Halt halt;
     private @Nullable CopyAdjustment adjustment;
@@ -114,6 +115,10 @@ final class PartitionCopy {
         if (!isLeading())
             reconnect();
         return asking.equals(session);
+    }
+
+    UncheckedTime uncheckedTime() {
+        return uncheckedTime;
     }
 
     /** Ends the session; the next one may begin at once. */
@@ -238,6 +243,7 @@ final class PartitionCopy {
     private boolean store(SourceBatches batches) {
         lastAppendOffset = leader.log().nextOffset();
         lastAppendMs = clock.monotonicMs();
+        uncheckedTime.adapt();
         lag.appending(batches.first().maxOrBaseTimestamp());
         String refusal = leader.append(batches.bytes());
         if (refusal != null)

@@ -16,7 +16,10 @@ final class MirrorFaults {
     /** Longer than a broker's session. */
     private static final int FENCE_MS = 900;
 
-    private final MirrorWorld world;
+    /** A fetch by name cannot detect a new topic that reaches the copy's end sooner. */
+ private static final int UNCHECKED_MS = 2_000;
+
+private final MirrorWorld world;
     private final SeededRandomness random;
     private boolean swallowsNext;
 
@@ -127,9 +130,12 @@ final class MirrorFaults {
                 world.link.cut(mirror.copy.host(i / MirrorSeed.BROKERS), source.host(i % MirrorSeed.BROKERS));
             world.runFor(random.nextInt(FENCE_MS));
         }
-        source.cluster.controller.commit(List.of(Events.topicDeleted(source.topicId())));
+        source.stop();
+source.cluster.controller.commit(List.of(Events.topicDeleted(source.topicId())));
         source.createTopic(new Uuid(random.nextLong(), random.nextLong()));
-        source.begin(source.cluster);
+        if (world.seed.isByName())
+ world.runFor(UNCHECKED_MS);
+source.begin(source.cluster);
         world.count(Situation.RECREATION);
     }
 }

@@ -140,7 +140,7 @@ public final class ConfigLoader {
     /** @param config may be called if there are no problems */
     private record Validated(ParseState state, Supplier<NodeConfig> config) {}
 
-    private Validated validate(PropertiesText text) throws ConfigException {
+    private Validated validate(PropertiesText text) {
         ConfigProviders providers = new ConfigProviders(text.entries(), environment);
         ParseState state = new ParseState(providers);
         text.repeated().forEach(name -> state.warnings

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -33,7 +32,7 @@ final class ClusterReports {
         }
         source = byNode.values().stream().filter(each -> each.voter() != null)
                 .max(Comparator.comparing(NodeReport::quorum, NodeReport.Quorum.BY_PROGRESS)
-                        .thenComparing(NodeReport::nodeId))
+                        .thenComparingInt(NodeReport::nodeId))
                 .orElseThrow(() -> missing("the controllers"));
         kafka = source.image();
         requireAllNodes();
@@ -65,7 +64,7 @@ final class ClusterReports {
 
     /** A broker that is fenced and has no replicas was retired, and need not report. */
     private void requireAllNodes() throws CommandException {
-        SortedSet<Integer> absent = new TreeSet<>(source.quorum().voters().keySet());
+        Set<Integer> absent = new TreeSet<>(source.quorum().voters().keySet());
         if (absent.isEmpty())
             throw new CommandException(
                     "The metadata log of node " + source.nodeId() + " names no voters: " + RUN_KAFKA_AGAIN);

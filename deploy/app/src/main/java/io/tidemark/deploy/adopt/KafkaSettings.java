@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apache.kafka.common.config.ConfigResource.Type;
 
 /** Kafka's dynamic configs, client quotas and feature levels. */
 final class KafkaSettings {
@@ -37,7 +36,7 @@ final class KafkaSettings {
     }
 
     private static ConfigResource resource(byte type, String name) {
-        return switch (Type.forId(type)) {
+        return switch (org.apache.kafka.common.config.ConfigResource.Type.forId(type)) {
             case TOPIC -> ConfigResource.topic(name);
             case BROKER -> name.isEmpty() ? ConfigResource.CLUSTER_DEFAULT
                     : ConfigResource.broker(Integer.parseInt(name));

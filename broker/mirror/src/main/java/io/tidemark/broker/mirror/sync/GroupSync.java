@@ -46,6 +46,9 @@ final class GroupSync {
     private final Predicate<String> isSelected;
     private final Map<String, TopicImage> copies = new HashMap<>();
 
+    /** The high watermarks here that this round has read. */
+    private final Map<TopicIdPartition, Long> ends = new HashMap<>();
+
     /** @param mirrored the topics whose offsets to copy */
     GroupSync(SyncRound round, List<MetadataResponseTopic> mirrored, ClusterImage image) {
         this.round = round;
@@ -160,7 +163,9 @@ final class GroupSync {
         groups.forEach(group -> group.offsets().forEach(
                 (partition, offset) -> highest.merge(partition, Math.max(0, offset.committedOffset()),
                         Math::max)));
-        Map<TopicIdPartition, Long> ends = here.highWatermarks(highest);
+        highest.entrySet().removeIf(each -> each.getValue() <= ends.getOrDefault(each.getKey(), -1L));
+        if (!highest.isEmpty())
+            ends.putAll(here.highWatermarks(highest));
         Map<String, CompletableFuture<Errors>> results = new LinkedHashMap<>();
         groups.forEach(each -> results.put(each.group(), submit(each.clamped(ends, findings))));
         results.forEach((group, result) -> {

@@ -21,7 +21,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.config.ConfigResource.Type;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeAclsResponseData;
 import org.apache.kafka.common.message.DescribeAclsResponseData.AclDescription;
 import org.apache.kafka.common.message.DescribeAclsResponseData.DescribeAclsResource;
@@ -96,7 +96,7 @@ record AccessSync(SyncRound round) {
     private void compareAllowEveryone() {
         int id = round.source().brokerIds().getFirst();
         DescribeConfigsRequestData request = new DescribeConfigsRequestData().setResources(List.of(
-                new DescribeConfigsResource().setResourceType(Type.BROKER.id())
+                new DescribeConfigsResource().setResourceType(ConfigResource.Type.BROKER.id())
                         .setResourceName(Integer.toString(id))
                         .setConfigurationKeys(List.of(ALLOW_EVERYONE))));
         Optional<DescribeConfigsResourceResult> there = round.source().broker(id)

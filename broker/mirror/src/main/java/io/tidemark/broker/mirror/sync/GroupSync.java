@@ -91,7 +91,7 @@ final class GroupSync {
                 .setTopics(List.of(new MetadataRequestTopic().setName(OFFSETS_TOPIC)));
         return round.source().metadata(round.source().anyBroker(), request).topics().stream()
                 .flatMap(each -> each.partitions().stream())
-                .sorted(Comparator.comparing(MetadataResponsePartition::partitionIndex))
+                .sorted(Comparator.comparingInt(MetadataResponsePartition::partitionIndex))
                 .map(MetadataResponsePartition::leaderId).toList();
     }
 

@@ -47,7 +47,8 @@ final class SourceSample {
 
     /** Adds the rate to the report, which must have the topics' offsets. */
     void measure(MetadataResponseData metadata) {
-        round.report().getTopicsList().stream().sorted(Comparator.comparing(SourceTopic::getBytes).reversed())
+        round.report().getTopicsList().stream()
+                .sorted(Comparator.comparingLong(SourceTopic::getBytes).reversed())
                 .forEach(topic -> metadata.topics().find(topic.getName()).partitions()
                         .forEach(each -> read(topic, each)));
         if (bytes >= Math.min(MIN_BYTES, maxBytes))

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.config.ConfigResource.Type;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
@@ -32,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class TopicSync {
     private static final int TOPICS_PER_REQUEST = 100;
     private static final int MAX_EXAMPLES = 3;
+    private static final byte TOPIC_RESOURCE = org.apache.kafka.common.config.ConfigResource.Type.TOPIC.id();
 
     private record Omission(String key, String reason) {}
 
@@ -55,7 +55,7 @@ final class TopicSync {
 
     private void copy(List<MetadataResponseTopic> topics) {
         DescribeConfigsRequestData request = new DescribeConfigsRequestData().setResources(topics.stream()
-                .map(each -> new DescribeConfigsResource().setResourceType(Type.TOPIC.id())
+                .map(each -> new DescribeConfigsResource().setResourceType(TOPIC_RESOURCE)
                         .setResourceName(each.name()).setConfigurationKeys(null))
                 .toList());
         Map<String, DescribeConfigsResult> configs = new HashMap<>();

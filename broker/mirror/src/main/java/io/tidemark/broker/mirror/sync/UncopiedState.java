@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.config.ConfigResource.Type;
 import org.apache.kafka.common.message.DescribeDelegationTokenRequestData;
 import org.apache.kafka.common.message.DescribeDelegationTokenResponseData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
@@ -20,6 +19,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The part of a round that lists what the operator must carry over: SCRAM users, delegation tokens, group configs. */
 record UncopiedState(SourceAdmin.Broker source, ClusterImage image, SyncFindings findings) {
+    private static final byte GROUP_RESOURCE = org.apache.kafka.common.config.ConfigResource.Type.GROUP.id();
+
     void list(MirrorChanged mirror) {
         if (mirror.getCopiesAccess() && source.supports(ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS))
             findings.inform("user", this::listUsers);
@@ -53,7 +54,7 @@ record UncopiedState(SourceAdmin.Broker source, ClusterImage image, SyncFindings
 
     private void listGroupConfigs(Predicate<String> isSelected) {
         var response = source.call(
-                new ListConfigResourcesRequestData().setResourceTypes(List.of(Type.GROUP.id())),
+                new ListConfigResourcesRequestData().setResourceTypes(List.of(GROUP_RESOURCE)),
                 ListConfigResourcesResponseData.class);
         SyncFailure.requireSuccess(response.errorCode(), "group configs", "DescribeConfigs");
         response.configResources().stream().map(each -> each.resourceName()).filter(isSelected)

@@ -3,7 +3,6 @@ package io.tidemark.broker.mirror.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.record.MirrorChanged;
-import java.net.URL;
 import java.util.Optional;
 import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
 import org.junit.jupiter.api.Test;

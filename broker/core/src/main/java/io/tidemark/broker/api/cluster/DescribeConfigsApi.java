@@ -17,6 +17,7 @@ import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,9 @@ import org.apache.kafka.common.protocol.Errors;
 public final class DescribeConfigsApi
         implements
             ApiHandler<DescribeConfigsRequestData, DescribeConfigsResponseData> {
+    /** The most configs in a response besides those of each topic once: a few bytes ask for hundreds of them. */
+    private static final int MAX_OTHER_CONFIGS = 100_000;
+
     private final NodeConfig node;
     private final MetadataCache images;
     private final LoggerConfigs loggers;
@@ -62,16 +66,28 @@ public final class DescribeConfigsApi
             Responder<DescribeConfigsResponseData> responder) {
         DescribeConfigsResponseData response = new DescribeConfigsResponseData();
         ClusterImage image = images.get();
-        for (DescribeConfigsResource resource : request.body().resources())
-            response.results().add(describe(resource, image, request.body()));
+        Set<String> topics = new HashSet<>();
+        int otherConfigs = 0;
+        for (DescribeConfigsResource resource : request.body().resources()) {
+            boolean isNewTopic = resource.resourceType() == org.apache.kafka.common.config.ConfigResource.Type.TOPIC.id()
+                    && topics.add(resource.resourceName());
+            DescribeConfigsResult result = isNewTopic || otherConfigs < MAX_OTHER_CONFIGS
+                    ? describe(resource, image, request.body())
+                    : refused(emptyResult(resource), Errors.POLICY_VIOLATION, "Too many configs; describe fewer resources at once.");
+            otherConfigs += isNewTopic ? 0 : Math.max(1, result.configs().size());
+            response.results().add(result);
+        }
         responder.respond(response);
+    }
+
+    private static DescribeConfigsResult emptyResult(DescribeConfigsResource resource) {
+        return new DescribeConfigsResult().setResourceType(resource.resourceType())
+                .setResourceName(resource.resourceName()).setErrorMessage("");
     }
 
     private DescribeConfigsResult describe(DescribeConfigsResource resource, ClusterImage image,
             DescribeConfigsRequestData request) {
-        DescribeConfigsResult result = new DescribeConfigsResult().setResourceType(resource.resourceType())
-                .setResourceName(resource.resourceName())
-                .setErrorMessage("");
+        DescribeConfigsResult result = emptyResult(resource);
         return switch (org.apache.kafka.common.config.ConfigResource.Type.forId(resource.resourceType())) {
             case TOPIC -> topic(result, resource, image, request);
             case BROKER -> broker(result, resource, image, request);

@@ -48,7 +48,7 @@ public final class Clusters {
     }
 
     /** Waits until a client sees all nodes in the cluster. */
-    static void awaitAllServe(ServerCluster cluster) throws Exception {
+    public static void awaitAllServe(ServerCluster cluster) throws Exception {
         long end = System.nanoTime() + PATIENCE_S * 1_000_000_000L;
         try (Admin admin = admin(cluster.bootstrapServers())) {
             while (admin.describeCluster().nodes().get(PATIENCE_S, TimeUnit.SECONDS).size() < cluster

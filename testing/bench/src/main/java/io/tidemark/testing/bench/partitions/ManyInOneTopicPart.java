@@ -1,6 +1,10 @@
-package io.tidemark.testing.bench;
+package io.tidemark.testing.bench.partitions;
 
 import io.tidemark.testing.bench.ClusterComparison.Pair;
+import io.tidemark.testing.bench.Clusters;
+import io.tidemark.testing.bench.Figures;
+import io.tidemark.testing.bench.Part;
+import io.tidemark.testing.bench.ProcessCost;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.ServerCluster;
 import java.nio.file.Path;
@@ -18,7 +22,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * Measures a topic of 2,000 partitions with three replicas: the time until it is created and a record in each partition
  * is acknowledged by all replicas, the time for 20 more records in each, and then the memory of the three nodes.
  */
-final class ManyInOneTopicPart implements Part {
+public final class ManyInOneTopicPart implements Part {
     private static final int PARTITIONS = 2_000;
     private static final int MORE = 20;
     private static final String TOPIC = "many";

@@ -68,6 +68,14 @@ record AccessSync(SyncRound round) {
         if (differs(acls) && !round
                 .apply(SourceMetadata.newBuilder().setAcls(SourceAcls.newBuilder().addAllAcls(acls))))
             throw new SyncFailure("No topic is created while ACLs of the source are missing here.");
+        listOwnAcls(acls);
+    }
+
+    /** After a reversal these include the rights that were revoked while the other cluster served the clients. */
+    private void listOwnAcls(Set<AclAdded> source) {
+        Set<StandardAcl> copied = source.stream().map(StandardAcl::of).collect(Collectors.toSet());
+        CopiedAcls.uncopied(round.here().image()).filter(each -> !copied.contains(each)).forEach(each -> round.findings()
+                .note("acl", each.toString(), "It exists only here; remove it if the source has revoked it."));
     }
 
     private static AclAdded acl(DescribeAclsResource resource, AclDescription entry) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclPermissionType;
 
@@ -65,6 +66,12 @@ public final class CopiedAcls {
                         || (!marks.contains(each.getId().getHigh()) && source.contains(StandardAcl.of(each))))
                 .map(StandardAcl::of).collect(Collectors.toSet());
         return present.equals(source);
+    }
+
+    /** Returns the ACLs that no present mirror has added, and so none removes. */
+    public static Stream<StandardAcl> uncopied(ClusterImage image) {
+        Set<Long> marks = marks(image);
+        return image.access().acls().stream().filter(each -> !marks.contains(each.getId().getHigh())).map(StandardAcl::of);
     }
 
     private static Set<Long> marks(ClusterImage image) {

@@ -220,6 +220,7 @@ class ChangeMirrorTest {
         accept(acls(acl("User:local", true), acl("User:ann", true)));
         accept(apply());
         assertThat(principals()).containsExactly("User:ann", "User:local");
+        assertThat(CopiedAcls.uncopied(image).map(StandardAcl::principal)).containsExactly("User:local");
         accept(acls());
         assertThat(principals()).containsExactly("User:local");
     }

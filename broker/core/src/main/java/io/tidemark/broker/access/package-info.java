@@ -16,7 +16,8 @@
  * {@link io.tidemark.broker.api.AuditRule}.
  *
  * <p><b>Threads.</b> Rules are called on the shard of the connection, and complete a response on the thread that gives
- * it.
+ * it. If the authorizer is a plug-in, both run on its threads instead, so a rule must not use state of a shard. A rule
+ * may then be abandoned at any question, and be called again for the same request.
  */
 @NullMarked
 package io.tidemark.broker.access;

@@ -55,7 +55,7 @@ public final class PolicyPlugins implements AutoCloseable {
 
     boolean appliesTo(ApiKeys key) {
         return switch (key) {
-            case CREATE_TOPICS -> topics != null;
+            case CREATE_TOPICS -> hasAny();
             case ALTER_CONFIGS, INCREMENTAL_ALTER_CONFIGS -> configs != null;
             default -> false;
         };

@@ -28,11 +28,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.server.policy.AlterConfigPolicy;
 import org.apache.kafka.server.policy.CreateTopicPolicy.RequestMetadata;
 
 /** Creates the topics of one request in their order. Not thread-safe. */
@@ -85,7 +87,7 @@ final class TopicCreation {
             return new Outcome.Created(existing.id(), existing.partitions().size(),
                     existing.partitions().get(0).replicas().size(), stored(topic));
         Optional<Refusal> refusal = refuseName(topic.name()).or(() -> refuseConfigs(topic))
-                .or(() -> refuseRestore(topic));
+                .or(() -> refuseRestore(topic)).or(() -> refuseByConfigPolicy(topic));
         if (refusal.isPresent())
             return new Outcome.Refused(refusal.get());
         return switch (topic.assignments().isEmpty() ? placed(topic)
@@ -118,6 +120,16 @@ final class TopicCreation {
         room.take(partitions.replicas());
         return new Outcome.Created(id, partitions.replicas().size(), partitions.replicas().getFirst().size(),
                 own);
+    }
+
+    /** As in Kafka, the configs of a new topic count as a change of configs. */
+    private Optional<Refusal> refuseByConfigPolicy(CreatableTopic topic) {
+        if (topic.configs().isEmpty())
+            return Optional.empty();
+        return context.policies()
+                .refuse(() -> new PolicyVerdicts.OfConfigs(new AlterConfigPolicy.RequestMetadata(
+                        new ConfigResource(ConfigResource.Type.TOPIC, topic.name()),
+                        Collections.unmodifiableMap(own(topic)))));
     }
 
     /** A policy gets either the manual assignment, or the sizes with the defaults filled in. */

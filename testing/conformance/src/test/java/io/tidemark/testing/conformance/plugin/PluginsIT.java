@@ -8,6 +8,7 @@ import io.tidemark.testing.cluster.InProcessCommand;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.Polling;
 import io.tidemark.testing.cluster.TidemarkCluster;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,7 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreatePartitionsOptions;
@@ -231,14 +232,10 @@ class PluginsIT {
     }
 
     @Test
-    void theStatusOfTheClusterNeedsTheAuthorizersConsent(@TempDir Path directory) throws Exception {
-        String file = Files.write(directory.resolve("ann"),
-                settings("ann").entrySet().stream().map(Object::toString).toList()).toString();
-        Supplier<String> status = () -> InProcessCommand
-                .execute(cluster, "cluster", "status", "--command-config", file).toString();
-        assertThat(status.get()).contains("may not Describe the cluster");
+    void theStatusOfTheClusterNeedsTheAuthorizersConsent() throws Exception {
+        assertThat(run("ann", "cluster status")).contains("may not Describe the cluster");
         AclBinding describe = grant(AclOperation.DESCRIBE, ResourceType.CLUSTER, "kafka-cluster");
-        assertThat(status.get()).doesNotContain("may not Describe the cluster")
+        assertThat(run("ann", "cluster status")).doesNotContain("may not Describe the cluster")
                 .contains(cluster.bootstrapServers());
         revoke(describe);
     }
@@ -253,6 +250,21 @@ class PluginsIT {
         try (Producer<String, String> producer = producer(settings("admin", "client.id", "blue-1"))) {
             until(() -> send(producer, "metered") >= 0 && metric(producer, "produce-throttle-time-max") > 0);
         }
+    }
+
+    @Test
+    void theCallbackLimitsNewPartitions() throws Exception {
+        admin.alterClientQuotas(
+                List.of(new ClientQuotaAlteration(new ClientQuotaEntity(Map.of("client-id", "green")),
+                        List.of(new ClientQuotaAlteration.Op("controller_mutation_rate", 0.001)))))
+                .all().get();
+        AtomicInteger created = new AtomicInteger();
+        until(() -> {
+            try (Admin eager = Admin.create(settings("admin", "client.id", "green-1"))) {
+                create(eager, "eager-" + "x".repeat(created.incrementAndGet())).get();
+            }
+            return run("admin", "quotas list --throttled").contains("team=green");
+        });
     }
 
     @Test
@@ -286,6 +298,14 @@ class PluginsIT {
         for (int i = 0; i < more.length; i += 2)
             settings.put(more[i], more[i + 1]);
         return settings;
+    }
+
+    private String run(String user, String command) throws IOException {
+        Path file = Files.write(cluster.directory(1).resolve(user),
+                settings(user).entrySet().stream().map(Object::toString).toList());
+        List<String> words = new ArrayList<>(List.of(command.split(" ")));
+        words.add("--command-config=" + file);
+        return InProcessCommand.execute(cluster, words.toArray(String[]::new)).toString();
     }
 
     private HttpResponse<String> http(String user, String path, String body) throws Exception {

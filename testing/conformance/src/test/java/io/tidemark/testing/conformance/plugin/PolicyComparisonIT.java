@@ -73,12 +73,16 @@ class PolicyComparisonIT {
     @ValueSource(booleans = {true, false})
     void eachValidTopicIsCheckedWithItsDefaultsOrItsAssignment(boolean validateOnly) throws Exception {
         Map<String, KafkaFuture<Void>> results = admin.createTopics(List.of(
-                new NewTopic("a7", Optional.empty(), Optional.empty()).configs(Map.of("retention.ms", "5")),
+                new NewTopic("a7", Optional.empty(), Optional.empty()),
+                new NewTopic("wide", 7, (short) 1).configs(Map.of("retention.ms", "5")),
+                new NewTopic("brief", 1, (short) 1).configs(Map.of("retention.ms", "7")),
                 new NewTopic("b7", Map.of(0, List.of(1), 1, List.of(1))), new NewTopic("c7", 1, (short) 3),
                 new NewTopic("fine-" + validateOnly, 3, (short) 1)),
                 new CreateTopicsOptions().validateOnly(validateOnly)).values();
 
-        assertRefused(Objects.requireNonNull(results.get("a7")), "a7 2 1 null {retention.ms=5}");
+        assertRefused(Objects.requireNonNull(results.get("a7")), "a7 2 1 null {}");
+        assertRefused(Objects.requireNonNull(results.get("wide")), "wide 7 1 null {retention.ms=5}");
+        assertRefused(Objects.requireNonNull(results.get("brief")), "TOPIC brief {retention.ms=7}");
         assertRefused(Objects.requireNonNull(results.get("b7")), "b7 null null {0=[1], 1=[1]} {}");
         assertThatThrownBy(Objects.requireNonNull(results.get("c7"))::get)
                 .hasCauseInstanceOf(InvalidReplicationFactorException.class);

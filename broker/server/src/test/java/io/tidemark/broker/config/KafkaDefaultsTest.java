@@ -69,7 +69,7 @@ class KafkaDefaultsTest {
             "remote.log.storage.s3.path.style.access", "remote.log.storage.s3.region",
             "remote.log.storage.url", "replica.imbalance.check.interval.seconds",
             "replica.rebalance.drained.brokers", "replica.rebalance.max.bytes.per.second", "super.users",
-            "num.shards", "num.disk.threads", "memory.budget.partitions.bytes",
+            "num.shards", "num.disk.threads", "plugin.timeout.ms", "memory.budget.partitions.bytes",
             "memory.budget.producers.bytes", "memory.budget.offsets.bytes", "memory.budget.groups.bytes",
             "memory.budget.transactions.bytes", "memory.budget.shares.bytes", "memory.budget.sessions.bytes",
             "memory.budget.connections.bytes", "memory.budget.schemas.bytes");

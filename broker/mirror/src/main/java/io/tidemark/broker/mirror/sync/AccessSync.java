@@ -58,10 +58,8 @@ record AccessSync(SyncRound round) {
         response.resources()
                 .forEach(resource -> resource.acls().forEach(each -> acls.add(acl(resource, each))));
         round.report().setAclCount(acls.size());
-        if (here.isEmpty() && !acls.isEmpty())
-            round.findings().block("acl", "",
-                    "The source has ACLs, but this cluster has no authorizer, so every client"
-                            + " may read the copies: set authorizer.class.name.");
+        if (!acls.isEmpty())
+            requireAuthorizer();
         if (here.isPresent() && here.get().allowsWithoutAcl())
             compareAllowEveryone();
         acls.removeIf(this::isOmitted);
@@ -69,6 +67,16 @@ record AccessSync(SyncRound round) {
                 .apply(SourceMetadata.newBuilder().setAcls(SourceAcls.newBuilder().addAllAcls(acls))))
             throw new SyncFailure("No topic is created while ACLs of the source are missing here.");
         listOwnAcls(acls);
+    }
+
+    private void requireAuthorizer() {
+        String authorizer = round.here().broker().config().get(SecurityKeys.AUTHORIZER_CLASS_NAME);
+        if (authorizer.isEmpty())
+            round.findings().block("acl", "", "The source has ACLs, but this cluster has no authorizer, so every client"
+                    + " may read the copies: set authorizer.class.name.");
+        else if (!authorizer.equals(SecurityKeys.STANDARD_AUTHORIZER))
+            round.findings().block("acl", "", "Copied ACLs have no effect under the plug-in " + authorizer
+                    + ": give it the source's rules, and promote with --accept-findings.");
     }
 
     /** After a reversal these include the rights that were revoked while the other cluster served the clients. */

@@ -23,7 +23,8 @@ final class ModuleDependencies {
     static final Map<String, Set<String>> COMMON_PACKAGES = Map.ofEntries( //
             Map.entry("port", Set.of()), //
             Map.entry("id", Set.of("port")), //
-            Map.entry("status", Set.of()), //
+            Map.entry("mirror", Set.of("metadata")), //
+            Map.entry("status", Set.of("mirror")), //
             Map.entry("wire", Set.of("port", "id", "status")), //
             Map.entry("text", Set.of()), //
             Map.entry("schema", Set.of("text")), //

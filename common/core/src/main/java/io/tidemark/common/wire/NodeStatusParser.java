@@ -24,7 +24,8 @@ final class NodeStatusParser {
                 NodeStatusRequest.getDescriptor()) > MAX_OBJECTS)
             throw tooLarge(MAX_OBJECTS + " elements");
         NodeStatusRequest request = NodeStatusRequest.parseFrom(body);
-        if (request.toBuilder().clearMirror().build().getSerializedSize() > NodeStatusApi.MAX_STATUS_REQUEST_BYTES)
+        if (request.toBuilder().clearMirror().build()
+                .getSerializedSize() > NodeStatusApi.MAX_STATUS_REQUEST_BYTES)
             throw tooLarge(NodeStatusApi.MAX_STATUS_REQUEST_BYTES + " bytes");
         return request;
     }

@@ -47,19 +47,24 @@ record AdoptionPlan(String id, ClusterImage image) {
         return new AdoptionPlan(digest(reports.source().quorum(), image), image);
     }
 
-    /** The features that clients see keep Kafka's levels; {@code metadata.version} has another meaning here. */
     private static List<MetadataRecord.Builder> formation(ClusterReports reports) throws CommandException {
         List<MetadataRecord.Builder> records = new ArrayList<>();
         records.add(MetadataRecord.newBuilder()
                 .setClusterFormed(ClusterFormed.newBuilder().setClusterId(reports.source().clusterId())));
         reports.voters().forEach(each -> records.add(MetadataRecord.newBuilder().setVoterAdded(each)));
         KnownFeatures.OF_NEW_CLUSTERS.forEach((name, level) -> records.add(KafkaSettings.featureRecord(name,
-                name.equals(KnownFeatures.METADATA_VERSION) ? level
-                        : reports.kafka().features().level(name))));
+                keepsKafkasLevel(name, reports.kafka()) ? reports.kafka().features().level(name) : level)));
         if (reports.kafka().configs().of(ConfigResource.CLUSTER_DEFAULT).value(MIN_ISR) == null)
             records.add(KafkaSettings.configRecord(ConfigResource.CLUSTER_DEFAULT, MIN_ISR,
                     minInsyncReplicas(reports)));
         return records;
+    }
+
+    /** {@code metadata.version} has another meaning here, and Kafka 3.9 has consumer groups without a feature. */
+    private static boolean keepsKafkasLevel(String feature, ClusterImage kafka) {
+        if (feature.equals(KnownFeatures.GROUP_VERSION))
+            return kafka.features().level(KnownFeatures.METADATA_VERSION) > AdoptionRules.KAFKA_3_9;
+        return !feature.equals(KnownFeatures.METADATA_VERSION);
     }
 
     /** Our default is higher than Kafka's, and would refuse writes that Kafka accepted. */

@@ -30,7 +30,7 @@ import org.apache.kafka.common.internals.Topic;
 /** Finds what in Kafka's metadata Tidemark could not continue with the same meaning. */
 final class AdoptionRules {
     /** Levels of Kafka's {@code metadata.version}. */
-    private static final int KAFKA_3_9 = 21;
+    static final int KAFKA_3_9 = 21;
     private static final int KAFKA_4_3 = 30;
     private static final int KAFKA_4_4 = 33;
     /** Features of Kafka that are always on here. */

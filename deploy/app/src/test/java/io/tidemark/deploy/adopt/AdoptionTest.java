@@ -96,7 +96,7 @@ class AdoptionTest {
 
     @Test
     void idsEpochsAndKafkasDefaultsContinueAndARetiredBrokerIsDropped() throws Exception {
-        one.setMetadata(new KafkaHistory().feature("group.version", 1).broker(4));
+        one.setMetadata(new KafkaHistory().feature("share.version", 1).broker(4));
 
         ClusterImage image = adoptAll();
 
@@ -108,6 +108,7 @@ class AdoptionTest {
         assertThat(image.configs().of(ConfigResource.CLUSTER_DEFAULT).value("min.insync.replicas"))
                 .isEqualTo("1");
         assertThat(image.features().level("group.version")).isOne();
+        assertThat(image.features().level("share.version")).isOne();
         assertThat(image.features().level("transaction.version")).isZero();
     }
 

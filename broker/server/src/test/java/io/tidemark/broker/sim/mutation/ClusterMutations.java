@@ -144,7 +144,7 @@ public final class ClusterMutations {
                     "found.commonWith(epochs, epochStartOffset, endOffset)", "RemoteLog.EMPTY"));
 
     static final List<Mutation> ALL = Stream
-            .of(OF_REPLICATION, OF_TRANSACTIONS, OF_GROUPS, OF_SHARES, OF_REMOTE_STORAGE)
+            .of(OF_REPLICATION, OF_TRANSACTIONS, OF_GROUPS, OF_SHARES, OF_REMOTE_STORAGE, MirrorMutations.ALL)
             .flatMap(List::stream).toList();
 
     private ClusterMutations() {}

@@ -13,6 +13,12 @@ public enum LogMarker {
      * may have gaps, which includes the logs of Kafka and of releases that did not write it.
      */
     GAPLESS("no-gaps"),
+
+    /**
+     * A gap was copied from another log. That one was compacted, though the topic may no longer be and this replica
+     * never has been; so a missing offset is no evidence of damage here.
+     */
+    COPIED_GAPS("copied-gaps"),
     /**
      * The last segment is being truncated; set before the truncation, and cleared after it is synced. A process that is
      * killed between truncating the file and syncing it leaves a file that looks shorter than it may be on disk. If new

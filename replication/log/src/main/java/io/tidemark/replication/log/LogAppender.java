@@ -122,7 +122,7 @@ final class LogAppender {
         for (int at = runStart; at < end; at += batch.sizeInBytes()) {
             batch.wrap(bytes, at);
             if (batch.baseOffset() > nextOffset)
-                integrity.allowGaps();
+                integrity.copyGap();
             // Compaction may have removed the first records of the epoch from the leader's log.
             if (batch.leaderEpoch() >= 0)
                 epochs.assign(batch.leaderEpoch(), nextOffset);

@@ -27,6 +27,8 @@ final class LogIntegrity {
 
     /** Whether the {@linkplain LogMarker#GAPLESS marker of a gapless log} is known to be absent. */
     private boolean mayHaveGaps;
+    /** Whether {@link LogMarker#COPIED_GAPS} exists; null until that matters. */
+    private @Nullable Boolean hasCopiedGaps;
 
     private List<Damage> recoveredDamage = List.of();
 
@@ -41,7 +43,19 @@ final class LogIntegrity {
 
     /** Whether each offset of the log must have a record, so that a missing one shows damage. */
     boolean isGapless() {
-        return !areGapsAccepted && !config.get().compaction().isOn() && offsets.cleanedUpTo() == 0;
+        return !areGapsAccepted && !config.get().compaction().isOn() && offsets.cleanedUpTo() == 0
+                && !hasCopiedGaps();
+    }
+
+    private boolean hasCopiedGaps() {
+        try {
+            if (hasCopiedGaps == null)
+                hasCopiedGaps = files.environment().disk()
+                        .exists(files.directory().resolve(LogMarker.COPIED_GAPS.fileName));
+            return hasCopiedGaps;
+        } catch (IOException unknown) {
+            return false; // no reader skips a gap without the evidence
+        }
     }
 
     /** Whether an empty segment stands in for missing first ones, which another replica may still have. */
@@ -100,6 +114,16 @@ final class LogIntegrity {
         LogMarker.GAPLESS.clear(files.environment().disk(), files.directory());
         unsynced.directoryChanged();
         mayHaveGaps = true;
+    }
+
+    /** As {@link #allowGaps}, before a gap of another log is appended. */
+    void copyGap() throws IOException {
+        allowGaps();
+        if (hasCopiedGaps())
+            return;
+        LogMarker.COPIED_GAPS.set(files.environment().disk(), files.directory());
+        unsynced.directoryChanged();
+        hasCopiedGaps = true;
     }
 
     // ---- damage among flushed records

@@ -93,7 +93,8 @@ final class LeaderAppends {
     private @Nullable ProduceResult checkWritable(AppendOrigin origin) {
         if (!isr.registration().isReadOnly())
             return null;
-        return origin.endsTransactions() ? ProduceResult.failed(Errors.NOT_LEADER_OR_FOLLOWER) : ProduceResult.READ_ONLY;
+        return origin.endsTransactions() ? ProduceResult.failed(Errors.NOT_LEADER_OR_FOLLOWER)
+                : ProduceResult.READ_ONLY;
     }
 
     /** Stages batches of a mirror's source, with their offsets and epochs. */

@@ -162,6 +162,15 @@ class MirroredLeaderTest {
         assertThat(it.followerFetches(2, 1, EPOCH + 1).bytes()).isEqualTo(2 * plain(0, 0).remaining());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCopiedGapIsNoDamageInATopicThatIsNoLongerCompacted(boolean stopsCleanly) {
+        copy(plain(0, 0), plain(10, 0));
+        restart(stopsCleanly, EPOCH + 1);
+        it.run(() -> it.partition.reconfigure(LogConfig.DEFAULT, 2));
+        assertThat(it.followerFetches(2, 5, EPOCH + 1).bytes()).isEqualTo(plain(0, 0).remaining());
+    }
+
     private LeaderMirroring mirroring() {
         return Objects.requireNonNull(it.partition.mirroring());
     }

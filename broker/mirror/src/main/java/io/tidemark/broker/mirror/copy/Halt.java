@@ -26,7 +26,8 @@ record Halt(CopyState state, String problem, @Nullable MirrorBounds resumption) 
         String cause = "The source does not have the records of offsets %d to %d that are here."
                 .formatted(offset, end - 1);
         return new Halt(CopyState.DIVERGED, cause + (resumption == null ? KEEP_OR_COPY
-                : " Save those that you need, then discard them with 'tidemark mirror resume'."), resumption);
+                : " Save those that you need, then discard them with 'tidemark mirror resume --discard'."),
+                resumption);
     }
 
     static Halt shorter(long end) {
@@ -42,8 +43,8 @@ record Halt(CopyState state, String problem, @Nullable MirrorBounds resumption) 
     static Halt overtaken(long end, MirrorBounds resumption) {
         return new Halt(CopyState.OVERTAKEN,
                 ("The source has deleted offsets %d to %d before they were copied. Save the"
-                        + " earlier records if you need them, then discard them with 'tidemark mirror resume'.")
-                        .formatted(end, resumption.getBaseOffset() - 1),
+                        + " earlier records if you need them, then discard them with 'tidemark mirror resume --discard'.")
+                        .formatted(end, resumption.getLogStartOffset() - 1),
                 resumption);
     }
 

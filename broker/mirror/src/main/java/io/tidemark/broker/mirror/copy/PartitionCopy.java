@@ -265,14 +265,15 @@ final class PartitionCopy {
         if (isPaused)
             return progress.setState(CopyState.PAUSED).build();
         return progress.setState(interruption == null ? CopyState.COPYING : CopyState.CONNECTING)
-                .setProblem(obstacle()).build();
+                .setProblem(obstacle(progress.hasLagRecords())).build();
     }
 
-    private String obstacle() {
+    private String obstacle(boolean isLagKnown) {
         if (!leader.hasRoom())
             return "The leader's disk is full; see 'tidemark cluster status'.";
         if (leader.isUnderMinIsr())
             return "Fewer than min.insync.replicas are in sync here; see 'tidemark cluster status'.";
-        return Objects.requireNonNullElse(interruption, "");
+        return Objects.requireNonNullElse(interruption, isLagKnown ? ""
+                : "No fetch has completed for some seconds: the source does not answer, or the throttle is very low.");
     }
 }

@@ -72,8 +72,9 @@ record AccessSync(SyncRound round) {
     private void requireAuthorizer() {
         String authorizer = round.here().broker().config().get(SecurityKeys.AUTHORIZER_CLASS_NAME);
         if (authorizer.isEmpty())
-            round.findings().block("acl", "", "The source has ACLs, but this cluster has no authorizer, so every client"
-                    + " may read the copies: set authorizer.class.name.");
+            round.findings().block("acl", "",
+                    "The source has ACLs, but this cluster has no authorizer, so every client"
+                            + " may read the copies: set authorizer.class.name.");
         else if (!authorizer.equals(SecurityKeys.STANDARD_AUTHORIZER))
             round.findings().block("acl", "", "Copied ACLs have no effect under the plug-in " + authorizer
                     + ": give it the source's rules, and promote with --accept-findings.");
@@ -82,8 +83,10 @@ record AccessSync(SyncRound round) {
     /** After a reversal these include the rights that were revoked while the other cluster served the clients. */
     private void listOwnAcls(Set<AclAdded> source) {
         Set<StandardAcl> copied = source.stream().map(StandardAcl::of).collect(Collectors.toSet());
-        CopiedAcls.uncopied(round.here().image()).filter(each -> !copied.contains(each)).forEach(each -> round.findings()
-                .note("acl", each.toString(), "It exists only here; remove it if the source has revoked it."));
+        CopiedAcls.uncopied(round.here().image()).filter(each -> !copied.contains(each))
+                .forEach(each -> round.findings()
+                        .note("acl", each.toString(),
+                                "It exists only here; remove it if the source has revoked it."));
     }
 
     private static AclAdded acl(DescribeAclsResource resource, AclDescription entry) {

@@ -171,7 +171,9 @@ final class GroupSync {
         results.forEach((group, result) -> {
             Errors error = SyncFailure.await(result);
             if (error == Errors.NON_EMPTY_GROUP)
-                findings.note("group", group, "It has members here, so its offsets are not copied.");
+                findings.block("group", group,
+                        "It has members here, so its offsets are not copied: stop them until the"
+                                + " promotion, or exclude it with 'tidemark mirror alter --groups'.");
             else if (error != Errors.NONE)
                 findings.fail("group", group, "Failed to commit its offsets here: " + error + ".");
         });
@@ -188,10 +190,10 @@ final class GroupSync {
             if (here.broker().images().isSessionExpired())
                 // The metadata may lack a promotion.
                 done.accept(Errors.COORDINATOR_NOT_AVAILABLE);
-            else if (step.newest().memberCount(offsets.group()) > 0)
-                done.accept(Errors.NON_EMPTY_GROUP);
             else if (request.topics().isEmpty())
                 done.accept(Errors.NONE);
+            else if (step.newest().memberCount(offsets.group()) > 0)
+                done.accept(Errors.NON_EMPTY_GROUP);
             else
                 machine.offsets().commits().commit(request, response -> done.accept(firstError(response)),
                         step);

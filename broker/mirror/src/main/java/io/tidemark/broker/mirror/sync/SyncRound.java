@@ -73,7 +73,7 @@ final class SyncRound {
         if (source.mirror().getGroups().isEmpty())
             return;
         if (isDenied(metadata.clusterAuthorizedOperations(), AclOperation.DESCRIBE))
-            findings.note("group", "", "Groups that the mirror may not describe are invisible to it. "
+            findings.block("group", "", "Groups that the mirror may not describe are invisible to it. "
                     + SyncFailure.grant("Describe", "--cluster"));
         new GroupSync(this, topics(image, EnumSet.of(Relation.MIRRORED)), image).run();
     }
@@ -120,7 +120,7 @@ final class SyncRound {
                     "The source has the id of this cluster: give the address of another one.");
         if (topics.isEmpty())
             findings.note("topic", "",
-                    "No topic matches, among those that the mirror may describe at the source.");
+                    "No topic matches, among those that the mirror may describe at the source. The pattern is a regular expression, as in 'orders|billing.*'.");
         for (MetadataResponseTopic each : topics)
             if (isDenied(each.topicAuthorizedOperations(), AclOperation.READ))
             findings.block("topic", each.name(),

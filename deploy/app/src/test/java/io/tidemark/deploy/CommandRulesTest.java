@@ -20,7 +20,7 @@ class CommandRulesTest {
     private static final Set<String> CHANGES = Set.of("create", "alter", "delete", "delete-offsets", "reset",
             "set", "unset",
             "add", "append", "remove", "replace", "drain", "unregister", "elect", "run", "cancel", "upgrade",
-            "downgrade", "init", "renew", "set-password", "register", "import", "config");
+            "downgrade", "init", "renew", "set-password", "register", "import", "config", "pause");
 
     /** Commands that change something and have no {@code --dry-run}, each with the reason. */
     private static final Map<String, String> WITHOUT_DRY_RUN = Map.of( //

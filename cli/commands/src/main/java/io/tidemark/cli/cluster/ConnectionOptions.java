@@ -14,7 +14,8 @@ public class ConnectionOptions {
     private static final String BOOTSTRAP_VARIABLE = "TIDEMARK_BOOTSTRAP";
     private static final String DEFAULT_BOOTSTRAP = "127.0.0.1:9092";
 
-    public static final String SERVERS_DESCRIPTION = "The bootstrap servers (default: $" + BOOTSTRAP_VARIABLE + ", else " + DEFAULT_BOOTSTRAP + ").";
+    public static final String SERVERS_DESCRIPTION = "The bootstrap servers (default: $" + BOOTSTRAP_VARIABLE
+            + ", else " + DEFAULT_BOOTSTRAP + ").";
 
     @Option(names = {"-b",
         "--bootstrap-server"}, paramLabel = "HOST:PORT[,..]", description = SERVERS_DESCRIPTION)

@@ -11,7 +11,8 @@ import picocli.CommandLine.Mixin;
 
 /** Changes a mirror's definition. */
 @Command(name = "alter", description = "Changes what a mirror copies, its throttle, or its connection. --from replaces the "
-        + "stored credentials too, by those of --command-config.", footer = {"", "Example:", "  tidemark mirror alter old --throttle 200MB"})
+        + "stored credentials too, by those of --command-config.", footer = {"", "Example:",
+            "  tidemark mirror alter old --throttle 200MB"})
 final class AlterMirrorCommand extends MirrorChangeCommand {
     @ArgGroup(exclusive = false)
     private @Nullable SourceOptions source;

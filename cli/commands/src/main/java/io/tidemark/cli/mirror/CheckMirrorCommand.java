@@ -12,8 +12,8 @@ import picocli.CommandLine.Parameters;
         + "The exit code is 1 if a finding would block the promotion.", footer = {"", "Example:",
             "  tidemark mirror check --from kafka-1:9092 --command-config kafka.properties"})
 final class CheckMirrorCommand extends TargetCommand {
-    @Parameters(paramLabel = "NAME", arity = "0..1", description = "The mirror's name, if it exists already.")
-    private String name = "";
+    @Parameters(paramLabel = "NAME", arity = "0..1", defaultValue = "", description = "The mirror's name, if it exists already.")
+    private String name;
 
     @Mixin
     private SourceOptions source;

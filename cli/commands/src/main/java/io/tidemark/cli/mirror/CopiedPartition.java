@@ -27,7 +27,8 @@ record CopiedPartition(TopicPartition id, MirroredTopicChanged topic, Optional<C
     }
 
     String problem() {
-        return progress.map(CopyProgress::getProblem).orElse("No leader here reports it; see 'tidemark cluster status'.");
+        return progress.map(CopyProgress::getProblem)
+                .orElse("No leader here reports it; see 'tidemark cluster status'.");
     }
 
     /** Describes the state, with cause and remedy if something is wrong. */

@@ -23,7 +23,8 @@ final class CreateMirrorCommand extends MirrorChangeCommand {
         SourceCheck check = mirrors.check(definition);
         check.print(out());
         if (!dryRun)
-            mirrors.create(definition.toBuilder().setSourceClusterId(check.sourceClusterId()).build(), List.of());
+            mirrors.create(definition.toBuilder().setSourceClusterId(check.sourceClusterId()).build(),
+                    List.of());
         conclude("created");
         return 0;
     }

@@ -42,13 +42,15 @@ final class DefinitionOptions {
         given.put(MirrorChanged.MAX_BYTES_PER_SECOND_FIELD_NUMBER, bytesPerSecond);
     }
 
-    @Option(names = {"--replicas", "--replication-factor"}, paramLabel = "N", description = "The replication factor of new topics; 0 for this cluster's default.")
+    @Option(names = {"--replicas",
+        "--replication-factor"}, paramLabel = "N", description = "The replication factor of new topics; 0 for this cluster's default.")
     void replicas(int count) {
         given.put(MirrorChanged.REPLICATION_FACTOR_FIELD_NUMBER, count);
     }
 
     static MirrorChanged defaults(String name) {
-        return MirrorChanged.newBuilder().setName(name).setTopics(".*").setGroups(".*").setFollowDeletes(".*-repartition").setCopiesAccess(true).build();
+        return MirrorChanged.newBuilder().setName(name).setTopics(".*").setGroups(".*")
+                .setFollowDeletes(".*-repartition").setCopiesAccess(true).build();
     }
 
     Set<Integer> fields() {
@@ -57,7 +59,8 @@ final class DefinitionOptions {
 
     MirrorChanged applyTo(MirrorChanged definition) {
         MirrorChanged.Builder changed = definition.toBuilder();
-        given.forEach((field, value) -> changed.setField(MirrorChanged.getDescriptor().findFieldByNumber(field), value));
+        given.forEach((field, value) -> changed
+                .setField(MirrorChanged.getDescriptor().findFieldByNumber(field), value));
         return changed.build();
     }
 }

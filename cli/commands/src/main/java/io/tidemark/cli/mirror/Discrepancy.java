@@ -10,12 +10,14 @@ import java.util.stream.Stream;
 /** Something that is not copied, or is different here, as commands print it. */
 record Discrepancy(String kind, String name, String message, boolean blocking, boolean pending) {
     static Discrepancy of(MirrorFinding finding) {
-        return new Discrepancy(finding.getKind(), finding.getName(), finding.getMessage(), finding.getBlocking(), finding.getPending());
+        return new Discrepancy(finding.getKind(), finding.getName(), finding.getMessage(),
+                finding.getBlocking(), finding.getPending());
     }
 
     /** Returns each finding once, the blocking ones first. */
     static List<Discrepancy> all(Stream<MirrorFinding> findings) {
-        return findings.map(Discrepancy::of).distinct().sorted(Comparator.comparing(each -> !each.blocking())).toList();
+        return findings.map(Discrepancy::of).distinct().sorted(Comparator.comparing(each -> !each.blocking()))
+                .toList();
     }
 
     boolean needsOperator() {
@@ -27,6 +29,7 @@ record Discrepancy(String kind, String name, String message, boolean blocking, b
     }
 
     void print(PrintWriter out) {
-        out.println((pending ? "pending   " : blocking ? "blocking  " : "notice    ") + ConsoleText.sanitize(text()));
+        out.println((pending ? "pending   " : blocking ? "blocking  " : "notice    ")
+                + ConsoleText.sanitize(text()));
     }
 }

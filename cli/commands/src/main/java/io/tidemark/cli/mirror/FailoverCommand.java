@@ -35,19 +35,26 @@ final class FailoverCommand extends MirrorChangeCommand {
         if (dryRun)
             return 0;
         if (!isSure)
-            throw new CommandException("Nothing was changed: if the source runs, 'tidemark mirror promote' loses nothing; add --yes to fail over");
+            throw new CommandException(
+                    "Nothing was changed: if the source runs, 'tidemark mirror promote' loses nothing; add --yes to fail over");
         mirrors.promote(view, topics.pattern());
-        note("Made " + ConsoleText.count(view.readOnlyTopics().size(), "topic") + " writable. Keep clients away from the source if it returns.");
+        mirrors.awaitWritable(view, topics.pattern());
+        note("Made " + ConsoleText.count(view.readOnlyTopics().size(), "topic")
+                + " writable. Keep clients away from the source if it returns.");
         return 0;
     }
 
     private static String missing(List<CopiedPartition> copies) {
-        long known = copies.stream().flatMap(each -> each.lagRecords().stream()).mapToLong(Long::longValue).sum();
+        long known = copies.stream().flatMap(each -> each.lagRecords().stream()).mapToLong(Long::longValue)
+                .sum();
         long unknown = copies.stream().filter(each -> each.lagRecords().isEmpty()).count();
         String records = ConsoleText.count(known, "record");
         if (unknown == 0)
             return "Missing here: " + records + ", and all later writes to the source.";
-        return "Missing here: %san unknown number of records in %s%s.".formatted(known == 0 ? "" : records + ", and ", ConsoleText.count(unknown, "partition"),
-                OptionalNumbers.max(copies.stream().map(CopiedPartition::lagMs)).map(ms -> "; the copy was last complete " + Wording.duration(ms) + " ago").orElse(""));
+        return "Missing here: %san unknown number of records in %s%s.".formatted(
+                known == 0 ? "" : records + ", and ", ConsoleText.count(unknown, "partition"),
+                OptionalNumbers.max(copies.stream().map(CopiedPartition::lagMs))
+                        .map(ms -> "; the copy was last complete " + Wording.duration(ms) + " ago")
+                        .orElse(""));
     }
 }

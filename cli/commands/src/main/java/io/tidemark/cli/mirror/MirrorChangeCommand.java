@@ -14,6 +14,7 @@ abstract class MirrorChangeCommand extends TargetCommand {
 
     /** Prints the outcome, given a participle such as "paused". */
     final void conclude(String done) {
-        out().println(ConsoleText.sanitize("Mirror '%s' %s %s".formatted(name, dryRun ? "would be" : "is", done)));
+        out().println(
+                ConsoleText.sanitize("Mirror '%s' %s %s".formatted(name, dryRun ? "would be" : "is", done)));
     }
 }

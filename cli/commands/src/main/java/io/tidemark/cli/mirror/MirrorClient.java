@@ -61,7 +61,8 @@ record MirrorClient(MirrorTransport transport) {
     }
 
     SourceCheck check(MirrorChanged definition) throws CommandException {
-        return SourceCheck.of(askAny(request(definition.getName()).setCheck(definition)), definition.getMaxBytesPerSecond());
+        return SourceCheck.of(askAny(request(definition.getName()).setCheck(definition)),
+                definition.getMaxBytesPerSecond());
     }
 
     SourceEnds sourceEnds(String name, String topics) throws CommandException {
@@ -69,30 +70,40 @@ record MirrorClient(MirrorTransport transport) {
     }
 
     void create(MirrorChanged definition, List<MirroredTopicChanged> reversed) throws CommandException {
-        change(definition.getName(), MirrorChange.newBuilder().setCreate(MirrorCreation.newBuilder().setDefinition(definition).addAllReversedTopics(reversed)));
+        change(definition.getName(), MirrorChange.newBuilder().setCreate(
+                MirrorCreation.newBuilder().setDefinition(definition).addAllReversedTopics(reversed)));
     }
 
     void alter(MirrorChanged definition, Collection<Integer> fields) throws CommandException {
-        change(definition.getName(), MirrorChange.newBuilder().setAlter(MirrorAlteration.newBuilder().setDefinition(definition).addAllFields(fields)));
+        change(definition.getName(), MirrorChange.newBuilder()
+                .setAlter(MirrorAlteration.newBuilder().setDefinition(definition).addAllFields(fields)));
     }
 
     void setPaused(String name, boolean paused) throws CommandException {
-        alter(MirrorChanged.newBuilder().setName(name).setPaused(paused).build(), List.of(MirrorChanged.PAUSED_FIELD_NUMBER));
+        alter(MirrorChanged.newBuilder().setName(name).setPaused(paused).build(),
+                List.of(MirrorChanged.PAUSED_FIELD_NUMBER));
     }
 
     /**
-     * Promotes the read-only topics of a view, and waits until no leader refuses writes: clients do not retry that.
+     * Promotes the read-only topics of a view.
      *
      * @param topics the pattern that has selected them; if it is empty, the mirror ends
      */
     void promote(MirrorView view, String topics) throws CommandException {
-        change(view.name(), MirrorChange.newBuilder().setPromote(MirrorPromotion.newBuilder().setEnds(topics.isEmpty())
-                .addAllTopicIds(view.readOnlyTopics().stream().map(each -> each.getState().getTopicId()).toList())));
+        change(view.name(), MirrorChange.newBuilder().setPromote(MirrorPromotion.newBuilder()
+                .setEnds(topics.isEmpty())
+                .addAllTopicIds(
+                        view.readOnlyTopics().stream().map(each -> each.getState().getTopicId()).toList())));
+    }
+
+    /** Waits until no leader refuses writes to the topics that were promoted: clients do not retry that. */
+    void awaitWritable(MirrorView view, String topics) throws CommandException {
         long deadlineMs = transport.monotonicMs() + PROPAGATION_TIMEOUT_MS;
         while (mayRefuseWrites(view, topics)) {
             if (transport.monotonicMs() > deadlineMs)
-                throw new CommandException("The topics are promoted, but not all brokers have confirmed it, and the source was"
-                        + " not read again; see 'tidemark cluster status'");
+                throw new CommandException(
+                        "The topics are promoted, but some may still refuse writes, and the source was"
+                                + " not checked for later writes; see 'tidemark cluster status'");
             transport.pause(POLL_MS);
         }
     }
@@ -100,10 +111,12 @@ record MirrorClient(MirrorTransport transport) {
     /** A broker's replicas get their new epochs some time after its metadata has the promotion. */
     private boolean mayRefuseWrites(MirrorView before, String topics) {
         Map<TopicPartition, Integer> readOnlyEpochs = new HashMap<>();
-        before.partitions().forEach(copy -> copy.progress().ifPresent(each -> readOnlyEpochs.put(copy.id(), each.getLeaderEpoch())));
+        before.partitions().forEach(copy -> copy.progress()
+                .ifPresent(each -> readOnlyEpochs.put(copy.id(), each.getLeaderEpoch())));
         try {
             return describe(before.name(), topics).isAnyReadOnly(before.readOnlyNames())
-                    || !Collections.disjoint(transport.leaderEpochs(readOnlyEpochs.keySet()).entrySet(), readOnlyEpochs.entrySet());
+                    || !Collections.disjoint(transport.leaderEpochs(readOnlyEpochs.keySet()).entrySet(),
+                            readOnlyEpochs.entrySet());
         } catch (CommandException unknown) {
             return true;
         }
@@ -113,7 +126,8 @@ record MirrorClient(MirrorTransport transport) {
         List<MirrorFinding> refused = askAny(request(name).setChange(change)).getFindingsList();
         if (!refused.isEmpty())
             throw new CommandException("The controllers refused %s of the change, such as %s"
-                    .formatted(ConsoleText.count(refused.size(), "part"), Discrepancy.of(refused.getFirst()).text()));
+                    .formatted(ConsoleText.count(refused.size(), "part"),
+                            Discrepancy.of(refused.getFirst()).text()));
     }
 
     private static MirrorRequest.Builder request(String name) {
@@ -126,7 +140,8 @@ record MirrorClient(MirrorTransport transport) {
 
     private static MirrorView named(String name, List<MirrorView> views) throws CommandException {
         return views.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow(
-                () -> new CommandException("There is no mirror '" + name + "'; 'tidemark mirror status' lists them"));
+                () -> new CommandException(
+                        "There is no mirror '" + name + "'; 'tidemark mirror status' lists them"));
     }
 
     /** Asks one broker after the other until one answers. */
@@ -139,7 +154,9 @@ record MirrorClient(MirrorTransport transport) {
             failure = unanswered(broker, silence);
         }
         if (request.hasChange())
-            throw new CommandException(failure.getMessage() + "; 'tidemark mirror status' shows whether the change was made", failure);
+            throw new CommandException(
+                    failure.getMessage() + "; 'tidemark mirror status' shows whether the change was made",
+                    failure);
         throw failure;
     }
 
@@ -148,14 +165,17 @@ record MirrorClient(MirrorTransport transport) {
         Map<Node, NodeStatusResult> results = ask(transport.brokers(), request);
         Map<String, List<MirrorDescription>> parts = new TreeMap<>();
         List<CommandException> failures = new ArrayList<>();
-        results.keySet().stream().sorted(Comparator.comparingLong(broker -> -metadataOffset(results.get(broker)))).forEach(broker -> {
-            try {
-                for (MirrorDescription part : response(broker, results.get(broker)).getMirrorsList())
-                    parts.computeIfAbsent(part.getDefinition().getName(), _ -> new ArrayList<>()).add(part);
-            } catch (CommandException e) {
-                failures.add(e);
-            }
-        });
+        results.keySet().stream()
+                .sorted(Comparator.comparingLong(broker -> -metadataOffset(results.get(broker))))
+                .forEach(broker -> {
+                    try {
+                        for (MirrorDescription part : response(broker, results.get(broker)).getMirrorsList())
+                            parts.computeIfAbsent(part.getDefinition().getName(), _ -> new ArrayList<>())
+                                    .add(part);
+                    } catch (CommandException e) {
+                        failures.add(e);
+                    }
+                });
         if (failures.size() == results.size())
             throw failures.isEmpty() ? noBroker() : failures.getFirst();
         List<String> unanswered = failures.stream().map(each -> String.valueOf(each.getMessage())).toList();
@@ -166,19 +186,24 @@ record MirrorClient(MirrorTransport transport) {
         return result instanceof Answered answered ? answered.status().getMetadataOffset() : -1;
     }
 
-    private Map<Node, NodeStatusResult> ask(Collection<Node> brokers, MirrorRequest.Builder mirror) throws CommandException {
+    private Map<Node, NodeStatusResult> ask(Collection<Node> brokers, MirrorRequest.Builder mirror)
+            throws CommandException {
         NodeStatusRequest request = NodeStatusRequest.newBuilder().setMirror(mirror).build();
         if (request.getSerializedSize() > NodeStatusApi.MAX_REQUEST_BYTES)
-            throw new CommandException("The request exceeds " + DataSize.format(NodeStatusApi.MAX_REQUEST_BYTES)
+            throw new CommandException("The request exceeds "
+                    + DataSize.format(NodeStatusApi.MAX_REQUEST_BYTES)
                     + "; use a trust store with only the source's authorities, or select fewer topics with --topics");
         return transport.ask(brokers, request, mirror.hasDescribe() ? DESCRIBE_TIMEOUT : FORWARDED_TIMEOUT);
     }
 
-    private static MirrorResponse response(Node broker, @Nullable NodeStatusResult result) throws CommandException {
+    private static MirrorResponse response(Node broker, @Nullable NodeStatusResult result)
+            throws CommandException {
         if (result instanceof NotAnswered silence)
             throw unanswered(broker, silence);
         if (!(result instanceof Answered answered) || !answered.status().hasMirror())
-            throw new CommandException("The broker at %s:%d does not support mirrors: it is not Tidemark, or an older release".formatted(broker.host(), broker.port()));
+            throw new CommandException(
+                    "The broker at %s:%d does not support mirrors: it is not Tidemark, or an older release"
+                            .formatted(broker.host(), broker.port()));
         MirrorResponse response = answered.status().getMirror();
         if (response.getErrorCode() != Errors.NONE.code())
             throw new CommandException(response.getErrorMessage());

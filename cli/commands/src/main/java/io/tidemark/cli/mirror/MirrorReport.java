@@ -13,27 +13,36 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** A mirror's status, as commands print it. */
-record MirrorReport(String name, String state, boolean healthy, Optional<Long> lagRecords, Optional<Long> lagMs,
-        OptionalLong synchronizedAgoMs, DefinitionLine definition, List<String> promotedTopics, List<CopyLine> partitions,
+record MirrorReport(String name, String state, boolean healthy, Optional<Long> lagRecords,
+        Optional<Long> lagMs,
+        OptionalLong synchronizedAgoMs, DefinitionLine definition, List<String> promotedTopics,
+        List<CopyLine> partitions,
         List<Discrepancy> findings, List<String> unanswered) {
-    record DefinitionLine(String from, String sourceClusterId, String topics, String excludeTopics, String groups,
+    record DefinitionLine(String from, String sourceClusterId, String topics, String excludeTopics,
+            String groups,
             String followDeletes, boolean copyAccess, long throttle, int replicas) {
         static DefinitionLine of(MirrorChanged mirror) {
-            return new DefinitionLine(String.join(",", mirror.getBootstrapServersList()), mirror.getSourceClusterId(), mirror.getTopics(),
-                    mirror.getExcludedTopics(), mirror.getGroups(), mirror.getFollowDeletes(), mirror.getCopiesAccess(),
+            return new DefinitionLine(String.join(",", mirror.getBootstrapServersList()),
+                    mirror.getSourceClusterId(), mirror.getTopics(),
+                    mirror.getExcludedTopics(), mirror.getGroups(), mirror.getFollowDeletes(),
+                    mirror.getCopiesAccess(),
                     mirror.getMaxBytesPerSecond(), mirror.getReplicationFactor());
         }
 
         String text() {
-            return ConsoleText.sanitize("Copies from %s: topics '%s'%s, groups '%s', deletes in '%s'%s%s".formatted(from, topics,
-                    excludeTopics.isEmpty() ? "" : " except '" + excludeTopics + "'", groups, followDeletes, copyAccess ? ", ACLs and quotas" : "",
-                    throttle == 0 ? "" : "; at most " + DataSize.format(throttle) + "/s"));
+            return ConsoleText.sanitize(
+                    "Copies from %s: topics '%s'%s, groups '%s', deletes in '%s'%s%s".formatted(from, topics,
+                            excludeTopics.isEmpty() ? "" : " except '" + excludeTopics + "'", groups,
+                            followDeletes, copyAccess ? ", ACLs and quotas" : "",
+                            throttle == 0 ? "" : "; at most " + DataSize.format(throttle) + "/s"));
         }
     }
 
-    record CopyLine(String topic, int partition, String state, Optional<Long> highWatermark, Optional<Long> lagRecords, Optional<Long> lagMs, String problem) {
+    record CopyLine(String topic, int partition, String state, Optional<Long> highWatermark,
+            Optional<Long> lagRecords, Optional<Long> lagMs, String problem) {
         static CopyLine of(CopiedPartition copy) {
-            return new CopyLine(copy.id().topic(), copy.id().partition(), copy.state(), copy.progress().map(CopyProgress::getHighWatermark),
+            return new CopyLine(copy.id().topic(), copy.id().partition(), copy.state(),
+                    copy.progress().map(CopyProgress::getHighWatermark),
                     copy.lagRecords(), copy.lagMs(), copy.problem());
         }
     }
@@ -42,11 +51,15 @@ record MirrorReport(String name, String state, boolean healthy, Optional<Long> l
         List<CopiedPartition> copies = view.partitions();
         boolean hasAllTopics = view.hasAllTopics();
         boolean isCopying = hasAllTopics && copies.stream().allMatch(CopiedPartition::isCopying);
-        boolean isHealthy = isCopying && !view.definition().getPaused() && copies.stream().allMatch(each -> each.problem().isEmpty())
+        boolean isHealthy = isCopying && !view.definition().getPaused()
+                && copies.stream().allMatch(each -> each.problem().isEmpty())
                 && view.findings().stream().noneMatch(Discrepancy::needsOperator);
-        return new MirrorReport(view.name(), state(view.definition(), copies, isCopying), isHealthy || view.definition().getEnded(),
-                OptionalNumbers.sum(copies.stream().map(CopiedPartition::lagRecords)).filter(_ -> hasAllTopics && !copies.isEmpty()),
-                OptionalNumbers.max(copies.stream().map(CopiedPartition::lagMs)).filter(_ -> hasAllTopics && !copies.isEmpty()),
+        return new MirrorReport(view.name(), state(view.definition(), copies, isCopying),
+                isHealthy || view.definition().getEnded(),
+                OptionalNumbers.sum(copies.stream().map(CopiedPartition::lagRecords))
+                        .filter(_ -> hasAllTopics && !copies.isEmpty()),
+                OptionalNumbers.max(copies.stream().map(CopiedPartition::lagMs))
+                        .filter(_ -> hasAllTopics && !copies.isEmpty()),
                 view.synchronizedAgoMs(), DefinitionLine.of(view.definition()),
                 view.promotedTopics().stream().map(MirroredTopicDescription::getName).toList(),
                 copies.stream().map(CopyLine::of).toList(), view.findings(), view.unanswered());
@@ -64,25 +77,31 @@ record MirrorReport(String name, String state, boolean healthy, Optional<Long> l
 
     static void printList(List<MirrorReport> mirrors, PrintWriter out) {
         Table table = new Table("MIRROR", "FROM", "STATE", "PARTITIONS", "LAG", "BEHIND", "SEE");
-        mirrors.forEach(each -> table.row(each.name, each.definition.from(), each.state, each.partitions.size(),
-                each.partitions.isEmpty() ? null : OptionalNumbers.number(each.lagRecords), each.partitions.isEmpty() ? null : OptionalNumbers.seconds(each.lagMs),
-                each.healthy ? null : "tidemark mirror status " + each.name));
+        mirrors.forEach(
+                each -> table.row(each.name, each.definition.from(), each.state, each.partitions.size(),
+                        each.partitions.isEmpty() ? null : OptionalNumbers.number(each.lagRecords),
+                        each.partitions.isEmpty() ? null : OptionalNumbers.seconds(each.lagMs),
+                        each.healthy ? null : "tidemark mirror status " + each.name));
         table.print(out, "");
         out.println(ConsoleText.count(mirrors.size(), "mirror"));
     }
 
     void print(PrintWriter out) {
         out.println(ConsoleText.sanitize(name) + ": " + state + (partitions.isEmpty() ? ""
-                : ", lag %s, behind %s".formatted(OptionalNumbers.number(lagRecords), OptionalNumbers.seconds(lagMs))));
+                : ", lag %s, behind %s".formatted(OptionalNumbers.number(lagRecords),
+                        OptionalNumbers.seconds(lagMs))));
         out.println(definition.text());
         Table table = new Table("TOPIC", "PARTITION", "STATE", "END", "LAG", "BEHIND", "PROBLEM");
-        partitions.forEach(each -> table.row(each.topic(), each.partition(), each.state(), OptionalNumbers.number(each.highWatermark()),
-                OptionalNumbers.number(each.lagRecords()), OptionalNumbers.seconds(each.lagMs()), each.problem()));
+        partitions.forEach(each -> table.row(each.topic(), each.partition(), each.state(),
+                OptionalNumbers.number(each.highWatermark()),
+                OptionalNumbers.number(each.lagRecords()), OptionalNumbers.seconds(each.lagMs()),
+                each.problem()));
         promotedTopics.forEach(each -> table.row(each, null, "promoted", null, null, null, null));
         table.print(out, "  ");
         if (!partitions.isEmpty())
             out.println("Last complete copy of configs, offsets and access: "
-                    + (synchronizedAgoMs.isPresent() ? Wording.duration(synchronizedAgoMs.getAsLong()) + " ago" : "unknown"));
+                    + (synchronizedAgoMs.isPresent()
+                            ? Wording.duration(synchronizedAgoMs.getAsLong()) + " ago" : "unknown"));
         findings.forEach(each -> each.print(out));
         unanswered.forEach(each -> out.println(ConsoleText.sanitize(each)));
     }

@@ -12,9 +12,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Lists mirrors, or shows one. */
-@Command(name = "status", aliases = {"list", "ls"}, description = "Lists the mirrors with their lag, or shows the partitions and findings of one. "
-        + "The exit code is 1 if one does not copy everything.", footer = {"", "Examples:",
-            "  tidemark mirror status", "  tidemark mirror status old --wait 60s"})
+@Command(name = "status", aliases = {"list",
+    "ls"}, description = "Lists the mirrors with their lag, or shows the partitions and findings of one. "
+            + "The exit code is 1 if one does not copy everything.", footer = {"", "Examples:",
+                "  tidemark mirror status", "  tidemark mirror status old --wait 60s"})
 final class MirrorStatusCommand extends TargetCommand {
     private static final long POLL_MS = 500;
 
@@ -48,7 +49,8 @@ final class MirrorStatusCommand extends TargetCommand {
     }
 
     private List<MirrorReport> read(MirrorClient mirrors) throws CommandException {
-        List<MirrorView> views = name == null ? mirrors.list(topics.pattern()) : List.of(mirrors.describe(name, topics.pattern()));
+        List<MirrorView> views = name == null ? mirrors.list(topics.pattern())
+                : List.of(mirrors.describe(name, topics.pattern()));
         return views.stream().map(MirrorReport::of).toList();
     }
 

@@ -19,7 +19,8 @@ import org.apache.kafka.common.TopicPartition;
 interface MirrorTransport {
     Collection<Node> brokers() throws CommandException;
 
-    Map<Node, NodeStatusResult> ask(Collection<Node> brokers, NodeStatusRequest request, Duration timeout) throws CommandException;
+    Map<Node, NodeStatusResult> ask(Collection<Node> brokers, NodeStatusRequest request, Duration timeout)
+            throws CommandException;
 
     /** Returns the epochs in which the leaders serve these partitions. */
     Map<TopicPartition, Integer> leaderEpochs(Set<TopicPartition> partitions) throws CommandException;
@@ -36,15 +37,19 @@ interface MirrorTransport {
         }
 
         @Override
-        public Map<Node, NodeStatusResult> ask(Collection<Node> brokers, NodeStatusRequest request, Duration timeout) throws CommandException {
+        public Map<Node, NodeStatusResult> ask(Collection<Node> brokers, NodeStatusRequest request,
+                Duration timeout) throws CommandException {
             return cluster.nodeStatusClient().ask(brokers, request, timeout);
         }
 
         @Override
-        public Map<TopicPartition, Integer> leaderEpochs(Set<TopicPartition> partitions) throws CommandException {
-            Map<TopicPartition, OffsetSpec> ends = partitions.stream().collect(Collectors.toMap(each -> each, _ -> OffsetSpec.latest()));
+        public Map<TopicPartition, Integer> leaderEpochs(Set<TopicPartition> partitions)
+                throws CommandException {
+            Map<TopicPartition, OffsetSpec> ends = partitions.stream()
+                    .collect(Collectors.toMap(each -> each, _ -> OffsetSpec.latest()));
             return cluster.await(cluster.admin().listOffsets(ends).all()).entrySet().stream()
-                    .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().leaderEpoch().orElse(-1)));
+                    .collect(Collectors.toMap(Map.Entry::getKey,
+                            each -> each.getValue().leaderEpoch().orElse(-1)));
         }
 
         @Override

@@ -37,7 +37,8 @@ record MirrorView(List<MirrorDescription> parts, List<String> unanswered) {
     }
 
     List<MirroredTopicDescription> topics() {
-        return parts.getFirst().getTopicsList().stream().sorted(Comparator.comparing(MirroredTopicDescription::getName)).toList();
+        return parts.getFirst().getTopicsList().stream()
+                .sorted(Comparator.comparing(MirroredTopicDescription::getName)).toList();
     }
 
     List<MirroredTopicDescription> readOnlyTopics() {
@@ -57,13 +58,16 @@ record MirrorView(List<MirrorDescription> parts, List<String> unanswered) {
         if (definition().getEnded())
             throw new CommandException("Mirror '" + name() + "' is already promoted");
         if (!pattern.isEmpty() && readOnlyTopics().isEmpty())
-            throw new CommandException("No read-only topic matches '%s'; 'tidemark mirror status %s' lists them".formatted(pattern, name()));
+            throw new CommandException(
+                    "No read-only topic matches '%s'; 'tidemark mirror status %s' lists them"
+                            .formatted(pattern, name()));
         return requireAllVisible();
     }
 
     MirrorView requireAllVisible() throws CommandException {
         if (parts.getFirst().getHasHiddenTopics())
-            throw new CommandException("Mirror '" + name() + "' has topics that you may not describe; this needs Describe on all of them");
+            throw new CommandException("Mirror '" + name()
+                    + "' has topics that you may not describe; this needs Describe on all of them");
         return this;
     }
 
@@ -73,7 +77,8 @@ record MirrorView(List<MirrorDescription> parts, List<String> unanswered) {
      */
     boolean hasAllTopics() {
         return unanswered.isEmpty() && parts.stream().allMatch(part -> !part.getHasHiddenTopics()
-                && (part.hasSynchronizedAgoMs() || part.getFindingsList().stream().anyMatch(MirrorFinding::getPending)));
+                && (part.hasSynchronizedAgoMs()
+                        || part.getFindingsList().stream().anyMatch(MirrorFinding::getPending)));
     }
 
     /** Returns whether some broker may still treat one of these topics as read-only. */
@@ -84,12 +89,15 @@ record MirrorView(List<MirrorDescription> parts, List<String> unanswered) {
 
     /** Returns all read-only partitions, in order. Of two leaders' reports, that of the later epoch counts. */
     List<CopiedPartition> partitions() {
-        Map<TopicPartition, CopyProgress> reported = parts.stream().flatMap(each -> each.getPartitionsList().stream())
-                .collect(Collectors.toMap(each -> new TopicPartition(each.getTopic(), each.getPartition()), each -> each,
+        Map<TopicPartition, CopyProgress> reported = parts.stream()
+                .flatMap(each -> each.getPartitionsList().stream())
+                .collect(Collectors.toMap(each -> new TopicPartition(each.getTopic(), each.getPartition()),
+                        each -> each,
                         BinaryOperator.maxBy(Comparator.comparingInt(CopyProgress::getLeaderEpoch))));
         return readOnlyTopics().stream().flatMap(topic -> IntStream.range(0, topic.getPartitionCount())
                 .mapToObj(number -> new TopicPartition(topic.getName(), number))
-                .map(id -> new CopiedPartition(id, topic.getState(), Optional.ofNullable(reported.get(id))))).toList();
+                .map(id -> new CopiedPartition(id, topic.getState(), Optional.ofNullable(reported.get(id)))))
+                .toList();
     }
 
     List<Discrepancy> findings() {
@@ -100,6 +108,7 @@ record MirrorView(List<MirrorDescription> parts, List<String> unanswered) {
     /** Returns the age of the oldest of the brokers' last complete synchronizations; empty if one is unknown. */
     OptionalLong synchronizedAgoMs() {
         return unanswered.isEmpty() && parts.stream().allMatch(MirrorDescription::hasSynchronizedAgoMs)
-                ? parts.stream().mapToLong(MirrorDescription::getSynchronizedAgoMs).max() : OptionalLong.empty();
+                ? parts.stream().mapToLong(MirrorDescription::getSynchronizedAgoMs).max()
+                : OptionalLong.empty();
     }
 }

@@ -13,7 +13,9 @@ final class NamePattern implements ITypeConverter<String> {
             ClientPattern.compile(text);
             return text;
         } catch (PatternSyntaxException e) {
-            throw new TypeConversionException("'%s' is not a regular expression such as 'orders.*|payments' (%s)".formatted(text, e.getDescription()));
+            throw new TypeConversionException(
+                    "'%s' is not a regular expression such as 'orders.*|payments' (%s)".formatted(text,
+                            e.getDescription()));
         }
     }
 }

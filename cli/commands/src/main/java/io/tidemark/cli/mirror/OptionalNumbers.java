@@ -21,7 +21,8 @@ final class OptionalNumbers {
     }
 
     private static Optional<Long> combine(Stream<Optional<Long>> parts, BinaryOperator<Long> operator) {
-        return parts.reduce(Optional.of(0L), (total, part) -> total.flatMap(known -> part.map(each -> operator.apply(known, each))));
+        return parts.reduce(Optional.of(0L),
+                (total, part) -> total.flatMap(known -> part.map(each -> operator.apply(known, each))));
     }
 
     /** Returns a table's cell. */

@@ -4,7 +4,8 @@ import io.tidemark.cli.CommandException;
 import picocli.CommandLine.Command;
 
 /** Suspends a mirror. */
-@Command(name = "pause", description = "Suspends all copying. The topics stay read-only, and the source's retention goes on.", footer = {"", "Example:", "  tidemark mirror pause old"})
+@Command(name = "pause", description = "Suspends all copying. The topics stay read-only, and the source's retention goes on.", footer = {
+    "", "Example:", "  tidemark mirror pause old"})
 final class PauseMirrorCommand extends MirrorChangeCommand {
     @Override
     int run(MirrorClient mirrors) throws CommandException {

@@ -38,7 +38,8 @@ final class PortableSettings {
         }
     }
 
-    private static void inlineStores(AdminClientConfig config, Map<String, String> settings) throws GeneralSecurityException {
+    private static void inlineStores(AdminClientConfig config, Map<String, String> settings)
+            throws GeneralSecurityException {
         boolean hasKeyFile = settings.containsKey(SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG);
         boolean hasTrustFile = settings.containsKey(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG);
         if (!hasKeyFile && !hasTrustFile)
@@ -52,27 +53,34 @@ final class PortableSettings {
         }
     }
 
-    private static void inlineKey(KeyStore store, Map<String, String> settings) throws GeneralSecurityException {
+    private static void inlineKey(KeyStore store, Map<String, String> settings)
+            throws GeneralSecurityException {
         List<String> keys = new ArrayList<>();
         for (String alias : Collections.list(store.aliases()))
             if (store.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class))
-                keys.add(alias);
+            keys.add(alias);
         if (keys.size() != 1)
-            throw new KeyStoreException("the key store has " + keys.size() + " private keys; use one with only the mirror's key");
-        String password = settings.getOrDefault(SslConfigs.SSL_KEY_PASSWORD_CONFIG, settings.get(SslConfigs.SSL_KEYSTORE_PASSWORD_CONFIG));
+            throw new KeyStoreException(
+                    "the key store has " + keys.size() + " private keys; use one with only the mirror's key");
+        String password = settings.getOrDefault(SslConfigs.SSL_KEY_PASSWORD_CONFIG,
+                settings.get(SslConfigs.SSL_KEYSTORE_PASSWORD_CONFIG));
         Key key = store.getKey(keys.getFirst(), password == null ? null : password.trim().toCharArray());
-        settings.keySet().removeIf(each -> each.startsWith("ssl.keystore.") || each.equals(SslConfigs.SSL_KEY_PASSWORD_CONFIG));
+        settings.keySet().removeIf(
+                each -> each.startsWith("ssl.keystore.") || each.equals(SslConfigs.SSL_KEY_PASSWORD_CONFIG));
         settings.put(SslConfigs.SSL_KEYSTORE_TYPE_CONFIG, DefaultSslEngineFactory.PEM_TYPE);
         settings.put(SslConfigs.SSL_KEYSTORE_KEY_CONFIG, PemBlock.of("PRIVATE KEY", key.getEncoded()));
-        settings.put(SslConfigs.SSL_KEYSTORE_CERTIFICATE_CHAIN_CONFIG, pem(List.of(store.getCertificateChain(keys.getFirst()))));
+        settings.put(SslConfigs.SSL_KEYSTORE_CERTIFICATE_CHAIN_CONFIG,
+                pem(List.of(store.getCertificateChain(keys.getFirst()))));
     }
 
-    private static void inlineAuthorities(KeyStore store, Map<String, String> settings) throws GeneralSecurityException {
+    private static void inlineAuthorities(KeyStore store, Map<String, String> settings)
+            throws GeneralSecurityException {
         List<Certificate> authorities = new ArrayList<>();
         for (String alias : Collections.list(store.aliases()))
             Optional.ofNullable(store.getCertificate(alias)).ifPresent(authorities::add);
         if (authorities.isEmpty())
-            throw new KeyStoreException("the trust store has no certificate, or needs ssl.truststore.password");
+            throw new KeyStoreException(
+                    "the trust store has no certificate, or needs ssl.truststore.password");
         settings.keySet().removeIf(each -> each.startsWith("ssl.truststore."));
         settings.put(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG, DefaultSslEngineFactory.PEM_TYPE);
         settings.put(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG, pem(authorities));

@@ -17,8 +17,10 @@ import picocli.CommandLine.Option;
 
 /** Makes mirrored topics writable once they are equal to the source's. */
 @Command(name = "promote", description = "Waits until the source's writers have stopped and everything is copied, then makes the "
-        + "topics writable. It can be started before the writers stop. Without --topics the mirror ends.", footer = {"", "Examples:",
-            "  tidemark mirror promote old --dry-run", "  tidemark mirror promote old --yes --json > promoted.jsonl"})
+        + "topics writable. It can be started before the writers stop. Without --topics the mirror ends.", footer = {
+            "", "Examples:",
+            "  tidemark mirror promote old --dry-run",
+            "  tidemark mirror promote old --yes --json > promoted.jsonl"})
 final class PromoteCommand extends MirrorChangeCommand {
     private static final int MAX_SHOWN_OBSTACLES = 20;
 
@@ -42,10 +44,13 @@ final class PromoteCommand extends MirrorChangeCommand {
 
     @Override
     int run(MirrorClient mirrors) throws CommandException {
-        PromotionWait wait = new PromotionWait(mirrors, confirm(mirrors), topics.pattern(), quiet, acceptsFindings);
+        PromotionWait wait = new PromotionWait(mirrors, confirm(mirrors), topics.pattern(), quiet,
+                acceptsFindings);
         List<PromotionObstacle> obstacles = wait.survey();
-        obstacles.stream().filter(each -> dryRun || each.isLasting()).sorted(Comparator.comparing(each -> !each.isLasting()))
-                .limit(MAX_SHOWN_OBSTACLES).forEach(each -> note((each.isLasting() ? "Blocked: " : "Would wait: ") + each.text()));
+        obstacles.stream().filter(each -> dryRun || each.isLasting())
+                .sorted(Comparator.comparing(each -> !each.isLasting()))
+                .limit(MAX_SHOWN_OBSTACLES)
+                .forEach(each -> note((each.isLasting() ? "Blocked: " : "Would wait: ") + each.text()));
         if (dryRun) {
             print(wait);
             return obstacles.stream().anyMatch(PromotionObstacle::isLasting) ? 1 : 0;
@@ -54,7 +59,12 @@ final class PromoteCommand extends MirrorChangeCommand {
             wait.await(limit, reason -> progress.update("Waiting: " + reason));
         }
         mirrors.promote(wait.view(), topics.pattern());
-        print(wait);
+        try {
+            mirrors.awaitWritable(wait.view(), topics.pattern());
+        } finally {
+            // The offsets are stored nowhere else.
+            print(wait);
+        }
         wait.view().findings().forEach(each -> each.print(err()));
         requireNoLaterWrites(mirrors, wait);
         return 0;
@@ -63,21 +73,27 @@ final class PromoteCommand extends MirrorChangeCommand {
     private MirrorView confirm(MirrorClient mirrors) throws CommandException {
         MirrorView view = mirrors.describe(name, topics.pattern()).requirePromotable(topics.pattern());
         if (view.definition().getPaused())
-            throw new CommandException("Mirror '%1$s' is paused; 'tidemark mirror resume %1$s' lets it catch up".formatted(name));
+            throw new CommandException(
+                    "Mirror '%1$s' is paused; 'tidemark mirror resume %1$s' lets it catch up"
+                            .formatted(name));
         if (!dryRun && !isSure)
-            throw new CommandException("Nothing was promoted: %s would become writable, and no longer be copied; add --yes to confirm"
-                    .formatted(ConsoleText.count(view.readOnlyTopics().size(), "topic")));
+            throw new CommandException(
+                    "Nothing was promoted: %s would become writable, and no longer be copied; add --yes to confirm"
+                            .formatted(ConsoleText.count(view.readOnlyTopics().size(), "topic")));
         return view;
     }
 
     private void print(PromotionWait wait) {
         record Line(String topic, int partition, long offset, boolean dryRun) {}
         List<Line> lines = wait.source().partitions().entrySet().stream()
-                .map(each -> new Line(each.getKey().topic(), each.getKey().partition(), each.getValue().highWatermark(), dryRun)).toList();
+                .map(each -> new Line(each.getKey().topic(), each.getKey().partition(),
+                        each.getValue().highWatermark(), dryRun))
+                .toList();
         if (json) {
             lines.forEach(new JsonLines(out())::write);
         } else {
-            out().println((dryRun ? "This would promote " : "Promoted ") + ConsoleText.count(wait.view().readOnlyTopics().size(), "topic"));
+            out().println((dryRun ? "This would promote " : "Promoted ")
+                    + ConsoleText.count(wait.view().readOnlyTopics().size(), "topic"));
             Table table = new Table("TOPIC", "PARTITION", "NEXT OFFSET");
             lines.forEach(each -> table.row(each.topic(), each.partition(), each.offset()));
             table.print(out(), "  ");
@@ -90,13 +106,19 @@ final class PromoteCommand extends MirrorChangeCommand {
         try {
             later = mirrors.sourceEnds(name, topics.pattern()).of(wait.view().readOnlyNames());
         } catch (CommandException e) {
-            throw new CommandException("The topics are promoted, but it is unknown whether the source got later writes: " + e.getMessage(), e);
+            throw new CommandException(
+                    "The topics are promoted, but it is unknown whether the source got later writes: "
+                            + e.getMessage(),
+                    e);
         }
         List<TopicPartition> written = later.changedSince(wait.source());
-        written.forEach(each -> note("WARNING: %s was promoted at offset %s, and now ends at %s at the source".formatted(each,
-                OptionalNumbers.number(wait.source().highWatermark(each)), OptionalNumbers.number(later.highWatermark(each)))));
+        written.forEach(each -> note(
+                "WARNING: %s was promoted at offset %s, and now ends at %s at the source".formatted(each,
+                        OptionalNumbers.number(wait.source().highWatermark(each)),
+                        OptionalNumbers.number(later.highWatermark(each)))));
         if (!written.isEmpty())
-            throw new CommandException("The topics are promoted, but THE SOURCE GOT LATER WRITES, which may be missing here; stop its"
-                    + " writers, and copy those records with 'tidemark consume' and 'tidemark produce'");
+            throw new CommandException(
+                    "The topics are promoted, but THE SOURCE GOT LATER WRITES, which may be missing here; stop its"
+                            + " writers, and copy those records with 'tidemark consume' and 'tidemark produce'");
     }
 }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 record PromotionObstacle(String text, boolean isLasting) {
     /** Compares the logs of both clusters. */
     static List<PromotionObstacle> inLogs(MirrorView view, SourceEnds source) {
-        Map<TopicPartition, SourceEnd> unmatched = new LinkedHashMap<>(source.of(view.readOnlyNames()).partitions());
+        Map<TopicPartition, SourceEnd> unmatched = new LinkedHashMap<>(
+                source.of(view.readOnlyNames()).partitions());
         List<PromotionObstacle> obstacles = new ArrayList<>();
         for (CopiedPartition copy : view.partitions())
             Optional.ofNullable(inLog(copy, unmatched.remove(copy.id()))).ifPresent(obstacles::add);
@@ -40,17 +41,21 @@ record PromotionObstacle(String text, boolean isLasting) {
             return passing("a transaction is open in " + copy.id() + " at the source");
         CopyProgress here = copy.progress().orElseThrow();
         if (here.getLogEndOffset() != source.highWatermark())
-            return passing("%s ends at %d here, and at %d at the source".formatted(copy.id(), here.getLogEndOffset(), source.highWatermark()));
-        return here.getHighWatermark() == here.getLogEndOffset() ? null : passing(copy.id() + " is not yet replicated here");
+            return passing("%s ends at %d here, and at %d at the source".formatted(copy.id(),
+                    here.getLogEndOffset(), source.highWatermark()));
+        return here.getHighWatermark() == here.getLogEndOffset() ? null
+                : passing(copy.id() + " is not yet replicated here");
     }
 
     /** Examines the result of a synchronization that was requested some time ago. */
-    static List<PromotionObstacle> inSynchronization(MirrorView view, long requestedAgoMs, boolean acceptsFindings) {
+    static List<PromotionObstacle> inSynchronization(MirrorView view, long requestedAgoMs,
+            boolean acceptsFindings) {
         List<PromotionObstacle> obstacles = new ArrayList<>();
         view.unanswered().forEach(each -> obstacles.add(lasting(each)));
         boolean isComplete = view.synchronizedAgoMs().orElse(Long.MAX_VALUE) <= requestedAgoMs;
         if (!acceptsFindings || !isComplete)
-            view.findings().stream().filter(Discrepancy::blocking).forEach(each -> obstacles.add(new PromotionObstacle(each.text(), each.needsOperator())));
+            view.findings().stream().filter(Discrepancy::blocking)
+                    .forEach(each -> obstacles.add(new PromotionObstacle(each.text(), each.needsOperator())));
         if (!isComplete && obstacles.isEmpty())
             obstacles.add(lasting("not all brokers have copied the latest configs and offsets"));
         return obstacles;
@@ -65,7 +70,9 @@ record PromotionObstacle(String text, boolean isLasting) {
     }
 
     static String summary(List<PromotionObstacle> obstacles) {
-        return obstacles.stream().filter(PromotionObstacle::isLasting).findFirst().orElse(obstacles.getFirst()).text()
-                + (obstacles.size() == 1 ? "" : " (and " + ConsoleText.number(obstacles.size() - 1L) + " more)");
+        return obstacles.stream().filter(PromotionObstacle::isLasting).findFirst()
+                .orElse(obstacles.getFirst()).text()
+                + (obstacles.size() == 1 ? ""
+                        : " (and " + ConsoleText.number(obstacles.size() - 1L) + " more)");
     }
 }

@@ -27,7 +27,8 @@ final class PromotionWait {
     private List<TopicPartition> lastWritten = List.of();
 
     /** @param topics the pattern that has selected the topics of the view */
-    PromotionWait(MirrorClient mirrors, MirrorView view, String topics, Duration quiet, boolean acceptsFindings) {
+    PromotionWait(MirrorClient mirrors, MirrorView view, String topics, Duration quiet,
+            boolean acceptsFindings) {
         this.mirrors = mirrors;
         this.transport = mirrors.transport();
         this.view = view;
@@ -60,7 +61,8 @@ final class PromotionWait {
         long deadlineMs = transport.monotonicMs() + quiet.toMillis() + limit.toMillis();
         for (List<PromotionObstacle> obstacles = poll(); !obstacles.isEmpty(); obstacles = poll()) {
             if (transport.monotonicMs() >= deadlineMs)
-                throw new CommandException("Nothing was promoted within the time of --wait: " + PromotionObstacle.summary(obstacles));
+                throw new CommandException("Nothing was promoted within the time of --wait: "
+                        + PromotionObstacle.summary(obstacles));
             waitingFor.accept(PromotionObstacle.summary(obstacles));
             transport.pause(POLL_MS);
         }
@@ -89,7 +91,8 @@ final class PromotionWait {
     private List<PromotionObstacle> synchronize() throws CommandException {
         long requestedMs = transport.monotonicMs();
         view = mirrors.synchronize(view.name(), topics);
-        return PromotionObstacle.inSynchronization(view, transport.monotonicMs() - requestedMs, acceptsFindings);
+        return PromotionObstacle.inSynchronization(view, transport.monotonicMs() - requestedMs,
+                acceptsFindings);
     }
 
     /** Returns whether the source has changed. */
@@ -104,7 +107,11 @@ final class PromotionWait {
     }
 
     private List<PromotionObstacle> writers() {
-        return lastWritten.isEmpty() ? List.of(PromotionObstacle.passing("the source must be quiet for " + quiet.toMillis() + " ms"))
-                : lastWritten.stream().map(each -> PromotionObstacle.passing("clients of the source write to " + each)).toList();
+        return lastWritten.isEmpty()
+                ? List.of(
+                        PromotionObstacle.passing("the source must be quiet for " + quiet.toMillis() + " ms"))
+                : lastWritten.stream()
+                        .map(each -> PromotionObstacle.passing("clients of the source write to " + each))
+                        .toList();
     }
 }

@@ -44,21 +44,26 @@ final class ResumeMirrorCommand extends MirrorChangeCommand {
 
     private int resumeHalted(MirrorClient mirrors, MirrorView view) throws CommandException {
         if (view.definition().getPaused())
-            throw new CommandException("Mirror '" + name + "' is paused; resume it without --discard first, so that it compares the logs");
-        Map<Boolean, List<CopiedPartition>> stopped = view.partitions().stream().filter(each -> discards ? !each.isCopying() : each.isHalted())
-                .collect(Collectors.partitioningBy(each -> each.progress().filter(CopyProgress::hasResumption).isPresent()));
+            throw new CommandException("Mirror '" + name
+                    + "' is paused; resume it without --discard first, so that it compares the logs");
+        Map<Boolean, List<CopiedPartition>> stopped = view.partitions().stream()
+                .filter(each -> discards ? !each.isCopying() : each.isHalted())
+                .collect(Collectors.partitioningBy(
+                        each -> each.progress().filter(CopyProgress::hasResumption).isPresent()));
         List<CopiedPartition> resumable = stopped.getOrDefault(true, List.of());
         List<CopiedPartition> others = stopped.getOrDefault(false, List.of());
         print(resumable);
         others.forEach(each -> note(each.text()));
         if (!resumable.isEmpty() && !dryRun) {
             if (!discards || !isSure)
-                throw new CommandException("Nothing was discarded: these records may exist nowhere else; save them with"
-                        + " 'tidemark consume', then confirm with --discard --yes");
+                throw new CommandException(
+                        "Nothing was discarded: these records may exist nowhere else; save them with"
+                                + " 'tidemark consume', then confirm with --discard --yes");
             mirrors.change(name, MirrorChange.newBuilder().setAdjust(CopyAdjustments.newBuilder()
                     .addAllPartitions(resumable.stream().map(ResumeMirrorCommand::adjustment).toList())));
         }
-        out().println((dryRun ? "This would resume " : "Resumed ") + ConsoleText.count(resumable.size(), "halted partition"));
+        out().println((dryRun ? "This would resume " : "Resumed ")
+                + ConsoleText.count(resumable.size(), "halted partition"));
         return others.isEmpty() ? 0 : 1;
     }
 
@@ -67,8 +72,10 @@ final class ResumeMirrorCommand extends MirrorChangeCommand {
         for (CopiedPartition each : resumable) {
             CopyProgress log = each.progress().orElseThrow();
             MirrorBounds bounds = log.getResumption();
-            long first = bounds.hasTruncationOffset() ? bounds.getTruncationOffset() : log.getLogStartOffset();
-            table.row(log.getTopic(), log.getPartition(), each.state(), first < log.getLogEndOffset() ? first + " to " + (log.getLogEndOffset() - 1) : "none",
+            long first = bounds.hasTruncationOffset() ? bounds.getTruncationOffset()
+                    : log.getLogStartOffset();
+            table.row(log.getTopic(), log.getPartition(), each.state(),
+                    first < log.getLogEndOffset() ? first + " to " + (log.getLogEndOffset() - 1) : "none",
                     bounds.hasTruncationOffset() ? first : bounds.getLogStartOffset());
         }
         table.print(out(), "");
@@ -77,7 +84,8 @@ final class ResumeMirrorCommand extends MirrorChangeCommand {
 
     private static CopyAdjustment adjustment(CopiedPartition copy) {
         CopyProgress progress = copy.progress().orElseThrow();
-        return CopyAdjustment.newBuilder().setTopicId(copy.topic().getTopicId()).setPartition(progress.getPartition())
+        return CopyAdjustment.newBuilder().setTopicId(copy.topic().getTopicId())
+                .setPartition(progress.getPartition())
                 .setLeaderEpoch(progress.getLeaderEpoch()).setBounds(progress.getResumption()).build();
     }
 }

@@ -39,13 +39,16 @@ final class ReverseMirrorCommand extends MirrorChangeCommand {
             definition = source.applyTo(options.applyTo(opposite(forward, clusterId(other))));
         }
         if (!forward.definition().getSourceClusterId().equals(clusterId(cluster())))
-            throw new CommandException("Mirror '%s' at --from has copied cluster %s, but this is %s; name its former source with --bootstrap-server"
-                    .formatted(name, forward.definition().getSourceClusterId(), clusterId(cluster())));
+            throw new CommandException(
+                    "Mirror '%s' at --from has copied cluster %s, but this is %s; name its former source with --bootstrap-server"
+                            .formatted(name, forward.definition().getSourceClusterId(),
+                                    clusterId(cluster())));
         Map<String, MirroredTopicChanged> reversed = originals(selected(forward, definition));
         mirrors.check(definition).requireSourceOf(definition);
         out().println("Read-only here after the reversal: " + String.join(", ", reversed.keySet()));
         if (!dryRun && !isSure)
-            throw new CommandException("Nothing was changed: clients could no longer write to these topics here; add --yes to confirm");
+            throw new CommandException(
+                    "Nothing was changed: clients could no longer write to these topics here; add --yes to confirm");
         if (!dryRun)
             mirrors.create(definition, List.copyOf(reversed.values()));
         conclude("reversed; partitions with records that only this cluster has halt as diverged");
@@ -58,7 +61,8 @@ final class ReverseMirrorCommand extends MirrorChangeCommand {
 
     /** While the forward mirror still copies, the reverse one takes only the promoted topics, so that nothing circles. */
     private static MirrorChanged opposite(MirrorView forward, String clusterId) {
-        MirrorChanged.Builder definition = forward.definition().toBuilder().setSourceClusterId(clusterId).clearEnded().clearPaused().clearReplicationFactor();
+        MirrorChanged.Builder definition = forward.definition().toBuilder().setSourceClusterId(clusterId)
+                .clearEnded().clearPaused().clearReplicationFactor();
         if (!forward.definition().getEnded())
             definition.setCopiesAccess(false).setTopics(forward.promotedTopics().stream()
                     .map(each -> each.getName().replace(".", "\\.")).collect(Collectors.joining("|")));
@@ -68,24 +72,31 @@ final class ReverseMirrorCommand extends MirrorChangeCommand {
     private static List<MirroredTopicDescription> selected(MirrorView forward, MirrorChanged definition) {
         ClientPattern included = ClientPattern.compile(definition.getTopics());
         ClientPattern excluded = ClientPattern.compile(definition.getExcludedTopics());
-        return forward.promotedTopics().stream().filter(each -> included.matches(each.getName()) && !excluded.matches(each.getName())).toList();
+        return forward.promotedTopics().stream()
+                .filter(each -> included.matches(each.getName()) && !excluded.matches(each.getName()))
+                .toList();
     }
 
     /** Finds the topics here from which the promoted ones were copied. */
-    private Map<String, MirroredTopicChanged> originals(List<MirroredTopicDescription> promoted) throws CommandException {
-        Map<String, TopicDescription> here = cluster().existingTopics(promoted.stream().map(MirroredTopicDescription::getName).toList(), null);
+    private Map<String, MirroredTopicChanged> originals(List<MirroredTopicDescription> promoted)
+            throws CommandException {
+        Map<String, TopicDescription> here = cluster()
+                .existingTopics(promoted.stream().map(MirroredTopicDescription::getName).toList(), null);
         Map<String, MirroredTopicChanged> originals = new TreeMap<>();
         for (MirroredTopicDescription copy : promoted) {
             TopicDescription own = here.get(copy.getName());
             MirroredTopicChanged state = copy.getState();
             if (own != null && UuidValues.of(own.topicId()).equals(state.getSourceTopicId()))
-                originals.put(own.name(), MirroredTopicChanged.newBuilder().setMirror(name).setTopicId(state.getSourceTopicId())
-                        .setSourceTopicId(state.getTopicId()).setEra(state.getEra() + 1).build());
+                originals.put(own.name(),
+                        MirroredTopicChanged.newBuilder().setMirror(name).setTopicId(state.getSourceTopicId())
+                                .setSourceTopicId(state.getTopicId()).setEra(state.getEra() + 1).build());
             else if (own != null)
-                note("'" + own.name() + "' was recreated here, and stays as it is; delete it to have it copied");
+                note("'" + own.name()
+                        + "' was recreated here, and stays as it is; delete it to have it copied");
         }
         if (originals.isEmpty())
-            throw new CommandException("Mirror '" + name + "' at --from has no promoted copy of a topic here; promote it or fail over first");
+            throw new CommandException("Mirror '" + name
+                    + "' at --from has no promoted copy of a topic here; promote it or fail over first");
         return originals;
     }
 }

@@ -16,36 +16,51 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What a mirror would copy. Sizes, the rate and the estimate are empty if they are unknown. */
-record SourceCheck(String sourceClusterId, List<CheckedTopic> topics, int groups, int acls, int quotas, Optional<Long> bytes,
+record SourceCheck(String sourceClusterId, List<CheckedTopic> topics, int groups, int acls, int quotas,
+        Optional<Long> bytes,
         Optional<Long> bytesPerSecond, Optional<Long> estimatedSeconds, List<Discrepancy> findings) {
     record CheckedTopic(String topic, int partitions, Optional<Long> bytes) {}
 
     /** @param throttle in bytes per second; 0 for none */
     static SourceCheck of(MirrorResponse response, long throttle) {
         SourceReport source = response.getSource();
-        List<CheckedTopic> topics = source.getTopicsList().stream().sorted(Comparator.comparing(SourceTopic::getName))
-                .map(each -> new CheckedTopic(each.getName(), each.getHighWatermarksCount(), Optional.of(each.getBytes()).filter(_ -> each.hasBytes()))).toList();
+        List<CheckedTopic> topics = source.getTopicsList().stream()
+                .sorted(Comparator.comparing(SourceTopic::getName))
+                .map(each -> new CheckedTopic(each.getName(), each.getHighWatermarksCount(),
+                        Optional.of(each.getBytes()).filter(_ -> each.hasBytes())))
+                .toList();
         Optional<Long> bytes = OptionalNumbers.sum(topics.stream().map(CheckedTopic::bytes));
-        Optional<Long> rate = Stream.of(source.getBytesPerSecond(), throttle).filter(each -> each > 0).min(Long::compare);
-        return new SourceCheck(source.getClusterId(), topics, source.getGroupCount(), source.getAclCount(), source.getQuotaCount(), bytes, rate,
-                bytes.flatMap(total -> rate.map(perSecond -> Math.ceilDiv(total, perSecond))), Discrepancy.all(response.getFindingsList().stream()));
+        Optional<Long> rate = Stream.of(source.getBytesPerSecond(), throttle).filter(each -> each > 0)
+                .min(Long::compare);
+        return new SourceCheck(source.getClusterId(), topics, source.getGroupCount(), source.getAclCount(),
+                source.getQuotaCount(), bytes, rate,
+                bytes.flatMap(total -> rate.map(perSecond -> Math.ceilDiv(total, perSecond))),
+                Discrepancy.all(response.getFindingsList().stream()));
     }
 
     void requireSourceOf(MirrorChanged mirror) throws CommandException {
         if (!sourceClusterId.equals(mirror.getSourceClusterId()))
-            throw new CommandException("From this cluster's nodes, --from leads to cluster %s, but the mirror's source is %s".formatted(sourceClusterId, mirror.getSourceClusterId()));
+            throw new CommandException(
+                    "From this cluster's nodes, --from leads to cluster %s, but the mirror's source is %s"
+                            .formatted(sourceClusterId, mirror.getSourceClusterId()));
     }
 
     void print(PrintWriter out) {
-        out.println("From cluster %s: %s, %s, %s, %s".formatted(ConsoleText.sanitize(sourceClusterId), ConsoleText.count(topics.size(), "topic"),
-                ConsoleText.count(groups, "group"), ConsoleText.count(acls, "ACL"), ConsoleText.count(quotas, "quota")));
+        out.println("From cluster %s: %s, %s, %s, %s".formatted(ConsoleText.sanitize(sourceClusterId),
+                ConsoleText.count(topics.size(), "topic"),
+                ConsoleText.count(groups, "group"), ConsoleText.count(acls, "ACL"),
+                ConsoleText.count(quotas, "quota")));
         Table table = new Table("TOPIC", "PARTITIONS", "SIZE");
-        topics.forEach(each -> table.row(each.topic(), each.partitions(), OptionalNumbers.size(each.bytes())));
+        topics.forEach(
+                each -> table.row(each.topic(), each.partitions(), OptionalNumbers.size(each.bytes())));
         table.print(out, "  ");
         out.println("Size of one replica: " + OptionalNumbers.size(bytes));
         out.println("Time to copy: " + estimatedSeconds
-                .map(seconds -> "about %s at %s/s, without new writes".formatted(Durations.estimate(Duration.ofSeconds(seconds)), OptionalNumbers.size(bytesPerSecond)))
-                .orElse(bytes.isPresent() ? "unknown, since too little could be read to measure a rate" : "unknown"));
+                .map(seconds -> "about %s at %s/s, without new writes".formatted(
+                        Durations.estimate(Duration.ofSeconds(seconds)),
+                        OptionalNumbers.size(bytesPerSecond)))
+                .orElse(bytes.isPresent() ? "unknown, since too little could be read to measure a rate"
+                        : "unknown"));
         findings.forEach(each -> each.print(out));
     }
 }

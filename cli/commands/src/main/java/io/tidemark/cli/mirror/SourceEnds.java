@@ -22,8 +22,9 @@ record SourceEnds(Map<TopicPartition, SourceEnd> partitions) {
         Map<TopicPartition, SourceEnd> ends = new TreeMap<>(TopicPartitions.BY_NAME);
         for (SourceTopic topic : report.getTopicsList())
             for (int number = 0; number < topic.getHighWatermarksCount(); number++)
-                ends.put(new TopicPartition(topic.getName(), number), new SourceEnd(topic.getId(), topic.getHighWatermarks(number),
-                        topic.getLastStableOffsets(number) < topic.getHighWatermarks(number)));
+                ends.put(new TopicPartition(topic.getName(), number),
+                        new SourceEnd(topic.getId(), topic.getHighWatermarks(number),
+                                topic.getLastStableOffsets(number) < topic.getHighWatermarks(number)));
         return new SourceEnds(ends);
     }
 

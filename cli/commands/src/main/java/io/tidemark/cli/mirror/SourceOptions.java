@@ -17,7 +17,8 @@ import picocli.CommandLine.Option;
 
 /** The source's address and credentials. They are only set together, so that stored ones never reach a new address. */
 final class SourceOptions {
-    static final List<Integer> FIELDS = List.of(MirrorChanged.BOOTSTRAP_SERVERS_FIELD_NUMBER, MirrorChanged.CLIENT_CONFIGS_FIELD_NUMBER);
+    static final List<Integer> FIELDS = List.of(MirrorChanged.BOOTSTRAP_SERVERS_FIELD_NUMBER,
+            MirrorChanged.CLIENT_CONFIGS_FIELD_NUMBER);
 
     @Option(names = "--from", required = true, paramLabel = "HOST:PORT[,..]", description = "Brokers of the source, as this cluster's nodes reach them.")
     private String servers;
@@ -28,7 +29,8 @@ final class SourceOptions {
     MirrorChanged applyTo(MirrorChanged definition) throws CommandException {
         MirrorChanged.Builder changed = definition.toBuilder().clearBootstrapServers()
                 .addAllBootstrapServers(addresses(servers)).clearClientConfigs();
-        PortableSettings.of(properties()).forEach((key, value) -> changed.addClientConfigs(ConfigEntry.newBuilder().setKey(key).setValue(value)));
+        PortableSettings.of(properties()).forEach((key, value) -> changed
+                .addClientConfigs(ConfigEntry.newBuilder().setKey(key).setValue(value)));
         return changed.build();
     }
 
@@ -37,7 +39,8 @@ final class SourceOptions {
         try {
             return ConnectionOptions.of(servers, null).connect(properties);
         } catch (CommandException e) {
-            throw new CommandException(String.valueOf(e.getMessage()).replace("--bootstrap-server", "--from"), e);
+            throw new CommandException(String.valueOf(e.getMessage()).replace("--bootstrap-server", "--from"),
+                    e);
         }
     }
 
@@ -45,9 +48,10 @@ final class SourceOptions {
         Map<String, String> properties = file == null ? Map.of() : PropertiesFile.read(file);
         String named = properties.getOrDefault(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, servers);
         if (Collections.disjoint(addresses(named), addresses(servers)))
-            throw new CommandException(("%s has the bootstrap.servers %s, so its credentials are not sent to %s; --command-config"
-                    + " takes the source's file, and --target-config this cluster's. If the file is the source's, give"
-                    + " --from one of its addresses").formatted(file, named, servers));
+            throw new CommandException(
+                    ("%s has the bootstrap.servers %s, so its credentials are not sent to %s; --command-config"
+                            + " takes the source's file, and --target-config this cluster's. If the file is the source's, give"
+                            + " --from one of its addresses").formatted(file, named, servers));
         return properties;
     }
 

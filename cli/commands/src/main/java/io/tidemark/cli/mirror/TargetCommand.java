@@ -17,7 +17,8 @@ import picocli.CommandLine.Option;
  * the option's meaning differed between subcommands, an edited command line would send them to the wrong cluster.
  */
 abstract class TargetCommand extends ConsoleCommand implements OptionHints {
-    @Option(names = {"-b", "--bootstrap-server"}, paramLabel = "HOST:PORT[,..]", description = ConnectionOptions.SERVERS_DESCRIPTION)
+    @Option(names = {"-b",
+        "--bootstrap-server"}, paramLabel = "HOST:PORT[,..]", description = ConnectionOptions.SERVERS_DESCRIPTION)
     private @Nullable String servers;
 
     @Option(names = "--target-config", paramLabel = "FILE", description = "Client properties for this cluster. They are never sent to the source.")
@@ -46,13 +47,15 @@ abstract class TargetCommand extends ConsoleCommand implements OptionHints {
         try {
             cluster.brokers();
         } catch (CommandException e) {
-            throw new CommandException(String.valueOf(e.getMessage()).replace("--command-config", "--target-config"), e);
+            throw new CommandException(
+                    String.valueOf(e.getMessage()).replace("--command-config", "--target-config"), e);
         }
     }
 
     @Override
     public final Map<String, String> optionHints() {
-        return Map.of("--command-config", "this command needs no settings of the source; use --target-config for those of this cluster");
+        return Map.of("--command-config",
+                "this command needs no settings of the source; use --target-config for those of this cluster");
     }
 
     /** Writes a line to stderr at once. */

@@ -89,7 +89,9 @@ public final class ClusterReader {
         NodeStatusRequest.Builder request = NodeStatusRequest.newBuilder().setIncludeCluster(true);
         if (topics != null)
             return request.addAllTopics(topics).build();
-        return request.setMirror(MirrorRequest.newBuilder().setDescribe(MirrorTopicFilter.getDefaultInstance())).build();
+        return request
+                .setMirror(MirrorRequest.newBuilder().setDescribe(MirrorTopicFilter.getDefaultInstance()))
+                .build();
     }
 
     private static List<ObservedNode> nodes(Map<Node, NodeStatusResult> statuses,

@@ -60,10 +60,15 @@ public final class ConfigLoader {
      * All that was found in a file, valid or not.
      *
      * @param entries its lines, with their secrets and placeholders
-     * @param ignored the names that the node itself does not read
+     * @param ignored the names that neither the node nor a plug-in reads
      */
     public record Checked(Map<String, String> entries, Set<String> ignored, List<String> problems,
             List<String> warnings) {}
+
+    /** A further check of a file that is valid otherwise. */
+    public interface Rule {
+        void check(NodeConfig config) throws ConfigException;
+    }
 
     /** Reads a file. Throws an exception with all problems of an invalid one. */
     public Loaded load(Path file) throws ConfigException {
@@ -80,10 +85,12 @@ public final class ConfigLoader {
     }
 
     /** Reads a file as {@link #load(Path, Map)} does, and returns its problems instead of throwing them. */
-    public Checked check(Path file, Map<String, String> overrides) {
+    public Checked check(Path file, Map<String, String> overrides, Rule rule) {
         try {
             PropertiesText text = PropertiesText.parse(bytes(file)).with(overrides);
-            ParseState state = validate(text).state();
+            Validated validated = validate(text);
+            validated.apply(rule);
+            ParseState state = validated.state();
             return new Checked(text.entries(), Set.copyOf(state.unread), state.problems,
                     bounded(state.warnings));
         } catch (ConfigException e) {
@@ -138,15 +145,22 @@ public final class ConfigLoader {
     }
 
     /** @param config may be called if there are no problems */
-    private record Validated(ParseState state, Supplier<NodeConfig> config) {}
+    private record Validated(ParseState state, Supplier<NodeConfig> config) {
+        void apply(Rule rule) {
+            try {
+                if (state.problems.isEmpty())
+                    rule.check(config.get());
+            } catch (ConfigException e) {
+                e.problems().forEach(each -> state.problems.add(state.provided.hideIn(each)));
+            }
+        }
+    }
 
     private Validated validate(PropertiesText text) {
         ConfigProviders providers = new ConfigProviders(text.entries(), environment);
         ParseState state = new ParseState(providers);
         text.repeated().forEach(name -> state.warnings
                 .add(ConfigKey.quote(name) + " is set more than once: the last value is used."));
-        if (ZooKeeperFile.matches(text.entries().keySet()))
-            state.suspicious.add(ZooKeeperFile.EXPLANATION);
         text.entries().forEach(state::line);
         state.resolveNodeId();
         ConfigValues values = new ConfigValues(state.set, installation);
@@ -157,9 +171,14 @@ public final class ConfigLoader {
         state.addIndependentProblems(crossProblems);
         if (crossProblems.isEmpty() && state.hasValidListenerKeys())
             state.refuseIgnoredRestrictions(values, listeners);
-        state.hasPlugins = new PluginChecks(values, state.problems, state.warnings).run();
+        state.hasPlugins = new PluginChecks(values, state.problems, state.warnings).run()
+                || text.entries().entrySet().stream().anyMatch(PluginChecks::namesLoginPlugin);
         new DirectoryNameCheck(disk).check(values, state.problems, state.warnings);
         state.finish(values, listeners);
+        state.problems.replaceAll(state.provided::hideIn);
+        state.warnings.replaceAll(state.provided::hideIn);
+        if (ZooKeeperFile.matches(text.entries().keySet()))
+            (state.problems.isEmpty() ? state.warnings : state.problems).addFirst(ZooKeeperFile.EXPLANATION);
         return new Validated(state,
                 () -> new NodeConfig(values, listeners, voters, state.overrides, providers));
     }
@@ -187,6 +206,7 @@ public final class ConfigLoader {
         private final List<String> suspicious = new ArrayList<>();
 
         private final ConfigProviders providers;
+        final ProvidedValues provided = new ProvidedValues();
         boolean hasPlugins;
 
         ParseState(ConfigProviders providers) {
@@ -198,6 +218,7 @@ public final class ConfigLoader {
                 return;
             try {
                 String value = resolve(name, text);
+                provided.add(name, text, value);
                 NodeKeys.find(name).ifPresentOrElse(known -> value(known, value),
                         () -> otherLine(name, value));
             } catch (ConfigException e) {
@@ -233,6 +254,9 @@ public final class ConfigLoader {
             Optional<String> foreign = key.type().isSecret() || DirectoryNameCheck.KEYS.contains(key)
                     ? Optional.empty()
                     : ForeignSyntax.inValue(key.name(), Blanks.strip(text));
+            if (foreign.isPresent() && provided.has(key.name()))
+                foreign = Optional.of(key + " gets quotes, a comment or a variable from its config provider,"
+                        + " which would be part of the value: store only the value there.");
             switch (key.parse(text)) {
                 case Parsed.Good<?>(Object value) -> {
                     set.put(key.name(), value);
@@ -306,6 +330,8 @@ public final class ConfigLoader {
             warnings.addAll(providers.unloadable());
             warnOfUnmatchableSuperUsers(values.get(SecurityKeys.SUPER_USERS));
             unread.forEach(name -> warnings.add(UnknownKey.message(name, hasPlugins)));
+            if (hasPlugins)
+                unread.removeIf(UnknownKey::mayBeOfPlugin);
             for (String name : overriddenListeners) {
                 if (!listeners.isKnown(ListenerOverrides.listenerOf(name))) {
                     unread.add(name);

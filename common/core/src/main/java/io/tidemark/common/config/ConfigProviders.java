@@ -25,6 +25,8 @@ import org.apache.kafka.common.config.provider.DirectoryConfigProvider;
 import org.apache.kafka.common.config.provider.EnvVarConfigProvider;
 import org.apache.kafka.common.config.provider.FileConfigProvider;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The config providers that a node's file declares (KIP-421). They replace placeholders with values from files and from
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConfigProviders {
     private static final String PREFIX = "config.providers.";
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigProviders.class);
 
     /**
      * A provider class of kafka-clients.
@@ -212,6 +215,7 @@ final class ConfigProviders {
 
     private static @Nullable String fromPlugin(Declaration plugin, String path, String name)
             throws PluginException {
+        LOG.info("Starting the plug-in {} of {}", plugin.className(), plugin.classKey());
         return Plugins.setUp(plugin.classKey(), plugin.className(), () -> {
             try (ConfigProvider provider = Plugins.create(plugin.classKey(), plugin.className(),
                     ConfigProvider.class,

@@ -140,7 +140,8 @@ final class ListenerParser {
                 .anyMatch(listener -> !controllerNames.contains(listener.name()));
         String names = String.join(", ", controllerNames);
         if (isController && !bindsControllers)
-            addProblem(LISTENERS, given(), "with a listener of controller.listener.names (" + names + ")",
+            addProblem(LISTENERS, given(),
+                    "a list that includes a listener of controller.listener.names (" + names + ")",
                     "add one, such as " + (names.isEmpty() ? "CONTROLLER" : controllerNames.getFirst())
                             + "://:9093");
         if (!isController && bindsControllers)
@@ -149,7 +150,7 @@ final class ListenerParser {
                             + " controller",
                     "remove them from listeners, or add controller to process.roles");
         if (isBroker && !bindsClients)
-            addProblem(LISTENERS, given(), "with a listener for clients",
+            addProblem(LISTENERS, given(), "a list that includes a listener for clients",
                     "add one, such as PLAINTEXT://:9092");
         if (!isBroker && bindsClients)
             addProblem(LISTENERS, given(), "without listeners for clients on a node that is no broker",

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /** The static configuration of a node: its file, parsed and checked. Immutable; safe on any thread. */
 public final class NodeConfig {
@@ -84,6 +85,16 @@ public final class NodeConfig {
 
     public Listeners listeners() {
         return listeners;
+    }
+
+    /** Returns what a listener speaks, bound or not, by the node's map of listeners. */
+    public SecurityProtocol protocol(String listener) {
+        for (String each : get(ListenerKeys.LISTENER_SECURITY_PROTOCOL_MAP).split(",")) {
+            String[] pair = each.strip().split(":", 2);
+            if (pair.length == 2 && pair[0].strip().equalsIgnoreCase(listener))
+                return SecurityProtocol.forName(pair[1].strip());
+        }
+        return SecurityProtocol.PLAINTEXT;
     }
 
     /** The voters of the quorum; empty where the file has bootstrap servers instead. */

@@ -9,6 +9,7 @@ import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.plugin.PluginException;
 import io.tidemark.common.plugin.Plugins;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.server.authorizer.Authorizer;
 import org.apache.kafka.server.policy.AlterConfigPolicy;
@@ -38,6 +39,14 @@ record PluginChecks(ConfigValues values, List<String> problems, List<String> war
         boolean ofConfigs = checkPolicy(ReplicationKeys.ALTER_CONFIG_POLICY_CLASS_NAME,
                 AlterConfigPolicy.class);
         return SecurityKeys.isAuthorizerPlugin(authorizer) || quotas.isPresent() || ofTopics || ofConfigs;
+    }
+
+    /** Whether a line of the file names a class for logins that is not Kafka's own. */
+    static boolean namesLoginPlugin(Map.Entry<String, String> line) {
+        String name = line.getKey();
+        String className = line.getValue().strip();
+        return name.endsWith(".class") && (name.contains("sasl.") || name.contains("principal.builder."))
+                && !className.isEmpty() && !className.startsWith("org.apache.kafka.");
     }
 
     private void checkAuthorizer(Class<?> authorizer) {

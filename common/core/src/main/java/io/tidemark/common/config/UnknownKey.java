@@ -11,6 +11,10 @@ import java.util.Optional;
 final class UnknownKey {
     private UnknownKey() {}
 
+    static boolean mayBeOfPlugin(String name) {
+        return UnsupportedKeyReasons.reason(name).isEmpty() && DynamicConfigKeys.TOPIC.find(name).isEmpty();
+    }
+
     static String message(String name, boolean hasPlugins) {
         String quoted = ConfigKey.quote(name);
         Optional<String> reason = UnsupportedKeyReasons.reason(name);

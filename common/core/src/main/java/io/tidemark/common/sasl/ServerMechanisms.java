@@ -76,7 +76,11 @@ public final class ServerMechanisms implements AutoCloseable {
         return Settings.of(config, settings.listener()).equals(settings);
     }
 
-    private static SaslMechanism mechanism(String listener, String label) throws ConfigException {
+    static List<String> enabled(DynamicBrokerConfig config, String listener) {
+        return Settings.of(config, listener).enabled();
+    }
+
+    static SaslMechanism mechanism(String listener, String label) throws ConfigException {
         Optional<SaslMechanism> found = SaslMechanism.of(label);
         if (found.isEmpty())
             throw unserved(listener, label);

@@ -44,7 +44,7 @@ class CrossChecksTest {
             listeners=PLAINTEXT://:9092,PLAINTEXT://:9094,CONTROLLER://:9093 | the only listener of its name
             listeners=FOO://:9092,CONTROLLER://:9093 | add FOO with its protocol to listener.security.protocol.map
             listeners=PLAINTEXT://:9092 | add one, such as CONTROLLER://:9093
-            listeners=CONTROLLER://:9093 | with a listener for clients: add one
+            listeners=CONTROLLER://:9093 | a list that includes a listener for clients: add one
             listeners=PLAINTEXT://:99999,CONTROLLER://:9093 | a port from 0 to 65535
             listeners=PLAINTEXT://0.0.0.0:9092,CONTROLLER://:9093 | set advertised.listeners to PLAINTEXT://THIS_HOST:9092
             advertised.listeners=SSL://x:1 | one of the listeners (CONTROLLER, PLAINTEXT)

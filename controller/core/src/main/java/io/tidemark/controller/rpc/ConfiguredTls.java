@@ -2,7 +2,6 @@ package io.tidemark.controller.rpc;
 
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
-import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.tls.ListenerPeers;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.common.tls.TlsSettings;
@@ -26,7 +25,7 @@ public final class ConfiguredTls {
      */
     public static @Nullable ListenerTls of(NodeConfig config) throws IOException {
         String listener = config.listeners().controllerNames().getFirst();
-        return switch (protocol(config, listener)) {
+        return switch (config.protocol(listener)) {
             case PLAINTEXT, SASL_PLAINTEXT -> null;
             case SSL, SASL_SSL -> mutual(config, listener);
         };
@@ -35,17 +34,7 @@ public final class ConfiguredTls {
     /** Returns the listener whose settings secure a controller's port, at its advertised address. */
     public static Listener listener(NodeConfig config) {
         String name = config.listeners().controllerNames().getFirst();
-        return new Listener(name, protocol(config, name), config.asVoter().host(), config.asVoter().port());
-    }
-
-    /** Returns what the controllers' listener speaks, by the node's map of listeners. */
-    static SecurityProtocol protocol(NodeConfig config, String listener) {
-        for (String each : config.get(ListenerKeys.LISTENER_SECURITY_PROTOCOL_MAP).split(",")) {
-            String[] pair = each.strip().split(":", 2);
-            if (pair.length == 2 && pair[0].strip().equalsIgnoreCase(listener))
-                return SecurityProtocol.forName(pair[1].strip());
-        }
-        return SecurityProtocol.PLAINTEXT;
+        return new Listener(name, config.protocol(name), config.asVoter().host(), config.asVoter().port());
     }
 
     private static ListenerTls mutual(NodeConfig config, String listener) throws IOException {

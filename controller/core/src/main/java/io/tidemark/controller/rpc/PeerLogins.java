@@ -59,7 +59,7 @@ public final class PeerLogins implements AutoCloseable {
      */
     public static PeerLogins of(NodeConfig config, NodeConfig.Role role) throws IOException {
         String listener = config.listeners().controllerNames().getFirst();
-        SecurityProtocol protocol = ConfiguredTls.protocol(config, listener);
+        SecurityProtocol protocol = config.protocol(listener);
         boolean isRequired = protocol == SecurityProtocol.SASL_PLAINTEXT
                 || protocol == SecurityProtocol.SASL_SSL;
         SaslMechanism mechanism = isRequired ? mechanism(config) : SaslMechanism.PLAIN;

@@ -6,6 +6,7 @@ import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.ZooKeeperFile;
 import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.sasl.LoginChecks;
 import io.tidemark.deploy.node.NodeProcess;
 import io.tidemark.deploy.output.FileCommand;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
@@ -55,6 +56,8 @@ public final class AdoptCommand extends FileCommand {
             ConfigLoader.Loaded loaded = NodeProcess.configLoader().load(file, overrides);
             if (loaded.warnings().contains(ZooKeeperFile.EXPLANATION))
                 throw new CommandException(ZooKeeperFile.EXPLANATION);
+            if (isDryRun && !isUndo)
+                new LoginChecks(loaded.config()).run();
             Adoption adoption = new Adoption(OsDisk.INSTANCE, loaded.config());
             if (isUndo)
                 undo(adoption);

@@ -46,6 +46,9 @@ record Adoption(Disk disk, NodeConfig config) {
             throws IOException, CorruptStateFileException, CommandException {
         try (NodeDirectories directories = new NodeDirectories(disk, config)) {
             NodeReport own = lockAndInspect(directories).forOthers();
+            if (folder != null && !folder.disk().exists(folder.path()))
+                throw new CommandException(folder.path() + " does not exist: first run this command with"
+                        + " --prepare on all nodes, and copy their reports into that folder.");
             List<NodeReport> all = folder == null ? List.of(own) : folder.read();
             if (!all.contains(own))
                 throw new CommandException("The folder has no report of node " + own.nodeId()

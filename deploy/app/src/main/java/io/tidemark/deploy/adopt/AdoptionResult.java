@@ -1,5 +1,6 @@
 package io.tidemark.deploy.adopt;
 
+import io.tidemark.cli.CommandException;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.text.Printable;
 import java.io.PrintWriter;
@@ -16,16 +17,17 @@ import org.jspecify.annotations.Nullable;
 record AdoptionResult(String clusterId, int sourceNode, int epoch, long endOffset, List<Integer> voters,
         List<Integer> brokers, int topics, int partitions, int acls, int scramCredentials,
         int delegationTokens,
-        int quotas, @Nullable String adoptionId, String outcome) {
+        int quotas, @Nullable String adoptionId, String outcome, List<String> warnings) {
 
     static AdoptionResult of(NodeReport source, ClusterImage image, @Nullable String adoptionId,
-            String outcome) {
+            String outcome) throws CommandException {
         NodeReport.Quorum quorum = source.quorum();
         return new AdoptionResult(source.clusterId(), source.nodeId(), quorum.lastEpoch(), quorum.endOffset(),
                 List.copyOf(quorum.voters().keySet()), List.copyOf(image.brokers().byId().keySet()),
                 image.topics().size(),
                 image.topics().partitionCount(), image.access().acls().size(), image.access().scram().size(),
-                image.access().tokens().size(), image.quotas().byEntity().size(), adoptionId, outcome);
+                image.access().tokens().size(), image.quotas().byEntity().size(), adoptionId, outcome,
+                AdoptionRules.warnings(source.image()));
     }
 
     void print(PrintWriter out) {
@@ -37,6 +39,7 @@ record AdoptionResult(String clusterId, int sourceNode, int epoch, long endOffse
                 scramCredentials, delegationTokens, quotas);
         if (adoptionId != null)
             out.printf("Adoption id %s; it must be the same on all nodes.%n", adoptionId);
+        warnings.forEach(each -> out.println("Warning: " + each));
         out.println(outcome);
     }
 }

@@ -61,6 +61,16 @@ final class AdoptionRules {
         return rules.problems;
     }
 
+    /** Returns what does not prevent an adoption, but may stop clients. */
+    static List<String> warnings(ClusterImage kafka) {
+        if (kafka.features().level(KnownFeatures.METADATA_VERSION) > KAFKA_3_9
+                || kafka.access().scram().isEmpty())
+            return List.of();
+        return List
+                .of("The cluster has SCRAM users. Kafka 3.9 accepts SCRAM logins of librdkafka before 2.6.1"
+                        + " (also in kcat and confluent-kafka), but Tidemark and Kafka 4 do not: update such clients first.");
+    }
+
     static void requireNone(List<String> problems) throws CommandException {
         if (problems.isEmpty())
             return;

@@ -3,6 +3,7 @@ package io.tidemark.deploy.node;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.common.sasl.LoginChecks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -40,7 +41,8 @@ public final class NodeCommand extends ConsoleCommand {
     }
 
     private int check() {
-        FileCheck check = FileCheck.of(NodeProcess.configLoader().check(file, overrides));
+        FileCheck check = FileCheck.of(
+                NodeProcess.configLoader().check(file, overrides, config -> new LoginChecks(config).run()));
         if (isJson)
             new JsonLines(out()).write(check);
         else

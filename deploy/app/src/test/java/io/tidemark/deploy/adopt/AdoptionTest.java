@@ -133,6 +133,23 @@ class AdoptionTest {
         assertThat(orders(adoptAll()).eligibleLeaderReplicas().toList()).containsExactly(2);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {21, 25})
+    void onlyScramUsersOfKafka3CauseAWarning(int version) throws Exception {
+        assertThat(one.adoption().check().warnings()).isEmpty();
+        one.setMetadata(new KafkaHistory().feature("metadata.version", version).add(11, 0,
+                out -> out.compactString("ann").int8(1).compactString("salt").compactString("stored")
+                        .compactString("server").int32(4096).varint(0)));
+
+        assertThat(one.adoption().check().warnings()).hasSize(version == 21 ? 1 : 0)
+                .allMatch(each -> each.contains("librdkafka before 2.6.1"));
+    }
+
+    @Test
+    void aMissingFolderOfReportsNamesTheSkippedStep() throws Exception {
+        assertAdoptionRefused("first run this command with --prepare");
+    }
+
     @Test
     void onlyCompletedTransactionsCount() throws Exception {
         one.setMetadata(new KafkaHistory().withoutFields(23).config("segment.ms", "1").withoutFields(25)

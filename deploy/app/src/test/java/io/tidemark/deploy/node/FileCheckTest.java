@@ -17,6 +17,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FileCheckTest {
+    private static final String WITH_SASL = """
+            listeners=IN://localhost:9092,OUT://localhost:9094,CONTROLLER://localhost:9093
+            listener.security.protocol.map=IN:SASL_PLAINTEXT,OUT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT
+            inter.broker.listener.name=IN
+            sasl.enabled.mechanisms=SCRAM-SHA-256
+            sasl.mechanism.inter.broker.protocol=SCRAM-SHA-256
+            listener.name.in.scram-sha-256.sasl.jaas.config=\\
+              org.apache.kafka.common.security.scram.ScramLoginModule required username="a" password="b";
+            """;
+
     @TempDir
     Path directory;
 
@@ -73,6 +83,54 @@ class FileCheckTest {
         assertThat(run("broker.id=2\nzookeeper.connect=localhost:2181\n", command.split(" ", -1)))
                 .isEqualTo(exitCode);
         assertThat(output.toString()).contains(ZooKeeperFile.EXPLANATION);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"principal.builder.class=x.Missing,no such class",
+        "listener.name.controller.principal.builder.class=x.Missing,no such class",
+        "sasl.login.class=x.Missing,no such class",
+        "listener.name.out.scram-sha-256.sasl.server.callback.handler.class=x.Missing,no such class",
+        "listener.name.out.sasl.enabled.mechanisms=PLAIN,out.plain.sasl.jaas.config is not set",
+        "listener.name.out.sasl.enabled.mechanisms=GSSAPI,out.gssapi.sasl.jaas.config is not set"})
+    void bothChecksFindWhatLoginsLack(String line, String problem) throws IOException {
+        assertThat(run(WITH_SASL + line, "node", "--check")).isOne();
+        assertThat(run(WITH_SASL + line, "adopt", "--dry-run")).isOne();
+        assertThat(output.toString()).containsSubsequence(problem, "would refuse", problem);
+    }
+
+    @Test
+    void classesAndJaasEntriesThatAStartDoesNotUseMayBeMissing() throws IOException {
+        assertThat(run(WITH_SASL + "listener.name.out.scram-sha-256.sasl.login.class=x.Missing", "node",
+                "--check"))
+                .as("%s", output).isZero();
+    }
+
+    @Test
+    void unknownKeysArePassedOnToPlugins() throws IOException {
+        run("principal.builder.class=x.Teams\nteams.file=a\nretention.ms=1", "node", "--check");
+        assertThat(output.toString().replaceAll(" +", " ")).contains("teams.file passed on",
+                "retention.ms ignored");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"num.partitions,sesame", "num.partitions,1 #sesame", "listeners,'sesame,sesame2'",
+        "authorizer.class.name,sesame", "listener.name.plaintext.ssl.client.auth,sesame"})
+    void problemsHideTheValuesOfProviders(String key, String value) throws IOException {
+        String lines = """
+                config.providers=f
+                config.providers.f.class=org.apache.kafka.common.config.provider.FileConfigProvider
+                %s=${f:%s:k}
+                """.formatted(key, Files.writeString(directory.resolve("values"), "k=" + value));
+
+        assertThat(run(lines, "node", "--check")).isOne();
+        assertThat(run(lines, "adopt")).isOne();
+        assertThat(output.toString()).contains("${f:").doesNotContain("sesame");
+    }
+
+    @Test
+    void zooKeeperIsExplainedBeforeTheProblemsThatFollowFromIt() throws IOException {
+        assertThat(run("zookeeper.connect=localhost:2181\nlisteners=PLAINTEXT://:9092", "adopt")).isOne();
+        assertThat(output.toString()).containsSubsequence(ZooKeeperFile.EXPLANATION, "a list that includes");
     }
 
     @Test

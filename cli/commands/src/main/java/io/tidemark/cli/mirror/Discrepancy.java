@@ -24,6 +24,11 @@ record Discrepancy(String kind, String name, String message, boolean blocking, b
         return blocking && !pending;
     }
 
+    /** Whether it says that a group has members at the source. */
+    boolean isOfMembers() {
+        return kind.equals("active group");
+    }
+
     String text() {
         return kind + (name.isEmpty() ? "" : " '" + name + "'") + ": " + message;
     }

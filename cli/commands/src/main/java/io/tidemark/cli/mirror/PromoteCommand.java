@@ -39,13 +39,15 @@ final class PromoteCommand extends MirrorChangeCommand {
     @Option(names = "--accept-findings", description = "Promote in spite of blocking findings. Lag is never accepted.")
     private boolean acceptsFindings;
 
+    @Option(names = "--accept-members", description = "Do not wait until the groups have no members at the source. Stopped Kafka Streams and static members stay until their sessions expire.")
+    private boolean acceptsMembers;
+
     @Option(names = "--json", description = "One JSON object per line for each partition, with the offset at which writes here begin.")
     private boolean json;
 
     @Override
     int run(MirrorClient mirrors) throws CommandException {
-        PromotionWait wait = new PromotionWait(mirrors, confirm(mirrors), topics.pattern(), quiet,
-                acceptsFindings);
+        PromotionWait wait = new PromotionWait(mirrors, confirm(mirrors), topics.pattern(), quiet, finding -> acceptsFindings || (acceptsMembers && finding.isOfMembers()));
         List<PromotionObstacle> obstacles = wait.survey();
         obstacles.stream().filter(each -> dryRun || each.isLasting())
                 .sorted(Comparator.comparing(each -> !each.isLasting()))

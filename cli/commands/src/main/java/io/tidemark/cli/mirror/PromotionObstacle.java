@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -49,12 +50,11 @@ record PromotionObstacle(String text, boolean isLasting) {
 
     /** Examines the result of a synchronization that was requested some time ago. */
     static List<PromotionObstacle> inSynchronization(MirrorView view, long requestedAgoMs,
-            boolean acceptsFindings) {
+            Predicate<Discrepancy> isAccepted) {
         List<PromotionObstacle> obstacles = new ArrayList<>();
         view.unanswered().forEach(each -> obstacles.add(lasting(each)));
         boolean isComplete = view.synchronizedAgoMs().orElse(Long.MAX_VALUE) <= requestedAgoMs;
-        if (!acceptsFindings || !isComplete)
-            view.findings().stream().filter(Discrepancy::blocking)
+        view.findings().stream().filter(each -> each.blocking() && !(isComplete && isAccepted.test(each)))
                     .forEach(each -> obstacles.add(new PromotionObstacle(each.text(), each.needsOperator())));
         if (!isComplete && obstacles.isEmpty())
             obstacles.add(lasting("not all brokers have copied the latest configs and offsets"));

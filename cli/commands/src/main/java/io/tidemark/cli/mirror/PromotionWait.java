@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -19,7 +20,7 @@ final class PromotionWait {
     private final MirrorTransport transport;
     private final String topics;
     private final Duration quiet;
-    private final boolean acceptsFindings;
+    private final Predicate<Discrepancy> isAccepted;
 
     private MirrorView view;
     private SourceEnds source = new SourceEnds(Map.of());
@@ -28,13 +29,13 @@ final class PromotionWait {
 
     /** @param topics the pattern that has selected the topics of the view */
     PromotionWait(MirrorClient mirrors, MirrorView view, String topics, Duration quiet,
-            boolean acceptsFindings) {
+            Predicate<Discrepancy> isAccepted) {
         this.mirrors = mirrors;
         this.transport = mirrors.transport();
         this.view = view;
         this.topics = topics;
         this.quiet = quiet;
-        this.acceptsFindings = acceptsFindings;
+        this.isAccepted = isAccepted;
         unchangedSinceMs = transport.monotonicMs();
     }
 
@@ -92,7 +93,7 @@ final class PromotionWait {
         long requestedMs = transport.monotonicMs();
         view = mirrors.synchronize(view.name(), topics);
         return PromotionObstacle.inSynchronization(view, transport.monotonicMs() - requestedMs,
-                acceptsFindings);
+                isAccepted);
     }
 
     /** Returns whether the source has changed. */

@@ -114,6 +114,15 @@ class PromoteCommandTest {
     }
 
     @Test
+    void acceptingMembersAcceptsNoOtherFinding() throws Exception {
+        brokers.second.addFindings(FINDING).addFindings(FINDING.toBuilder().setKind("active group").setPending(true));
+        assertThatThrownBy(() -> promote("--yes --accept-members")).hasMessageContaining("acl: Not copied.");
+        brokers.second.removeFindings(0);
+        assertThatThrownBy(() -> promote("--yes")).hasMessageContaining("active group");
+        assertThat(promote("--yes --accept-members")).isZero();
+    }
+
+    @Test
     void runningClientsDelayAPromotionButDoNotFailItsDryRun() throws Exception {
         brokers.second.clearSynchronizedAgoMs().addFindings(FINDING.toBuilder().setPending(true));
         assertThat(promote("--dry-run")).isZero();

@@ -230,6 +230,10 @@ final class PartitionCopy {
 
     private boolean mayAppend(SourceBatches batches) {
         PartitionLog log = leader.log();
+        if (batches.first().baseOffset() < log.nextOffset()) {
+            halt(Halt.otherBatch(log.nextOffset()));
+            return false;
+        }
         LogConfig.Compaction compaction = log.config().compaction();
         if (compaction.isOn()
                 && lag.incompleteMs() > Math.max(MIN_DELETE_RETENTION_MS, compaction.deleteRetentionMs())

@@ -51,8 +51,8 @@ final class MirrorOperator {
         begin();
     }
 
-    void reverse() {
-        require(MirrorChange.newBuilder().setCreate(creation().addReversedTopics(MirroredTopicChanged.newBuilder()
+    void reverse(int leastEra) {
+        require(MirrorChange.newBuilder().setCreate(creation().addReversedTopics(MirroredTopicChanged.newBuilder().setEra(leastEra)
                 .setTopicId(UuidValues.of(copy.topicId())).setSourceTopicId(UuidValues.of(source.topicId())))));
         world.count(Situation.REVERSAL);
         begin();

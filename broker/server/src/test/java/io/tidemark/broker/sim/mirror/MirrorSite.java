@@ -8,6 +8,7 @@ import io.tidemark.broker.sim.ClusterWorld;
 import io.tidemark.broker.sim.SimulatedPartition;
 import io.tidemark.broker.sim.Workload;
 import io.tidemark.broker.sim.link.SimulatedLink;
+import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -134,7 +135,11 @@ final class MirrorSite implements Workload {
         return id(0).topicId();
     }
 
-    boolean isReadOnly() {
+    int era() {
+ return Era.of(metadata(0).leaderEpoch());
+}
+
+boolean isReadOnly() {
         return image().mirrors().isReadOnly(topicId());
     }
 

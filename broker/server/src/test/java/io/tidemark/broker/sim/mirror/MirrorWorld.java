@@ -124,7 +124,9 @@ final class MirrorWorld {
         runFor(MAX_FAULT_PAUSE_MS);
         await("the former source is in sync", first.cluster::hasConverged);
         mirror = new MirrorOperator(this, second, first);
-        mirror.reverse();
+        // The command names the era. Even seeds leave it to the leaders, as when a source is itself a copy.
+        mirror.reverse(seed.number() % 2 == 0 ? 0 : second.era() + 1);
+        await("the copy is in a later era", () -> first.era() > second.era());
     }
 
     private void repeat(int times, Runnable fault) {

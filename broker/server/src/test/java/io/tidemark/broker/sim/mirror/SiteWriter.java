@@ -148,9 +148,9 @@ final class SiteWriter {
         pause();
     }
 
-    /** After an unclean election the leader may lack earlier batches, and the producer begins a new epoch. */
+    /** After an unclean election or a deletion the leader may lack earlier batches; a new epoch begins then. */
     private void refused(ProduceResult result) {
-        if (isAtCopy || !world.seed.isUnclean())
+        if (isAtCopy || !(world.seed.isUnclean() || world.seed.hasDeletions()))
             throw new AssertionError("cluster " + site.name + " has refused producer " + producerId + ": " + result);
         epoch++;
         sequence = 0;

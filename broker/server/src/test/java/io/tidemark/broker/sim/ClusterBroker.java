@@ -269,7 +269,7 @@ public final class ClusterBroker {
                 image = delta.after();
                 replicas.onDelta(delta);
                 logEnds.onDelta(delta);
-world.clients.onDelta(this, delta);
+                world.clients.onDelta(this, delta);
             }
         }
 

@@ -124,7 +124,8 @@ final class ClusterInvariants {
         long end = -1;
         for (int replica : now.replicas().toArray()) {
             Partition here = readable(world.broker(replica), partition);
-            if (here == null || !partition.registrationIn(world.controller.image()).equals(here.registration()))
+            if (here == null
+                    || !partition.registrationIn(world.controller.image()).equals(here.registration()))
                 return false;
             PartitionLog log = here.log();
             if (end < 0)

@@ -20,7 +20,8 @@ import java.util.OptionalInt;
  * @param segmentMs {@code segment.ms}; if it is set, old segments are compacted or deleted meanwhile
  * @param retentionBytes {@code retention.bytes} of topics that may lose records
  */
-public record ClusterSeed(long seed, int brokers, int partitions, int replicas, int minInsync, boolean flushAll,
+public record ClusterSeed(long seed, int brokers, int partitions, int replicas, int minInsync,
+        boolean flushAll,
         int shards, long chaosMs, int ioDelayMs, long lagMs, LinkLatency latency, int lostOneIn,
         int doubledOneIn, OptionalInt segmentMs, int retentionBytes) {
     private static final int NEVER = 1 << 30;

@@ -77,7 +77,8 @@ public final class ClusterWorld {
      *
      * @param check replaces the invariants of a single cluster, unless it is null
      */
-    public ClusterWorld(ClusterSeed seed, SimulatedScheduler scheduler, Workload clients, @Nullable Runnable check) {
+    public ClusterWorld(ClusterSeed seed, SimulatedScheduler scheduler, Workload clients,
+            @Nullable Runnable check) {
         this.clients = clients;
         this.seed = seed;
         this.scheduler = scheduler;

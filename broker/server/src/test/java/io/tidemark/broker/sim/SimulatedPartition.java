@@ -19,7 +19,8 @@ public record SimulatedPartition(TopicIdPartition id, History history) {
 
     PartitionRegistration registrationIn(ClusterImage image) {
         MirroredTopicChanged mirrored = image.mirrors().topic(id.topicId());
-        return PartitionRegistration.of(in(image), mirrored == null ? null : Mirroring.of(mirrored, id.partition()));
+        return PartitionRegistration.of(in(image),
+                mirrored == null ? null : Mirroring.of(mirrored, id.partition()));
     }
 
     /** Returns whether a process leads the partition by the newest metadata, and has applied that. */

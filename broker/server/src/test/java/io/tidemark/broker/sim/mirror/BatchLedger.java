@@ -20,7 +20,8 @@ final class BatchLedger {
     private final Map<Position, Node> nodes = new HashMap<>();
 
     void appended(LoggedBatch batch, int previousEpoch) {
-        Node other = nodes.put(Position.of(batch), new Node(batch, new Position(previousEpoch, batch.base())));
+        Node other = nodes.put(Position.of(batch),
+                new Node(batch, new Position(previousEpoch, batch.base())));
         if (other != null)
             throw new AssertionError(batch + " was appended twice");
     }

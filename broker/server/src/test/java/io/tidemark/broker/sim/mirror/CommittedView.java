@@ -31,8 +31,9 @@ final class CommittedView {
             LoggedBatch marker = nextMarkers.get(each.producerId());
             if (each.batch().isControlBatch())
                 nextMarkers.put(each.producerId(), each);
-            else if (!each.batch().isTransactional() || (marker != null && marker.isMarker(ControlRecordType.COMMIT)
-                    && Era.of(marker.epoch()) == Era.of(each.epoch())))
+            else if (!each.batch().isTransactional()
+                    || (marker != null && marker.isMarker(ControlRecordType.COMMIT)
+                            && Era.of(marker.epoch()) == Era.of(each.epoch())))
                 found.addAll(each.entries().reversed());
         }
         return found.reversed().stream().filter(each -> each.offset() >= from).toList();
@@ -58,9 +59,11 @@ final class CommittedView {
 
     /** Filters one response as Kafka's consumer does, and returns the next offset. */
     private static long consume(PartitionLog log, long from, List<LoggedBatch.Entry> into) {
-        if (!(log.read(from, log.lastStableOffset(), FETCH_BYTES, true) instanceof LogRead.Records(var region)))
+        if (!(log.read(from, log.lastStableOffset(), FETCH_BYTES,
+                true) instanceof LogRead.Records(var region)))
             return log.lastStableOffset();
-        Queue<AbortedTransaction> aborted = new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
+        Queue<AbortedTransaction> aborted = new PriorityQueue<>(
+                Comparator.comparingLong(AbortedTransaction::firstOffset));
         aborted.addAll(log.abortedTransactions(from, region));
         Set<Long> aborting = new HashSet<>();
         List<LoggedBatch> batches = LoggedBatch.parse(History.bytes(region));

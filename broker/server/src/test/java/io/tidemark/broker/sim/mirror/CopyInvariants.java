@@ -92,8 +92,10 @@ final class CopyInvariants {
             site.cluster.broker(now.leader()).crash(CrashKind.PROCESS, false);
         }
         for (int member : now.isr().toArray()) {
-            if (site.replica(member, partition) instanceof Partition here && here.log().logEndOffset() < committedEnd())
-                throw failure("is committed up to " + committedEnd() + ", which broker " + member + " of the ISR lacks");
+            if (site.replica(member, partition) instanceof Partition here
+                    && here.log().logEndOffset() < committedEnd())
+                throw failure("is committed up to " + committedEnd() + ", which broker " + member
+                        + " of the ISR lacks");
         }
     }
 
@@ -107,7 +109,8 @@ final class CopyInvariants {
             return;
         checkedStart = start;
         Map<Long, LoggedBatch> gone = committed.headMap(start, true);
-        if (start > acceptedStart && (start > sourceStart || !(gone.isEmpty() || world.seed.followsDeletes())))
+        if (start > acceptedStart
+                && (start > sourceStart || !(gone.isEmpty() || world.seed.followsDeletes())))
             throw failure("has lost the records below " + start + "; the source begins at " + sourceStart);
         if (start > acceptedStart)
             world.count(gone.isEmpty() ? Situation.START_ABOVE_ZERO : Situation.FOLLOWED_DELETION);
@@ -143,8 +146,10 @@ final class CopyInvariants {
 
     /** Checks that a log has the committed batches and no others among them, and hides aborted records. */
     private void checkWhole(PartitionLog log) {
-        List<LoggedBatch> found = LoggedBatch.read(log, checkedStart, Math.min(committedEnd(), log.logEndOffset()));
-        if (log.logEndOffset() < committedEnd() || !(world.seed.isCompacted() || found.equals(List.copyOf(committed.values()))))
+        List<LoggedBatch> found = LoggedBatch.read(log, checkedStart,
+                Math.min(committedEnd(), log.logEndOffset()));
+        if (log.logEndOffset() < committedEnd()
+                || !(world.seed.isCompacted() || found.equals(List.copyOf(committed.values()))))
             throw failure("has " + found + " in place of the committed " + committed.values());
         for (LoggedBatch each : found) {
             ledger.requireKnown(each, world.seed.isCompacted());
@@ -165,13 +170,15 @@ final class CopyInvariants {
         logs.forEach(this::checkStart);
         for (PartitionLog log : logs) {
             checkWhole(log);
-            if (!(world.seed.losesKeys() && world.isReversed()) && !CommittedView.table(log, checkedStart).equals(CommittedView.table(leader, checkedStart)))
+            if (!(world.seed.losesKeys() && world.isReversed()) && !CommittedView.table(log, checkedStart)
+                    .equals(CommittedView.table(leader, checkedStart)))
                 throw failure("has replicas with different values");
             if (!site.isReadOnly() && log.lastStableOffset() != log.logEndOffset())
                 throw failure("has a transaction that hangs at offset " + log.lastStableOffset());
         }
         if (!site.isReadOnly())
-            site.compare(site.cluster.partitions.get(partition), History.records(leader, 0, leader.logEndOffset()));
+            site.compare(site.cluster.partitions.get(partition),
+                    History.records(leader, 0, leader.logEndOffset()));
     }
 
     /** Returns whether the copy has caught up with a source that no longer changes, or has a cause for its halt. */
@@ -182,7 +189,8 @@ final class CopyInvariants {
             case COPYING -> progress.hasLagRecords() && progress.getLagRecords() == 0
                     && progress.getHighWatermark() == source.logEndOffset();
             case DIVERGED -> world.mayDiverge() && (committed.isEmpty() || !ledger.includes(
-                    new Position(source.epochOfLastRecord(), source.logEndOffset()), Position.of(committed.lastEntry().getValue())));
+                    new Position(source.epochOfLastRecord(), source.logEndOffset()),
+                    Position.of(committed.lastEntry().getValue())));
             case OVERTAKEN -> world.seed.isCompacted() && world.nowMs() > MirrorSeed.DELETE_RETENTION_MS;
             default -> false;
         };
@@ -193,7 +201,8 @@ final class CopyInvariants {
         PartitionLog log = Objects.requireNonNull(site.leaderLog(partition));
         long from = Math.max(log.logStartOffset(), Math.max(sourceStart, source.logStartOffset()));
         if (!CommittedView.table(log, from).equals(CommittedView.table(source, from)))
-            throw failure("has the values " + CommittedView.table(log, from) + ", and its source " + CommittedView.table(source, from));
+            throw failure("has the values " + CommittedView.table(log, from) + ", and its source "
+                    + CommittedView.table(source, from));
     }
 
     private AssertionError failure(String what) {

@@ -62,7 +62,8 @@ record LoggedBatch(MutableRecordBatch batch) {
         if (batch.isControlBatch())
             return entries;
         for (Record each : batch)
-            entries.add(new Entry(each.offset(), each.key().getInt(0), each.hasValue() ? each.value().getInt(0) : null));
+            entries.add(new Entry(each.offset(), each.key().getInt(0),
+                    each.hasValue() ? each.value().getInt(0) : null));
         return entries;
     }
 
@@ -83,7 +84,8 @@ record LoggedBatch(MutableRecordBatch batch) {
     /** Returns whether compaction may have made this batch of the other. */
     boolean isRestOf(LoggedBatch original) {
         return batch.isValid() && base() == original.base() && producerId() == original.producerId()
-                && batch.baseSequence() == original.batch.baseSequence() && original.entries().containsAll(entries());
+                && batch.baseSequence() == original.batch.baseSequence()
+                && original.entries().containsAll(entries());
     }
 
     @Override

@@ -17,9 +17,9 @@ final class MirrorFaults {
     private static final int FENCE_MS = 900;
 
     /** A fetch by name cannot detect a new topic that reaches the copy's end sooner. */
- private static final int UNCHECKED_MS = 2_000;
+    private static final int UNCHECKED_MS = 2_000;
 
-private final MirrorWorld world;
+    private final MirrorWorld world;
     private final SeededRandomness random;
     private boolean swallowsNext;
 
@@ -75,7 +75,8 @@ private final MirrorWorld world;
         int partition = random.nextInt(world.seed.partitions());
         source.ifLeading(source.metadata(partition).leader(), partition, leader -> {
             long end = leader.log().highWatermark();
-            leader.deleteRecords(Math.max(0, end - random.nextLong(random.oneIn(2) ? 4 : end + 1)), FENCE_MS, (_, _) -> {});
+            leader.deleteRecords(Math.max(0, end - random.nextLong(random.oneIn(2) ? 4 : end + 1)), FENCE_MS,
+                    (_, _) -> {});
         });
     }
 
@@ -84,7 +85,8 @@ private final MirrorWorld world;
         int leader = source.metadata(0).leader();
         if (!world.seed.isUnclean() || world.isReversed() || leader < 0)
             return;
-        List<ClusterBroker> others = source.cluster.brokers().stream().filter(each -> each.id != leader).toList();
+        List<ClusterBroker> others = source.cluster.brokers().stream().filter(each -> each.id != leader)
+                .toList();
         others.forEach(ClusterBroker::pause);
         world.runFor(FENCE_MS + random.nextInt(FENCE_MS));
         others.forEach(ClusterBroker::resume);
@@ -126,16 +128,16 @@ private final MirrorWorld world;
     void recreate(MirrorOperator mirror) {
         MirrorSite source = mirror.source;
         if (world.seed.isByName() || random.oneIn(2)) {
- for (int i = 0; i < MirrorSeed.BROKERS * MirrorSeed.BROKERS; i++)
+            for (int i = 0; i < MirrorSeed.BROKERS * MirrorSeed.BROKERS; i++)
                 world.link.cut(mirror.copy.host(i / MirrorSeed.BROKERS), source.host(i % MirrorSeed.BROKERS));
             world.runFor(random.nextInt(FENCE_MS));
         }
         source.stop();
-source.cluster.controller.commit(List.of(Events.topicDeleted(source.topicId())));
+        source.cluster.controller.commit(List.of(Events.topicDeleted(source.topicId())));
         source.createTopic(new Uuid(random.nextLong(), random.nextLong()));
         if (world.seed.isByName())
- world.runFor(UNCHECKED_MS);
-source.begin(source.cluster);
+            world.runFor(UNCHECKED_MS);
+        source.begin(source.cluster);
         world.count(Situation.RECREATION);
     }
 }

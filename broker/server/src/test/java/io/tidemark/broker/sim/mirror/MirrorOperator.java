@@ -52,18 +52,23 @@ final class MirrorOperator {
     }
 
     void reverse(int leastEra) {
-        require(MirrorChange.newBuilder().setCreate(creation().addReversedTopics(MirroredTopicChanged.newBuilder().setEra(leastEra)
-                .setTopicId(UuidValues.of(copy.topicId())).setSourceTopicId(UuidValues.of(source.topicId())))));
+        require(MirrorChange.newBuilder()
+                .setCreate(creation().addReversedTopics(MirroredTopicChanged.newBuilder().setEra(leastEra)
+                        .setTopicId(UuidValues.of(copy.topicId()))
+                        .setSourceTopicId(UuidValues.of(source.topicId())))));
         world.count(Situation.REVERSAL);
         begin();
     }
 
     private MirrorCreation.Builder creation() {
-        return MirrorCreation.newBuilder().setDefinition(MirrorChanged.newBuilder().setSourceClusterId(source.name)
-                .addBootstrapServers(source.host(0) + ":" + SimulatedLink.PORT)
-                .addBootstrapServers(source.host(1) + ":" + SimulatedLink.PORT)
-                .setTopics(MirrorSite.TOPIC).setFollowDeletes(world.seed.followsDeletes() ? MirrorSite.TOPIC : "")
-                .setMaxBytesPerSecond(world.seed.maxBytesPerSecond()).setReplicationFactor(MirrorSeed.BROKERS));
+        return MirrorCreation.newBuilder()
+                .setDefinition(MirrorChanged.newBuilder().setSourceClusterId(source.name)
+                        .addBootstrapServers(source.host(0) + ":" + SimulatedLink.PORT)
+                        .addBootstrapServers(source.host(1) + ":" + SimulatedLink.PORT)
+                        .setTopics(MirrorSite.TOPIC)
+                        .setFollowDeletes(world.seed.followsDeletes() ? MirrorSite.TOPIC : "")
+                        .setMaxBytesPerSecond(world.seed.maxBytesPerSecond())
+                        .setReplicationFactor(MirrorSeed.BROKERS));
     }
 
     private void begin() {
@@ -86,7 +91,8 @@ final class MirrorOperator {
 
     void setPaused(boolean isPaused) {
         require(MirrorChange.newBuilder().setAlter(MirrorAlteration.newBuilder()
-                .addFields(MirrorChanged.PAUSED_FIELD_NUMBER).setDefinition(MirrorChanged.newBuilder().setPaused(isPaused))));
+                .addFields(MirrorChanged.PAUSED_FIELD_NUMBER)
+                .setDefinition(MirrorChanged.newBuilder().setPaused(isPaused))));
         if (isPaused)
             world.count(Situation.PAUSE);
     }
@@ -101,11 +107,13 @@ final class MirrorOperator {
         MirrorResponse response = copy.decide(MirrorChange.newBuilder().setAdjust(CopyAdjustments.newBuilder()
                 .addPartitions(CopyAdjustment.newBuilder().setTopicId(UuidValues.of(copy.topicId()))
                         .setPartition(halted.getPartition()).setLeaderEpoch(halted.getLeaderEpoch())
-                        .setBounds(halted.getResumption()))).build());
+                        .setBounds(halted.getResumption())))
+                .build());
         if (!isDone(response))
             return;
         invariants.get(halted.getPartition()).accepted(halted.getResumption());
-        world.count(halted.getState() == CopyState.DIVERGED ? Situation.RESUMED_DIVERGED : Situation.RESUMED_OVERTAKEN);
+        world.count(halted.getState() == CopyState.DIVERGED ? Situation.RESUMED_DIVERGED
+                : Situation.RESUMED_OVERTAKEN);
     }
 
     /** Returns whether the topic is writable now; the controller refuses that during a truncation. */
@@ -128,7 +136,8 @@ final class MirrorOperator {
         status.forEach((partition, progress) -> {
             world.count(Situation.valueOf("ENDED_" + progress.getState()));
             if (progress.getState() == CopyState.COPYING && !world.seed.losesKeys())
-                invariants.get(partition).requireValuesOf(Objects.requireNonNull(source.leaderLog(partition)));
+                invariants.get(partition)
+                        .requireValuesOf(Objects.requireNonNull(source.leaderLog(partition)));
         });
         return status.values().stream().allMatch(each -> each.getState() == CopyState.COPYING);
     }
@@ -145,6 +154,7 @@ final class MirrorOperator {
 
     @Override
     public String toString() {
-        return status.values().toString().replace('\n', ' ') + "\nsource: " + source.cluster.state() + "\ncopy: " + copy.cluster.state();
+        return status.values().toString().replace('\n', ' ') + "\nsource: " + source.cluster.state()
+                + "\ncopy: " + copy.cluster.state();
     }
 }

@@ -14,7 +14,8 @@ import java.util.TreeMap;
  * @param isByName whether sources have the versions of Kafka 2.8, whose fetches have no topic ids
  * @param maxBytesPerSecond the mirror's throttle; 0 for none
  */
-record MirrorSeed(long number, int partitions, boolean isCompacted, boolean hasDeletions, boolean followsDeletes,
+record MirrorSeed(long number, int partitions, boolean isCompacted, boolean hasDeletions,
+        boolean followsDeletes,
         boolean isUnclean, boolean isByName, int maxBytesPerSecond) {
     static final int BROKERS = 3;
 
@@ -23,7 +24,8 @@ record MirrorSeed(long number, int partitions, boolean isCompacted, boolean hasD
 
     static MirrorSeed of(long number) {
         SeededRandomness random = new SeededRandomness(number).fork("mirror");
-        return new MirrorSeed(number, 1 + random.nextInt(2), random.oneIn(3), random.oneIn(2), random.oneIn(2),
+        return new MirrorSeed(number, 1 + random.nextInt(2), random.oneIn(3), random.oneIn(2),
+                random.oneIn(2),
                 random.oneIn(3), random.oneIn(3), random.oneIn(8) ? 2_000 + random.nextInt(8_000) : 0);
     }
 
@@ -35,10 +37,12 @@ record MirrorSeed(long number, int partitions, boolean isCompacted, boolean hasD
     /** An unclean election loses committed records only where a leader commits alone. */
     ClusterSeed cluster(boolean isFirst) {
         ClusterSeed any = ClusterSeed.of(2 * number + (isFirst ? 0 : 1), BROKERS);
-        return new ClusterSeed(any.seed(), BROKERS, partitions, BROKERS, isFirst && isUnclean ? 1 : any.minInsync(),
+        return new ClusterSeed(any.seed(), BROKERS, partitions, BROKERS,
+                isFirst && isUnclean ? 1 : any.minInsync(),
                 any.flushAll(), any.shards(), any.chaosMs(), any.ioDelayMs(), any.lagMs(), any.latency(),
                 any.lostOneIn(), any.doubledOneIn(),
-                isCompacted ? OptionalInt.of(any.segmentMs().orElse(600)) : any.segmentMs(), any.retentionBytes());
+                isCompacted ? OptionalInt.of(any.segmentMs().orElse(600)) : any.segmentMs(),
+                any.retentionBytes());
     }
 
     /** @param losesRecords whether the topic has the retention and the elections of a first source */

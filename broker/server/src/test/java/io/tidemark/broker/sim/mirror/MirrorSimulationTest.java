@@ -19,7 +19,8 @@ class MirrorSimulationTest {
         Map<Situation, Long> counts = new EnumMap<>(Situation.class);
 
         int seeds = Seeds.forEach("mirrors", SEEDS, 5_000,
-                seed -> new MirrorWorld(seed).run().forEach((situation, count) -> counts.merge(situation, count, Long::sum)));
+                seed -> new MirrorWorld(seed).run()
+                        .forEach((situation, count) -> counts.merge(situation, count, Long::sum)));
 
         System.err.println("mirrors, " + seeds + " seeds: " + counts);
         if (seeds >= SEEDS)

@@ -58,7 +58,8 @@ final class MirrorSite implements Workload {
         this.world = world;
         this.name = name;
         cluster = new ClusterWorld(seed, world.scheduler, this, world::check);
-        cluster.controller.commit(List.of(Events.featureLevel(KnownFeatures.METADATA_VERSION, KnownFeatures.WITH_MIRRORS)));
+        cluster.controller.commit(
+                List.of(Events.featureLevel(KnownFeatures.METADATA_VERSION, KnownFeatures.WITH_MIRRORS)));
     }
 
     // ---- brokers
@@ -73,7 +74,8 @@ final class MirrorSite implements Workload {
         int id = incarnation.broker().id;
         copies.put(id, new MirrorCopies(incarnation.replicas, id, world.scheduler.clock(),
                 (shard, _, to, port, listener) -> new SimulatedLink(host(id), (SimulatedShard) shard,
-                        world.link.host(to), port, listener), (_, change, done) -> submit(change, done)));
+                        world.link.host(to), port, listener),
+                (_, change, done) -> submit(change, done)));
         host(id).listen(SimulatedLink.PORT, incarnation.first(),
                 connection -> new SourceEndpoint(world, this, incarnation, connection));
     }
@@ -95,7 +97,8 @@ final class MirrorSite implements Workload {
     }
 
     MirrorResponse decide(MirrorChange change) {
-        return cluster.controller.decide((image, context) -> ChangeMirror.decide(image, MirrorOperator.MIRROR, change, context));
+        return cluster.controller.decide(
+                (image, context) -> ChangeMirror.decide(image, MirrorOperator.MIRROR, change, context));
     }
 
     /** Asks all brokers for the progress of their copies. */
@@ -124,7 +127,8 @@ final class MirrorSite implements Workload {
         Uuid id = Objects.requireNonNull(image().topics().topic(TOPIC)).id();
         cluster.partitions.clear();
         for (int number = 0; number < world.seed.partitions(); number++)
-            cluster.partitions.add(new SimulatedPartition(new TopicIdPartition(id, number, TOPIC), new History()));
+            cluster.partitions
+                    .add(new SimulatedPartition(new TopicIdPartition(id, number, TOPIC), new History()));
     }
 
     ClusterImage image() {
@@ -136,10 +140,10 @@ final class MirrorSite implements Workload {
     }
 
     int era() {
- return Era.of(metadata(0).leaderEpoch());
-}
+        return Era.of(metadata(0).leaderEpoch());
+    }
 
-boolean isReadOnly() {
+    boolean isReadOnly() {
         return image().mirrors().isReadOnly(topicId());
     }
 
@@ -152,7 +156,8 @@ boolean isReadOnly() {
     }
 
     /** Returns the replica of a registered process, unless its log cannot be read now. */
-    @Nullable Partition replica(int broker, int partition) {
+    @Nullable
+    Partition replica(int broker, int partition) {
         ClusterBroker.Incarnation process = cluster.broker(broker).incarnation();
         BrokerImage known = image().brokers().broker(broker);
         return process == null || known == null || known.epoch() != process.epoch()
@@ -160,7 +165,8 @@ boolean isReadOnly() {
     }
 
     /** Returns the log of the replica that leads in the newest epoch, if one does. */
-    @Nullable PartitionLog leaderLog(int partition) {
+    @Nullable
+    PartitionLog leaderLog(int partition) {
         PartitionImage now = metadata(partition);
         Partition here = now.hasLeader() ? replica(now.leader(), partition) : null;
         return here != null && here.isLeader() && leaderEpoch(here) == now.leaderEpoch() ? here.log() : null;
@@ -178,7 +184,8 @@ boolean isReadOnly() {
         TopicIdPartition id = id(partition);
         ShardReplicas on = process.replicas.of(id.topicPartition());
         on.shard().execute(() -> {
-            if (on.find(id) instanceof ShardReplicas.PartitionLookup.Hosted(Partition here) && here.isLeader())
+            if (on.find(id) instanceof ShardReplicas.PartitionLookup.Hosted(Partition here)
+                    && here.isLeader())
                 task.accept(here);
         });
     }

@@ -59,7 +59,7 @@ final class MirrorWorld {
             reverse();
             copyAndPromote();
         }
- finishWrites();
+        finishWrites();
         first.cluster.faults.assertNothingBroken();
         second.cluster.faults.assertNothingBroken();
         counts.put(Situation.CRASH, (long) first.cluster.crashes() + second.cluster.crashes());
@@ -114,7 +114,8 @@ final class MirrorWorld {
         MirrorSite promoted = mirror.copy;
         endFaults();
         promoted.finish();
-        await("all writes are replicated", () -> promoted.isIdle(promoted.cluster) && promoted.cluster.hasConverged());
+        await("all writes are replicated",
+                () -> promoted.isIdle(promoted.cluster) && promoted.cluster.hasConverged());
         mirror.invariants.forEach(CopyInvariants::checkReplicas);
     }
 

@@ -80,16 +80,19 @@ final class SiteWriter {
 
     private MemoryRecords marker() {
         return MemoryRecords.withEndTransactionMarker(world.scheduler.clock().wallMs(), producerId, epoch,
-                new EndTransactionMarker(random.oneIn(3) ? ControlRecordType.ABORT : ControlRecordType.COMMIT, coordinatorEpoch));
+                new EndTransactionMarker(random.oneIn(3) ? ControlRecordType.ABORT : ControlRecordType.COMMIT,
+                        coordinatorEpoch));
     }
 
     private MemoryRecords records() {
         SimpleRecord[] records = Stream.generate(() -> new SimpleRecord(world.scheduler.clock().wallMs(),
-                bytes(random.nextInt(1 + random.nextInt(KEYS))), random.oneIn(6) ? null : bytes(world.nextValue())))
+                bytes(random.nextInt(1 + random.nextInt(KEYS))),
+                random.oneIn(6) ? null : bytes(world.nextValue())))
                 .limit(1 + random.nextInt(3)).toArray(SimpleRecord[]::new);
         int first = sequence;
         sequence += records.length;
-        return isInTransaction ? MemoryRecords.withTransactionalRecords(Compression.NONE, producerId, epoch, first, records)
+        return isInTransaction
+                ? MemoryRecords.withTransactionalRecords(Compression.NONE, producerId, epoch, first, records)
                 : MemoryRecords.withIdempotentRecords(Compression.NONE, producerId, epoch, first, records);
     }
 
@@ -101,7 +104,8 @@ final class SiteWriter {
         if (isStopped)
             return;
         int sent = ++attempt;
-        int broker = random.oneIn(15) ? random.nextInt(MirrorSeed.BROKERS) : site.metadata(partition).leader();
+        int broker = random.oneIn(15) ? random.nextInt(MirrorSeed.BROKERS)
+                : site.metadata(partition).leader();
         site.ifLeading(broker, partition, here -> {
             if (sent == attempt && !isStopped && MirrorSite.leaderEpoch(here) >= firstLeaderEpoch)
                 append(here, sent);
@@ -117,7 +121,8 @@ final class SiteWriter {
         LoggedBatch batch = LoggedBatch.parse(bytes.duplicate()).getFirst();
         long base = leader.log().nextOffset();
         int previousEpoch = leader.log().epochAt(base - 1);
-        leader.append(new ProduceRequest(bytes, batch.marker().isPresent() ? AppendOrigin.MARKER : AppendOrigin.CLIENT,
+        leader.append(new ProduceRequest(bytes,
+                batch.marker().isPresent() ? AppendOrigin.MARKER : AppendOrigin.CLIENT,
                 ProduceRequest.ALL, TIMEOUT_MS, ProduceRequest.ANY_EPOCH, result -> {
                     if (sent == attempt && !isStopped)
                         answered(leader, batch, result);
@@ -131,19 +136,21 @@ final class SiteWriter {
     }
 
     /** A deposed leader may lack earlier batches, so its refusal means nothing. */
- private void answered(Partition leader, LoggedBatch batch, ProduceResult result) {
+    private void answered(Partition leader, LoggedBatch batch, ProduceResult result) {
         if (result.error() == Errors.NONE)
             acknowledged(batch, result.baseOffset());
         else if (result.equals(ProduceResult.READ_ONLY))
             world.count(Situation.REFUSED_WRITE);
-        else if (!(result.error().exception() instanceof RetriableException) && MirrorSite.leaderEpoch(leader) == site.metadata(partition).leaderEpoch())
+        else if (!(result.error().exception() instanceof RetriableException)
+                && MirrorSite.leaderEpoch(leader) == site.metadata(partition).leaderEpoch())
             refused(result);
     }
 
     private void acknowledged(LoggedBatch batch, long baseOffset) {
         for (LoggedBatch.Entry each : batch.entries()) {
             if (isAtCopy && each.value() != null)
-                site.cluster.partitions.get(partition).history().acknowledged(baseOffset + each.offset() - batch.base(), each.value());
+                site.cluster.partitions.get(partition).history()
+                        .acknowledged(baseOffset + each.offset() - batch.base(), each.value());
         }
         pause();
     }
@@ -151,7 +158,8 @@ final class SiteWriter {
     /** After an unclean election or a deletion the leader may lack earlier batches; a new epoch begins then. */
     private void refused(ProduceResult result) {
         if (isAtCopy || !(world.seed.isUnclean() || world.seed.hasDeletions()))
-            throw new AssertionError("cluster " + site.name + " has refused producer " + producerId + ": " + result);
+            throw new AssertionError(
+                    "cluster " + site.name + " has refused producer " + producerId + ": " + result);
         epoch++;
         sequence = 0;
         pause();

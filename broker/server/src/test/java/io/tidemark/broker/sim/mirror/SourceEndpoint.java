@@ -53,7 +53,8 @@ final class SourceEndpoint implements ConnectionEvents {
     private final ClusterBroker.Incarnation broker;
     private final SimulatedConnection connection;
 
-    SourceEndpoint(MirrorWorld world, MirrorSite site, ClusterBroker.Incarnation broker, SimulatedConnection connection) {
+    SourceEndpoint(MirrorWorld world, MirrorSite site, ClusterBroker.Incarnation broker,
+            SimulatedConnection connection) {
         this.world = world;
         this.site = site;
         this.broker = broker;
@@ -82,9 +83,11 @@ final class SourceEndpoint implements ConnectionEvents {
 
     private ApiVersionsResponseData versions() {
         ApiVersionsResponseData response = new ApiVersionsResponseData();
-        for (ApiKeys key : List.of(ApiKeys.METADATA, ApiKeys.FETCH, ApiKeys.LIST_OFFSETS, ApiKeys.OFFSET_FOR_LEADER_EPOCH))
+        for (ApiKeys key : List.of(ApiKeys.METADATA, ApiKeys.FETCH, ApiKeys.LIST_OFFSETS,
+                ApiKeys.OFFSET_FOR_LEADER_EPOCH))
             response.apiKeys().add(new ApiVersionsResponseData.ApiVersion().setApiKey(key.id)
-                    .setMaxVersion(key == ApiKeys.FETCH && world.seed.isByName() ? LAST_FETCH_BY_NAME : key.latestVersion()));
+                    .setMaxVersion(key == ApiKeys.FETCH && world.seed.isByName() ? LAST_FETCH_BY_NAME
+                            : key.latestVersion()));
         return response;
     }
 
@@ -99,7 +102,8 @@ final class SourceEndpoint implements ConnectionEvents {
                 : described.setTopicId(topic.id()));
         for (int i = 0; topic != null && i < topic.partitions().size(); i++)
             described.partitions().add(new MetadataResponsePartition().setPartitionIndex(i)
-                    .setLeaderId(topic.partitions().get(i).leader()).setLeaderEpoch(topic.partitions().get(i).leaderEpoch()));
+                    .setLeaderId(topic.partitions().get(i).leader())
+                    .setLeaderEpoch(topic.partitions().get(i).leaderEpoch()));
         return response;
     }
 
@@ -107,9 +111,12 @@ final class SourceEndpoint implements ConnectionEvents {
         OffsetForLeaderTopicResult topic = new OffsetForLeaderTopicResult().setTopic(MirrorSite.TOPIC);
         for (var each : request.topics().find(MirrorSite.TOPIC).partitions()) {
             FoundEpochEnd found = ask(each.partition(),
-                    here -> here.findEpochEnd(each.currentLeaderEpoch(), each.leaderEpoch()), FoundEpochEnd::failed);
-            topic.partitions().add(new OffsetForLeaderEpochResponseData.EpochEndOffset().setPartition(each.partition())
-                    .setErrorCode(found.error().code()).setLeaderEpoch(found.end().leaderEpoch()).setEndOffset(found.end().endOffset()));
+                    here -> here.findEpochEnd(each.currentLeaderEpoch(), each.leaderEpoch()),
+                    FoundEpochEnd::failed);
+            topic.partitions()
+                    .add(new OffsetForLeaderEpochResponseData.EpochEndOffset().setPartition(each.partition())
+                            .setErrorCode(found.error().code()).setLeaderEpoch(found.end().leaderEpoch())
+                            .setEndOffset(found.end().endOffset()));
         }
         OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();
         response.topics().add(topic);
@@ -120,7 +127,8 @@ final class SourceEndpoint implements ConnectionEvents {
         ListOffsetsTopicResponse topic = new ListOffsetsTopicResponse().setName(MirrorSite.TOPIC);
         for (var each : request.topics().getFirst().partitions()) {
             OffsetQuery query = new OffsetQuery(each.timestamp(), each.currentLeaderEpoch(), false, false);
-            FoundOffset found = ask(each.partitionIndex(), here -> here.findOffset(query), FoundOffset::failed);
+            FoundOffset found = ask(each.partitionIndex(), here -> here.findOffset(query),
+                    FoundOffset::failed);
             topic.partitions().add(new ListOffsetsPartitionResponse().setPartitionIndex(each.partitionIndex())
                     .setErrorCode(found.error().code()).setOffset(found.offset()));
         }
@@ -133,7 +141,8 @@ final class SourceEndpoint implements ConnectionEvents {
             return failed.apply(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         TopicIdPartition id = new TopicIdPartition(topic.id(), partition, topic.name());
         Partition here = broker.readable(id);
-        return here == null ? failed.apply(Errors.NOT_LEADER_OR_FOLLOWER) : broker.onShardOf(id, () -> query.apply(here));
+        return here == null ? failed.apply(Errors.NOT_LEADER_OR_FOLLOWER)
+                : broker.onShardOf(id, () -> query.apply(here));
     }
 
     private @Nullable TopicImage topic() {
@@ -148,12 +157,14 @@ final class SourceEndpoint implements ConnectionEvents {
             world.count(Situation.FETCH_BY_NAME);
         FetchSession session = broker.fetchSessionFactory.create(broker.first());
         for (FetchRequestData.FetchPartition each : asked.partitions())
-            session.put(new FetchKey(id, name, each.partition()), new PartitionFetch(CONSUMER, each.fetchOffset(),
-                    each.currentLeaderEpoch(), each.lastFetchedEpoch(), each.partitionMaxBytes()));
+            session.put(new FetchKey(id, name, each.partition()),
+                    new PartitionFetch(CONSUMER, each.fetchOffset(),
+                            each.currentLeaderEpoch(), each.lastFetchedEpoch(), each.partitionMaxBytes()));
         int maxBytes = world.random.oneIn(3) ? 1 + world.random.nextInt(FEW_BYTES) : request.maxBytes();
         session.fetch(new FetchParams(request.minBytes(), maxBytes, request.maxWaitMs()), results -> {
             var topic = new FetchResponseData.FetchableTopicResponse().setTopicId(id).setTopic(name);
-            results.forEach(each -> topic.partitions().add(SimulatedFetchHandler.partition(each.key().partition(), each.partition())));
+            results.forEach(each -> topic.partitions()
+                    .add(SimulatedFetchHandler.partition(each.key().partition(), each.partition())));
             topic.partitions().forEach(each -> world.served(site, each));
             connection.send(new FetchResponseData().setResponses(List.of(topic)));
             broker.first().execute(session::close);

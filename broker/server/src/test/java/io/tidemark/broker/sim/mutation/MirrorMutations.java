@@ -17,7 +17,8 @@ final class MirrorMutations {
             of("discards an overtaken copy without an operator", 2, COPY + "PartitionCopy",
                     "isUntouched() || assignment.followsDeletes()", "true"),
             of("reports the lag of records that are not committed", 3, COPY + "CopyLag",
-                    "newest.offset() - leader.log().highWatermark()", "newest.offset() - leader.log().nextOffset()"),
+                    "newest.offset() - leader.log().highWatermark()",
+                    "newest.offset() - leader.log().nextOffset()"),
             of("begins at an offset inside a batch", 28, COPY + "CopySession",
                     "Math.min(sourceStart, batches.first().baseOffset())", "sourceStart"),
             of("goes on after tombstones have expired", 48, COPY + "PartitionCopy",
@@ -29,7 +30,8 @@ final class MirrorMutations {
                     "endsTransactions() ? new ProduceResult(Errors.NONE, null, -1, -1, -1, -1)"),
             of("is promoted with open transactions", 0, PARTITION + "MirrorTransitions",
                     "if (producer.hasOpenTransaction())", "if (false)"),
-            of("keeps the source's producers after its promotion", 0, "io.tidemark.replication.producer.ProducerStates",
+            of("keeps the source's producers after its promotion", 0,
+                    "io.tidemark.replication.producer.ProducerStates",
                     "openTransactionCount() == 0 ? null : states.inEra(nextEra)", "states"));
 
     private MirrorMutations() {}

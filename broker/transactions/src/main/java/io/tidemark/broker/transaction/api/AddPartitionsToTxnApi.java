@@ -101,8 +101,8 @@ public final class AddPartitionsToTxnApi
         }
         ClusterImage image = images.get();
         if (partitions.stream().anyMatch(each -> checkWritable(image, each, version) != Errors.NONE)) {
-callback.accept(partitions.stream().map(each -> checkWritable(image, each, version))
-.map(each -> each == Errors.NONE ? Errors.OPERATION_NOT_ATTEMPTED : each).toList());
+            callback.accept(partitions.stream().map(each -> checkWritable(image, each, version))
+                    .map(each -> each == Errors.NONE ? Errors.OPERATION_NOT_ATTEMPTED : each).toList());
             return;
         }
         TransactionalProducer producer = new TransactionalProducer(transaction.transactionalId(),
@@ -118,10 +118,11 @@ callback.accept(partitions.stream().map(each -> checkWritable(image, each, versi
 
     /** A mirror's copy gets no markers. A leader that asks for one has applied its promotion earlier, and retries. */
     private static Errors checkWritable(ClusterImage image, TopicPartition partition, short version) {
-TopicIdPartition found = RequestedPartitions.find(image, partition.topic(), partition.partition());
-if (found != null && !image.mirrors().isReadOnly(found.topicId()))
-return Errors.NONE;
-return found != null && version < AddPartitionsToTxnRule.FIRST_OF_BROKERS ? Errors.POLICY_VIOLATION : Errors.UNKNOWN_TOPIC_OR_PARTITION;
+        TopicIdPartition found = RequestedPartitions.find(image, partition.topic(), partition.partition());
+        if (found != null && !image.mirrors().isReadOnly(found.topicId()))
+            return Errors.NONE;
+        return found != null && version < AddPartitionsToTxnRule.FIRST_OF_BROKERS ? Errors.POLICY_VIOLATION
+                : Errors.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
     private static List<TopicPartition> partitions(AddPartitionsToTxnTransaction transaction) {

@@ -79,8 +79,9 @@ public final class MarkerSender implements MarkerWriter {
 
     private static @Nullable PartitionImage find(ClusterImage image, TopicPartition partition) {
         TopicImage topic = image.topics().topic(partition.topic());
-        return topic == null || image.mirrors().isReadOnly(topic.id()) || partition.partition() >= topic.partitions().size() ? null
-                : topic.partitions().get(partition.partition());
+        return topic == null || image.mirrors().isReadOnly(topic.id())
+                || partition.partition() >= topic.partitions().size() ? null
+                        : topic.partitions().get(partition.partition());
     }
 
     private static WriteTxnMarkersRequestData request(TransactionEnd end, List<TopicPartition> partitions) {

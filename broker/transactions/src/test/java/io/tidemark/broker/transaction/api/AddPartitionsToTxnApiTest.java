@@ -18,12 +18,16 @@ class AddPartitionsToTxnApiTest {
     void aMirrorsCopyJoinsNoTransaction(@TempDir Path root) throws Exception {
         try (TestBroker broker = new TestBroker(root, new TestTransactions())) {
             broker.makeReadOnly(broker.topic("t", 1));
-            AddPartitionsToTxnRequestData request = new AddPartitionsToTxnRequestData().setV3AndBelowTransactionalId("id");
-            request.v3AndBelowTopics().add(new AddPartitionsToTxnTopic().setName("t").setPartitions(List.of(0)));
+            AddPartitionsToTxnRequestData request = new AddPartitionsToTxnRequestData()
+                    .setV3AndBelowTransactionalId("id");
+            request.v3AndBelowTopics()
+                    .add(new AddPartitionsToTxnTopic().setName("t").setPartitions(List.of(0)));
 
-            AddPartitionsToTxnResponseData response = broker.sendAndReceive(ApiKeys.ADD_PARTITIONS_TO_TXN, 3, request);
+            AddPartitionsToTxnResponseData response = broker.sendAndReceive(ApiKeys.ADD_PARTITIONS_TO_TXN, 3,
+                    request);
 
-            assertThat(response.resultsByTopicV3AndBelow().find("t").resultsByPartition().find(0).partitionErrorCode())
+            assertThat(response.resultsByTopicV3AndBelow().find("t").resultsByPartition().find(0)
+                    .partitionErrorCode())
                     .isEqualTo(Errors.POLICY_VIOLATION.code());
         }
     }

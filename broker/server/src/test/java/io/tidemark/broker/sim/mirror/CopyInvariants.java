@@ -45,7 +45,8 @@ final class CopyInvariants {
         this.partition = partition;
         ledger = world.ledger(partition);
         for (int broker = 0; broker < MirrorSeed.BROKERS; broker++) {
-            if (site.replica(broker, partition) instanceof Partition here)
+            Partition here = site.replica(broker, partition);
+            if (here != null)
                 acceptedStart = Math.max(acceptedStart, here.log().logStartOffset());
         }
     }
@@ -92,7 +93,8 @@ final class CopyInvariants {
             site.cluster.broker(now.leader()).crash(CrashKind.PROCESS, false);
         }
         for (int member : now.isr().toArray()) {
-            if (site.replica(member, partition) instanceof Partition here
+            Partition here = site.replica(member, partition);
+            if (here != null
                     && here.log().logEndOffset() < committedEnd())
                 throw failure("is committed up to " + committedEnd() + ", which broker " + member
                         + " of the ISR lacks");

@@ -124,10 +124,14 @@ final class MirrorOperator {
 
     /** Returns whether each partition has caught up, or has halted for good with a cause. */
     boolean isSettled() {
-        return status.size() == invariants.size() && status.values().stream().allMatch(
-                each -> each.getLeaderEpoch() == copy.metadata(each.getPartition()).leaderEpoch()
-                        && source.leaderLog(each.getPartition()) instanceof PartitionLog log
-                        && invariants.get(each.getPartition()).isSettled(each, log));
+        return status.size() == invariants.size() && status.values().stream().allMatch(this::isSettled);
+    }
+
+    private boolean isSettled(CopyProgress progress) {
+        int partition = progress.getPartition();
+        PartitionLog log = source.leaderLog(partition);
+        return log != null && progress.getLeaderEpoch() == copy.metadata(partition).leaderEpoch()
+                && invariants.get(partition).isSettled(progress, log);
     }
 
     /** Compares both sides of a settled mirror, and returns whether no partition has halted. */

@@ -47,7 +47,8 @@ final class PromoteCommand extends MirrorChangeCommand {
 
     @Override
     int run(MirrorClient mirrors) throws CommandException {
-        PromotionWait wait = new PromotionWait(mirrors, confirm(mirrors), topics.pattern(), quiet, finding -> acceptsFindings || (acceptsMembers && finding.isOfMembers()));
+        PromotionWait wait = new PromotionWait(mirrors, confirm(mirrors), topics.pattern(), quiet,
+                finding -> acceptsFindings || (acceptsMembers && finding.isOfMembers()));
         List<PromotionObstacle> obstacles = wait.survey();
         obstacles.stream().filter(each -> dryRun || each.isLasting())
                 .sorted(Comparator.comparing(each -> !each.isLasting()))

@@ -55,7 +55,7 @@ record PromotionObstacle(String text, boolean isLasting) {
         view.unanswered().forEach(each -> obstacles.add(lasting(each)));
         boolean isComplete = view.synchronizedAgoMs().orElse(Long.MAX_VALUE) <= requestedAgoMs;
         view.findings().stream().filter(each -> each.blocking() && !(isComplete && isAccepted.test(each)))
-                    .forEach(each -> obstacles.add(new PromotionObstacle(each.text(), each.needsOperator())));
+                .forEach(each -> obstacles.add(new PromotionObstacle(each.text(), each.needsOperator())));
         if (!isComplete && obstacles.isEmpty())
             obstacles.add(lasting("not all brokers have copied the latest configs and offsets"));
         return obstacles;

@@ -115,7 +115,8 @@ class PromoteCommandTest {
 
     @Test
     void acceptingMembersAcceptsNoOtherFinding() throws Exception {
-        brokers.second.addFindings(FINDING).addFindings(FINDING.toBuilder().setKind("active group").setPending(true));
+        brokers.second.addFindings(FINDING)
+                .addFindings(FINDING.toBuilder().setKind("active group").setPending(true));
         assertThatThrownBy(() -> promote("--yes --accept-members")).hasMessageContaining("acl: Not copied.");
         brokers.second.removeFindings(0);
         assertThatThrownBy(() -> promote("--yes")).hasMessageContaining("active group");

@@ -69,11 +69,13 @@ public final class DescribeConfigsApi
         Set<String> topics = new HashSet<>();
         int otherConfigs = 0;
         for (DescribeConfigsResource resource : request.body().resources()) {
-            boolean isNewTopic = resource.resourceType() == org.apache.kafka.common.config.ConfigResource.Type.TOPIC.id()
+            boolean isNewTopic = resource
+                    .resourceType() == org.apache.kafka.common.config.ConfigResource.Type.TOPIC.id()
                     && topics.add(resource.resourceName());
             DescribeConfigsResult result = isNewTopic || otherConfigs < MAX_OTHER_CONFIGS
                     ? describe(resource, image, request.body())
-                    : refused(emptyResult(resource), Errors.POLICY_VIOLATION, "Too many configs; describe fewer resources at once.");
+                    : refused(emptyResult(resource), Errors.POLICY_VIOLATION,
+                            "Too many configs; describe fewer resources at once.");
             otherConfigs += isNewTopic ? 0 : Math.max(1, result.configs().size());
             response.results().add(result);
         }

@@ -24,15 +24,18 @@ class DescribeConfigsApiTest {
     @ParameterizedTest
     @CsvSource({"BROKER,1,500", "TOPIC,t,5000", "GROUP,g,20000"})
     void aSmallRequestCannotAskForAResponseOfAnySize(Type type, String name, int times) throws Exception {
-        try (TestBroker broker = new TestBroker(root, context -> List.of(new DescribeConfigsApi(context.config(),
-                context.images(), new LoggerConfigs(TestBroker.SELF, LogLevels.NONE))))) {
+        try (TestBroker broker = new TestBroker(root,
+                context -> List.of(new DescribeConfigsApi(context.config(),
+                        context.images(), new LoggerConfigs(TestBroker.SELF, LogLevels.NONE))))) {
             broker.topic("t", 1);
             broker.topic("last", 1);
             DescribeConfigsRequestData request = new DescribeConfigsRequestData();
             request.resources().addAll(Collections.nCopies(times, resource(type, name)));
             request.resources().add(resource(Type.TOPIC, "last"));
-            DescribeConfigsResponseData response = broker.sendAndReceive(ApiKeys.DESCRIBE_CONFIGS, 4, request);
-            assertThat(Stream.of(1, times - 1, times).map(each -> Errors.forCode(response.results().get(each).errorCode())))
+            DescribeConfigsResponseData response = broker.sendAndReceive(ApiKeys.DESCRIBE_CONFIGS, 4,
+                    request);
+            assertThat(Stream.of(1, times - 1, times)
+                    .map(each -> Errors.forCode(response.results().get(each).errorCode())))
                     .containsExactly(Errors.NONE, Errors.POLICY_VIOLATION, Errors.NONE);
         }
     }

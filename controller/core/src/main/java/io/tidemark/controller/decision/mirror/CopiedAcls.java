@@ -71,7 +71,8 @@ public final class CopiedAcls {
     /** Returns the ACLs that no present mirror has added, and so none removes. */
     public static Stream<StandardAcl> uncopied(ClusterImage image) {
         Set<Long> marks = marks(image);
-        return image.access().acls().stream().filter(each -> !marks.contains(each.getId().getHigh())).map(StandardAcl::of);
+        return image.access().acls().stream().filter(each -> !marks.contains(each.getId().getHigh()))
+                .map(StandardAcl::of);
     }
 
     private static Set<Long> marks(ClusterImage image) {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.kafka.common.config.ConfigResource.Type;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
@@ -23,7 +23,7 @@ class DescribeConfigsApiTest {
 
     @ParameterizedTest
     @CsvSource({"BROKER,1,500", "TOPIC,t,5000", "GROUP,g,20000"})
-    void aSmallRequestCannotAskForAResponseOfAnySize(Type type, String name, int times) throws Exception {
+    void aSmallRequestCannotAskForAResponseOfAnySize(ConfigResource.Type type, String name, int times) throws Exception {
         try (TestBroker broker = new TestBroker(root,
                 context -> List.of(new DescribeConfigsApi(context.config(),
                         context.images(), new LoggerConfigs(TestBroker.SELF, LogLevels.NONE))))) {
@@ -31,7 +31,7 @@ class DescribeConfigsApiTest {
             broker.topic("last", 1);
             DescribeConfigsRequestData request = new DescribeConfigsRequestData();
             request.resources().addAll(Collections.nCopies(times, resource(type, name)));
-            request.resources().add(resource(Type.TOPIC, "last"));
+            request.resources().add(resource(ConfigResource.Type.TOPIC, "last"));
             DescribeConfigsResponseData response = broker.sendAndReceive(ApiKeys.DESCRIBE_CONFIGS, 4,
                     request);
             assertThat(Stream.of(1, times - 1, times)
@@ -40,7 +40,7 @@ class DescribeConfigsApiTest {
         }
     }
 
-    private static DescribeConfigsResource resource(Type type, String name) {
+    private static DescribeConfigsResource resource(ConfigResource.Type type, String name) {
         return new DescribeConfigsResource().setResourceType(type.id()).setResourceName(name);
     }
 }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * it runs the block.
  */
 public record PageCommands(List<Block> blocks) {
-    /** @param line the line of the page on which the block begins */
+    /** A block of commands, with the line of the page on which it begins. */
     public record Block(int line, String text) {}
 
     private static final String BEGIN = "```sh";

@@ -18,6 +18,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -118,9 +119,11 @@ final class SecuredKafka implements AutoCloseable {
     /** Sets the password of {@link #USER} in a secured cluster, and waits until each node accepts it. */
     void addPassword(ServerCluster servers) throws Exception {
         try (Admin admin = Admin.create(adminSettings(servers.bootstrapServers()))) {
-            admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(USER,
-                    new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), PASSWORD)))
-                    .all().get(PATIENCE_S, TimeUnit.SECONDS);
+            servers.process(1).await("the password is set",
+                    () -> succeeds(admin
+                            .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(USER,
+                                    new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), PASSWORD)))
+                            .all()));
         }
         for (int node : servers.nodes())
             servers.process(node).await("the user can log in",
@@ -129,9 +132,13 @@ final class SecuredKafka implements AutoCloseable {
 
     private static boolean canLogIn(Map<String, Object> settings) {
         try (Admin admin = Admin.create(settings)) {
-            return admin.describeCluster().clusterId().toCompletionStage()
-                    .handle((_, failure) -> failure == null).toCompletableFuture().join();
+            return succeeds(admin.describeCluster().clusterId());
         }
+    }
+
+    private static boolean succeeds(KafkaFuture<?> result) {
+        return result.toCompletionStage().handle((_, failure) -> failure == null).toCompletableFuture()
+                .join();
     }
 
     KafkaCluster cluster() {

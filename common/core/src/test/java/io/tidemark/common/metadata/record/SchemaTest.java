@@ -38,7 +38,10 @@ class SchemaTest {
             45 delegation_token_removed
             50 producer_ids_allocated
             60 voter_added
-            61 voter_removed""";
+            61 voter_removed
+            70 mirror_changed
+            71 mirror_removed
+            72 mirrored_topic_changed""";
 
     @Test
     void theNumberOfAKindStaysForEver() {

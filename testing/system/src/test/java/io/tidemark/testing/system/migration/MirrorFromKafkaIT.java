@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.testing.system.migration.MirrorsPage.Section;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,6 +52,7 @@ class MirrorFromKafkaIT {
         refuseMistakes();
         halt();
         remedy();
+        readEarly();
         promoteAfterATransaction();
         goBack();
     }
@@ -122,6 +126,17 @@ class MirrorFromKafkaIT {
         ours.assertHas("clicks", "3:late");
         ours.assertHas("invoices", "0:a", "1:b", "2:c");
         ours.assertHas("sessions", "0:x", "1:y", "2:z");
+    }
+
+    /** A group that already reads another topic here cannot get its offsets. */
+    private void readEarly() {
+        try (KafkaConsumer<String, String> early = new KafkaConsumer<>(Map.of("bootstrap.servers", ours.address(),
+                "group.id", "early", "auto.offset.reset", "earliest"), new StringDeserializer(), new StringDeserializer())) {
+            early.subscribe(List.of("invoices"));
+            assertThat(early.poll(Duration.ofMinutes(1))).isNotEmpty();
+            kafka.run("groups reset early --topic orders --to 4");
+            assertThat(ours.run(1, "mirror promote old --dry-run")).contains("Blocked: group 'early'");
+        }
     }
 
     private void promoteAfterATransaction() throws Exception {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param resumption the bounds with which it can; null if there are none
  */
 record Halt(CopyState state, String problem, @Nullable MirrorBounds resumption) {
-    private static final String KEEP_OR_COPY = " Keep this copy with 'tidemark mirror failover', or delete the topic here to copy it anew.";
+    private static final String KEEP_OR_COPY = " Keep this copy with 'tidemark mirror failover', or delete the topic here to copy it again.";
 
     static final Halt DELETED = new Halt(CopyState.DELETED,
             "The source no longer has the partition. Keep this copy"

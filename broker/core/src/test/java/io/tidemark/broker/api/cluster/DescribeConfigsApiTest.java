@@ -22,8 +22,9 @@ class DescribeConfigsApiTest {
     private Path root;
 
     @ParameterizedTest
-    @CsvSource({"BROKER,1,500", "TOPIC,t,5000", "GROUP,g,20000"})
-    void aSmallRequestCannotAskForAResponseOfAnySize(ConfigResource.Type type, String name, int times) throws Exception {
+    @CsvSource({"BROKER,1,500", "TOPIC,t,5000", "CLIENT_METRICS,m,40000"})
+    void aSmallRequestCannotAskForAResponseOfAnySize(ConfigResource.Type type, String name, int times)
+            throws Exception {
         try (TestBroker broker = new TestBroker(root,
                 context -> List.of(new DescribeConfigsApi(context.config(),
                         context.images(), new LoggerConfigs(TestBroker.SELF, LogLevels.NONE))))) {

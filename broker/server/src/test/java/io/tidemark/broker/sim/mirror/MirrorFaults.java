@@ -132,6 +132,7 @@ final class MirrorFaults {
                 world.link.cut(mirror.copy.host(i / MirrorSeed.BROKERS), source.host(i % MirrorSeed.BROKERS));
             world.runFor(random.nextInt(FENCE_MS));
         }
+        world.await("the new topic's leaders run", source.cluster::allTakePart);
         source.stop();
         source.cluster.controller.commit(List.of(Events.topicDeleted(source.topicId())));
         source.createTopic(new Uuid(random.nextLong(), random.nextLong()));

@@ -144,7 +144,7 @@ final class MirrorWorld {
     }
 
     /** Brokers that were still shutting down when the faults ended are started meanwhile. */
-    private void await(String what, BooleanSupplier condition) {
+    void await(String what, BooleanSupplier condition) {
         long untilMs = nowMs() + CONVERGE_MS;
         while (!condition.getAsBoolean()) {
             if (nowMs() > untilMs)

@@ -130,8 +130,10 @@ class MirrorFromKafkaIT {
 
     /** A group that already reads another topic here cannot get its offsets. */
     private void readEarly() {
-        try (KafkaConsumer<String, String> early = new KafkaConsumer<>(Map.of("bootstrap.servers", ours.address(),
-                "group.id", "early", "auto.offset.reset", "earliest"), new StringDeserializer(), new StringDeserializer())) {
+        try (KafkaConsumer<String, String> early = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", ours.address(),
+                        "group.id", "early", "auto.offset.reset", "earliest"),
+                new StringDeserializer(), new StringDeserializer())) {
             early.subscribe(List.of("invoices"));
             assertThat(early.poll(Duration.ofMinutes(1))).isNotEmpty();
             kafka.run("groups reset early --topic orders --to 4");

@@ -17,10 +17,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -138,9 +140,17 @@ final class MigrationWorkload implements AutoCloseable {
     }
 
     private static void assertSame(String name, Collection<Row> read, Collection<Row> written) {
+        assertThat(Map.of("missing", without(written, read), "unexpected", without(read, written))).as(name)
+                .isEqualTo(Map.of("missing", List.of(), "unexpected", List.of()));
         Comparator<Row> byPartition = Comparator.comparingInt(Row::partition);
         assertThat(read.stream().sorted(byPartition).toList()).as(name).isNotEmpty()
                 .isEqualTo(written.stream().sorted(byPartition).toList());
+    }
+
+    /** Returns the first rows that the others lack. */
+    private static List<Row> without(Collection<Row> rows, Collection<Row> others) {
+        return rows.stream().filter(Predicate.not(Set.copyOf(others)::contains)).limit(RECORDS_IN_A_STEP)
+                .toList();
     }
 
     private KafkaProducer<String, String> producer(Map<String, Object> more) {
@@ -154,14 +164,15 @@ final class MigrationWorkload implements AutoCloseable {
     private List<Row> write(KafkaProducer<String, String> producer, String topic) throws Exception {
         List<ProducerRecord<String, String>> batch = IntStream.generate(records::incrementAndGet)
                 .limit(RECORDS_IN_A_STEP)
-                .mapToObj(n -> new ProducerRecord<>(topic, "key-" + n % 23,
+                .mapToObj(n -> new ProducerRecord<>(topic, null, System.currentTimeMillis(), "key-" + n % 23,
                         "word-%d word-%d".formatted(n % 7, n % 101)))
                 .toList();
         List<Future<RecordMetadata>> sent = batch.stream().map(producer::send).toList();
         List<Row> written = new ArrayList<>();
         for (int i = 0; i < batch.size(); i++) {
             RecordMetadata at = sent.get(i).get();
-            written.add(new Row(at.partition(), at.offset(), at.timestamp(), batch.get(i).key(),
+            // Not the response's timestamp: for a repeated batch, that is the one of its last record.
+            written.add(new Row(at.partition(), at.offset(), batch.get(i).timestamp(), batch.get(i).key(),
                     batch.get(i).value()));
         }
         return written;

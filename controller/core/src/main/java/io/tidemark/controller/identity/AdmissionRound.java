@@ -40,6 +40,7 @@ public final class AdmissionRound {
     private final Map<Integer, String> errors = new TreeMap<>();
     private int pendingResponses;
     private int rounds;
+    private boolean needsAllToForm;
 
     /**
      * Creates a series of rounds.
@@ -57,6 +58,14 @@ public final class AdmissionRound {
         this.voters = new TreeSet<>(voters);
         this.helloVoters = helloVoters;
         this.callback = callback;
+    }
+
+    /**
+     * Forms a cluster only if all voters have none. Where nodes get empty disks without an operator, a majority of
+     * them could otherwise form a second cluster while the one with the log is away.
+     */
+    public void requireAllToForm() {
+        needsAllToForm = true;
     }
 
     /** Starts a round. */
@@ -92,7 +101,9 @@ public final class AdmissionRound {
 
     private void evaluate() {
         Verdict verdict = Admission.decide(self, voters, answers);
-        if (!(verdict instanceof Verdict.Unknown)) {
+        boolean isPremature = needsAllToForm && verdict instanceof Verdict.FormCluster
+                && answers.size() + 1 < voters.size();
+        if (!(verdict instanceof Verdict.Unknown) && !isPremature) {
             callback.accept(verdict);
             return;
         }

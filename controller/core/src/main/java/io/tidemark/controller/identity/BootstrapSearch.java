@@ -40,7 +40,7 @@ public final class BootstrapSearch {
         private static final long serialVersionUID = 1L;
         private final transient Uuid known;
 
-        KnownByAnotherDirectory(Uuid known) {
+        public KnownByAnotherDirectory(Uuid known) {
             super("known by the directory " + known);
             this.known = known;
         }

@@ -1,11 +1,13 @@
 package io.tidemark.controller.identity;
 
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.rpc.Handshake;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,17 +24,21 @@ public final class ControllerHandshake implements Handshake {
 
     private final ControllerIdentity self;
     private final KnownControllers others;
+    private final Supplier<ClusterImage> committed;
     private final Map<String, String> loggedObjections = new ConcurrentHashMap<>();
 
-    public ControllerHandshake(ControllerIdentity self, KnownControllers others) {
+    public ControllerHandshake(ControllerIdentity self, KnownControllers others,
+            Supplier<ClusterImage> committed) {
         this.self = self;
         this.others = others;
+        this.committed = committed;
     }
 
     @Override
     public HelloRequest hello() {
         return HelloRequest.newBuilder().setClusterId(self.clusterId()).setNodeId(self.nodeId())
-                .setDirectoryId(DirectoryIds.of(self.directoryId())).setAdoptionId(self.adoptionId()).build();
+                .setDirectoryId(DirectoryIds.of(self.directoryId())).setAdoptionId(self.adoptionId())
+                .setMetadataEndOffset(committed.get().endOffset()).build();
     }
 
     @Override
@@ -50,12 +56,23 @@ public final class ControllerHandshake implements Handshake {
         return objection;
     }
 
+    /** Raft counts the responses on this connection as that voter's. */
+    private @Nullable String validateDirectory(HelloResponse peer) {
+        ClusterImage image = committed.get();
+        if (!peer.hasMetadataEndOffset()
+                || !DirectoryIds.isForeignTo(image, peer.getNodeId(), peer.getDirectoryId(),
+                        peer.getMetadataEndOffset()))
+            return null;
+        return HelloHandler.lostDirectory(peer.getNodeId(), DirectoryIds.knownTo(image, peer.getNodeId()),
+                DirectoryIds.toUuid(peer.getDirectoryId()));
+    }
+
     private @Nullable String validate(String peer, HelloResponse response) {
         if (response.getStatus() != CallStatus.ANSWERED)
             return peer + " rejected this node: " + response.getRefusal();
         String other = response.getClusterId();
         if (other.isEmpty() || self.clusterId().isEmpty() || other.equals(self.clusterId()))
-            return null;
+            return validateDirectory(response);
         return ("Controller %d at %s belongs to cluster %s, but this one to cluster %s: correct"
                 + " controller.quorum.voters.")
                 .formatted(response.getNodeId(), peer, other, self.clusterId());

@@ -38,12 +38,13 @@ public final class HelloHandler {
      */
     public HelloResponse handle(HelloRequest hello, ClusterImage committed, ActiveController active) {
         Uuid known = DirectoryIds.knownTo(committed, hello.getNodeId());
-        String refusal = refusal(hello, known);
+        String refusal = refusal(hello, committed);
         HelloResponse.Builder response = HelloResponse.newBuilder()
                 .setStatus(refusal.isEmpty() ? CallStatus.ANSWERED : CallStatus.REFUSED).setRefusal(refusal)
                 .setClusterId(self.clusterId()).setNodeId(self.nodeId())
                 .setDirectoryId(DirectoryIds.of(self.directoryId()))
                 .setKnownDirectoryId(DirectoryIds.of(known)).setActiveController(active)
+                .setMetadataEndOffset(committed.endOffset())
                 .addAllFeatures(KnownControllers.toRanges(KnownFeatures.OF_CONTROLLERS));
         if (refusal.isEmpty())
             voters(committed).forEach(each -> response.addVoters(VoterAddress.newBuilder()
@@ -61,7 +62,7 @@ public final class HelloHandler {
     }
 
     /** The reason to refuse a hello; empty if it is accepted. */
-    private String refusal(HelloRequest hello, Uuid known) {
+    private String refusal(HelloRequest hello, ClusterImage committed) {
         if (differ(hello.getClusterId(), self.clusterId()))
             return "Node %d belongs to cluster %s, but controller %d to cluster %s: correct the addresses in %s, or"
                     .formatted(hello.getNodeId(), hello.getClusterId(), self.nodeId(), self.clusterId(),
@@ -76,9 +77,11 @@ public final class HelloHandler {
         if (hello.getNodeId() == self.nodeId() && !directory.equals(self.directoryId()))
             return "Node %d is controller %s here: give the other one a node.id of its own."
                     .formatted(hello.getNodeId(), self.directoryId());
-        if (known.equals(Uuid.ZERO_UUID) || known.equals(directory))
+        if (!DirectoryIds.isForeignTo(committed, hello.getNodeId(), hello.getDirectoryId(),
+                hello.getMetadataEndOffset()))
             return "";
-        return lostDirectory(hello.getNodeId(), known, directory);
+        return lostDirectory(hello.getNodeId(), DirectoryIds.knownTo(committed, hello.getNodeId()),
+                directory);
     }
 
     private static boolean differ(String id, String own) {
@@ -86,7 +89,7 @@ public final class HelloHandler {
     }
 
     /** The refusal of a voter with another directory. */
-    private static String lostDirectory(int nodeId, Uuid known, Uuid directory) {
+    static String lostDirectory(int nodeId, Uuid known, Uuid directory) {
         return ("Voter %d is registered with the metadata directory %s, but it presents %s, and might"
                 + " vote twice: start it ")
                 .formatted(nodeId, known, directory)

@@ -9,6 +9,7 @@ import io.tidemark.replication.directory.MetaProperties;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -63,6 +64,21 @@ public final class MetadataLogDirectory {
                     + ", not to node " + nodeId + ": correct node.id, log.dirs or metadata.log.dir.");
         return found != null && !found.isCopy() ? found.clusterId()
                 : new Uuid(randomness.nextLong(), randomness.nextLong()).toString();
+    }
+
+    /** The cluster for which this directory, or else one of the broker's, was formatted; null if none was. Blocks. */
+    public @Nullable String formattedClusterId() {
+        for (Path each : Stream.concat(Stream.of(path), brokerDirectories.stream()).toList()) {
+            try {
+                MetaProperties found = MetaProperties.read(disk, each);
+                if (found != null && !found.isCopy())
+                    return found.clusterId();
+            } catch (IOException | CorruptStateFileException e) {
+                LOG.debug("Failed to read the cluster id of {}; its owner will report the cause: {}", each,
+                        e.toString());
+            }
+        }
+        return null;
     }
 
     private @Nullable MetaProperties read() throws IOException, IdentityRefused {

@@ -36,7 +36,7 @@ import org.apache.kafka.common.protocol.Errors;
 public final class QuorumDescription {
     private static final String TOPIC = "__cluster_metadata";
     private static final int PARTITION = 0;
-    private static final short FIRST_WITH_DIRECTORIES = 2;
+    public static final short FIRST_WITH_DIRECTORIES = 2;
 
     private final int nodeId;
     private final Shard shard;
@@ -59,6 +59,14 @@ public final class QuorumDescription {
         this.controller = controller;
         this.members = members;
         this.observers = observers;
+    }
+
+    /** Creates the request. */
+    static DescribeQuorumRequestData request() {
+        return new DescribeQuorumRequestData().setTopics(List.of(new DescribeQuorumRequestData.TopicData()
+                .setTopicName(TOPIC)
+                .setPartitions(List
+                        .of(new DescribeQuorumRequestData.PartitionData().setPartitionIndex(PARTITION)))));
     }
 
     /** Responds to DescribeQuorum. Versions below 2 have no directory ids and no addresses of the voters. */

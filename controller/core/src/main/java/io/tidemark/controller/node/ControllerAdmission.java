@@ -11,7 +11,9 @@ import io.tidemark.controller.identity.BootstrapSearch;
 import io.tidemark.controller.identity.BootstrapSearch.KnownByAnotherDirectory;
 import io.tidemark.controller.identity.ControllerIdentity;
 import io.tidemark.controller.identity.IdentityRefused;
+import io.tidemark.controller.identity.MissingLogErrors;
 import io.tidemark.controller.identity.ReportedVoters;
+import io.tidemark.controller.membership.OwnMembership;
 import io.tidemark.controller.rpc.RpcControllerCalls;
 import io.tidemark.controller.rpc.RpcTransport;
 import java.io.IOException;
@@ -20,7 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ControllerAdmission {
     private static final int CONNECT_TIMEOUT_MS = 250;
+    /** A voter that lags may still name the former directory after its removal. */
+    private static final int MAX_ATTEMPTS = 100;
 
     private final Shard shard;
     private final RpcTransport transport;
@@ -38,7 +42,9 @@ final class ControllerAdmission {
     private final Voter self;
     private final List<InetSocketAddress> servers;
     private final long rejectionTimeoutMs;
-    private final Function<Uuid, IdentityRefused> lackOfLog;
+    private final boolean autoJoins;
+    private final Supplier<OwnMembership> memberships;
+    private final Supplier<MissingLogErrors> missingLog;
     private final ReportedVoters reported = new ReportedVoters();
     private volatile List<Voter> voters;
 
@@ -46,10 +52,11 @@ final class ControllerAdmission {
      * Creates the admission of one controller.
      *
      * @param config has the voters, including this one, or else the bootstrap servers that are queried for them
-     * @param lackOfLog creates the error for a node that the cluster knows by the directory with the given id
+     * @param memberships creates what removes the vote of a lost disk
+     * @param missingLog searches the log of a node that the cluster knows by another directory
      */
     ControllerAdmission(Shard shard, RpcTransport transport, ControllerIdentity identity, NodeConfig config,
-            Function<Uuid, IdentityRefused> lackOfLog) {
+            Supplier<OwnMembership> memberships, Supplier<MissingLogErrors> missingLog) {
         this.shard = shard;
         this.transport = transport;
         this.identity = identity;
@@ -57,7 +64,9 @@ final class ControllerAdmission {
         this.voters = config.voters();
         this.servers = config.bootstrapServers();
         this.rejectionTimeoutMs = config.get(QuorumKeys.INITIAL_BROKER_REGISTRATION_TIMEOUT_MS);
-        this.lackOfLog = lackOfLog;
+        this.autoJoins = config.get(QuorumKeys.CONTROLLER_QUORUM_AUTO_JOIN_ENABLE);
+        this.memberships = memberships;
+        this.missingLog = missingLog;
     }
 
     /** The voters that form the cluster; empty when they are not known or not needed. Safe on any thread. */
@@ -69,9 +78,23 @@ final class ControllerAdmission {
      * Blocks until the other voters have identified this node, without a time limit, or until the node is stopped.
      *
      * @return the voters to form a cluster with; empty when a cluster exists, which this node joins later
-     * @throws IdentityRefused when the cluster knows this node by another directory
+     * @throws IdentityRefused when the cluster knows this node by another directory, whose vote must stay
      */
-    List<Voter> firstVoters(StopRequest stop) throws IOException, IdentityRefused {
+    List<Voter> firstVoters(StopRequest stop)
+            throws IOException, IdentityRefused {
+        for (int attempt = 1;; attempt++) {
+            try {
+                return admit(stop);
+            } catch (KnownByAnotherDirectory e) {
+                MissingLogErrors errors = missingLog.get();
+                if (!autoJoins || attempt == MAX_ATTEMPTS || errors.ofLogElsewhere().isPresent())
+                    throw errors.ofVoter(e.known());
+                await(memberships.get().vacate(), stop);
+            }
+        }
+    }
+
+    private List<Voter> admit(StopRequest stop) throws IOException, IdentityRefused {
         if (voters.isEmpty())
             voters = findVoters(stop);
         CompletableFuture<Verdict> verdict = new CompletableFuture<>();
@@ -79,7 +102,7 @@ final class ControllerAdmission {
         return switch (await(verdict, stop)) {
             case Verdict.FormCluster() -> voters;
             case Verdict.JoinAsObserver(String clusterId) -> onJoining(clusterId);
-            case Verdict.LogMissing(Uuid known) -> throw lackOfLog.apply(known);
+            case Verdict.LogMissing(Uuid known) -> throw new KnownByAnotherDirectory(known);
             case Verdict.Refused(String why) -> throw new IdentityRefused(why);
             case Verdict.Unknown() -> throw new IllegalStateException("no verdict");
         };
@@ -109,7 +132,7 @@ final class ControllerAdmission {
             return stop.await(reported);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof KnownByAnotherDirectory another)
-                throw lackOfLog.apply(another.known());
+                throw another;
             throw new IdentityRefused(String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -133,10 +156,14 @@ final class ControllerAdmission {
         RpcControllerCalls calls = new RpcControllerCalls(shard, transport, this::address,
                 CONNECT_TIMEOUT_MS);
         Set<Integer> ids = voters.stream().map(Voter::nodeId).collect(Collectors.toSet());
-        new AdmissionRound(shard, calls, transport.handshake(), identity, ids, reported, verdict -> {
-            calls.close();
-            result.complete(verdict);
-        }).begin();
+        AdmissionRound rounds = new AdmissionRound(shard, calls, transport.handshake(), identity, ids,
+                reported, verdict -> {
+                    calls.close();
+                    result.complete(verdict);
+                });
+        if (autoJoins)
+            rounds.requireAllToForm();
+        rounds.begin();
     }
 
     private @Nullable InetSocketAddress address(int nodeId) {

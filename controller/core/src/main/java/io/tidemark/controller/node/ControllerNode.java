@@ -4,6 +4,7 @@ import io.tidemark.common.access.AuthorizerPlugin;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.Voter;
+import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
@@ -44,6 +45,7 @@ import io.tidemark.controller.identity.MissingLogErrors;
 import io.tidemark.controller.identity.QuorumSearch;
 import io.tidemark.controller.identity.VoterFile;
 import io.tidemark.controller.lifecycle.BrokerLifecycle;
+import io.tidemark.controller.membership.OwnMembership;
 import io.tidemark.controller.pull.MetadataPullService;
 import io.tidemark.controller.raft.RaftEnvironment;
 import io.tidemark.controller.raft.RaftNode;
@@ -73,6 +75,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,6 +88,9 @@ public final class ControllerNode implements AutoCloseable {
     private static final int MAX_WAITING_SNAPSHOTS = 64;
     private static final int OPEN_SEGMENTS = 16;
     private static final int REST_MS = 5_000;
+    /** The election timeouts without a response after which a voter counts as gone: over two heartbeats of raft. */
+    private static final long SILENT_TIMEOUTS = 4;
+    private static final long MIN_SILENCE_MS = 3_000;
 
     /**
      * The dependencies of a controller.
@@ -108,7 +114,9 @@ public final class ControllerNode implements AutoCloseable {
     private final CommittedFanOut committed;
     private final ControllerIdentity identity;
     private final ControllerAdmission admission;
+    private final OwnMembership membership;
     private final ToolGateway tools;
+    private final KnownControllers others = new KnownControllers();
     private final RpcCounters counters = new RpcCounters();
     private final List<MetricSource> metrics = new ArrayList<>();
 
@@ -123,24 +131,46 @@ public final class ControllerNode implements AutoCloseable {
         lookups = HostNames.newPool("controller-lookup", env.faults());
         identity = new ControllerIdentity(file, env.disk(),
                 RaftSettings.directory(config), directory, snapshots, env.faults());
-        KnownControllers others = new KnownControllers();
         ControllerAddresses addresses = new ControllerAddresses(config.asVoter(), config.voters());
-        AddressExchange exchange = new AddressExchange(new ControllerHandshake(identity, others), addresses);
+        var exchange = new AddressExchange(new ControllerHandshake(identity, others, this::image), addresses);
         RpcTransport transport = transport(config, exchange);
-        admission = admission(config, env.disk(), transport);
+        Supplier<OwnMembership> memberships = memberships(config, directory, transport, addresses);
+        membership = memberships.get();
+        admission = admission(config, env.disk(), transport, memberships);
         port = new RaftRpcServer(transport, snapshots);
         raft = raftNode(config, env, transport, addresses);
-        searchQuorum(config.bootstrapServers(), transport, addresses);
         active = new QuorumController(shard(), env.clock(), env.randomness(), config, raft.quorum(),
                 env.faults(), formation, ControllerLimits.DEFAULT);
         MetadataPullService pulls = new MetadataPullService(shard(), env.clock(), this::whoIsActive);
         AutomaticBalance balance = new AutomaticBalance(shard(), env.clock(), config, active, balances);
         committed = new CommittedFanOut(config, active, pulls, identity, balance, formation.users());
-        metrics.addAll(List.of(new ControllerMetrics(shard(), active, committed::uncleanElections, counters),
-                raft.metrics(), balance));
+        addMetrics(balance);
+        searchQuorum(config.bootstrapServers(), transport, addresses);
         watchDisk(config, env.disk());
         exchangeStores(config, transport.tls(), env.clock());
-        tools = serve(config, env.clock(), transport, exchange, others, pulls, balance);
+        tools = serve(config, env.clock(), transport, exchange, pulls, balance);
+    }
+
+    private void addMetrics(AutomaticBalance balance) {
+        metrics.addAll(List.of(new ControllerMetrics(shard(), active, committed::uncleanElections, counters),
+                raft.metrics(), balance));
+    }
+
+    private ClusterImage image() {
+        return committed.image();
+    }
+
+    private Supplier<OwnMembership> memberships(NodeConfig config, MetadataLogDirectory directory,
+            RpcTransport transport, ControllerAddresses addresses) {
+        OwnMembership.Applicant self = new OwnMembership.Applicant(config.asVoter(),
+                config.listeners().controllerNames().getFirst(), identity.directoryId(),
+                directory.formattedClusterId(),
+                config.get(QuorumKeys.CONTROLLER_QUORUM_AUTO_JOIN_ENABLE),
+                Math.max(MIN_SILENCE_MS,
+                        SILENT_TIMEOUTS * RaftSettings.of(config, config.asVoter()).elections().timeoutMs()));
+        return () -> new OwnMembership(shard(),
+                new RotatingControllerCalls(shard(), transport, config, identity, addresses), self,
+                this::image);
     }
 
     private void searchQuorum(List<InetSocketAddress> servers, RpcTransport transport,
@@ -196,14 +226,15 @@ public final class ControllerNode implements AutoCloseable {
                 image.configs().of(ConfigResource.CLUSTER_DEFAULT).values());
     }
 
-    private ControllerAdmission admission(NodeConfig config, Disk disk, RpcTransport transport) {
-        return new ControllerAdmission(shard(), transport, identity, config,
-                known -> MissingLogErrors.of(config, disk, RaftSettings.directory(config)).ofVoter(known));
+    private ControllerAdmission admission(NodeConfig config, Disk disk, RpcTransport transport,
+            Supplier<OwnMembership> memberships) {
+        return new ControllerAdmission(shard(), transport, identity, config, memberships,
+                () -> MissingLogErrors.of(config, disk, RaftSettings.directory(config)));
     }
 
     private ToolGateway serve(NodeConfig config, Clock clock, RpcTransport transport,
             AddressExchange exchange,
-            KnownControllers others, MetadataPullService pulls, AutomaticBalance balance) {
+            MetadataPullService pulls, AutomaticBalance balance) {
         BrokerLifecycle lifecycle = new BrokerLifecycle(shard(), clock, config, active,
                 new TcpPortProbe(transport, shard()), raft::formerLeaderContactNanos);
         QuorumCommands quorum = new QuorumCommands(config, shard(), clock, active, raft, pulls, transport,
@@ -236,6 +267,7 @@ public final class ControllerNode implements AutoCloseable {
                 public void onActive(int epoch, ClusterImage image) {
                     pulls.onActive();
                     gateway.onActive();
+                    membership.complete();
                 }
 
                 @Override
@@ -266,12 +298,14 @@ public final class ControllerNode implements AutoCloseable {
                     .map(access -> access.consulting(controller.authorizer(), controller.shard())));
             new ControllerBinding(config).open(controller.port);
             boolean isNew = !VoterFile.hasLog(environment.disk(), RaftSettings.directory(config));
-            List<Voter> firstVoters = isNew ? controller.admission.firstVoters(environment.stop())
+            List<Voter> firstVoters = isNew
+                    ? controller.admission.firstVoters(environment.stop())
                     : List.of();
             if (!firstVoters.isEmpty())
                 requireNoData(config, environment.disk());
             controller.identity.align(environment.randomness());
             controller.raft.start(firstVoters, controller.committed);
+            controller.membership.begin();
             return controller;
         } catch (IdentityRefused e) {
             controller.closeRest();
@@ -339,6 +373,11 @@ public final class ControllerNode implements AutoCloseable {
     /** Returns the authorizer, if it is a plug-in. */
     public Optional<AuthorizerPlugin> authorizer() {
         return plugins.authorizer();
+    }
+
+    /** Returns a sentence until this controller has joined the voters and caught up, once. Safe on any thread. */
+    public Optional<String> notReadyBecause() {
+        return membership.notReadyBecause();
     }
 
     /** Whether this controller knows an active one, which it may be itself. Must not be called on a shard. */

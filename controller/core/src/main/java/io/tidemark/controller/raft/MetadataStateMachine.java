@@ -110,6 +110,9 @@ final class MetadataStateMachine extends StateMachineAdapter {
                             image.endOffset()), null);
         MetadataBatch batch = parse(offset, bytes);
         ReplayedBatch replayed = replay(offset, batch);
+        int moreVoters = replayed.after().quorum().voters().size() - image.quorum().voters().size();
+        if (moreVoters != 0)
+            snapshotGenerator.onVotersChanged(moreVoters < 0);
         image = replayed.after();
         add(new Committed(offset, bytes, batch, replayed));
     }

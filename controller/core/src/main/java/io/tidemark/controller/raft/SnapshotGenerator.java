@@ -38,6 +38,8 @@ final class SnapshotGenerator {
     private final Node node;
     private final AtomicBoolean inProgress = new AtomicBoolean();
     private long bytesSinceLast;
+    private boolean hasVoterLeft;
+    private volatile boolean isDue;
     private volatile long lastBytes;
 
     SnapshotGenerator(Disk disk, Executor pool, Node node, long bytesBetweenSnapshots) {
@@ -48,13 +50,27 @@ final class SnapshotGenerator {
     }
 
     /**
+     * Called when an entry has changed the number of voters. A controller recognizes the others by its snapshot until
+     * there is a leader, so the replacement of a voter must get there soon.
+     */
+    void onVotersChanged(boolean isRemoval) {
+        hasVoterLeft |= isRemoval;
+        isDue = hasVoterLeft;
+    }
+
+    /**
      * Called when entries were applied. The pool requests the snapshot from JRaft, which creates directories first.
      */
     void onApplied(int bytes) {
         bytesSinceLast += bytes;
-        if (bytesSinceLast < bytesToNext() || !inProgress.compareAndSet(false, true))
-            return;
-        bytesSinceLast = 0;
+        if ((isDue || bytesSinceLast >= bytesToNext()) && inProgress.compareAndSet(false, true)) {
+            bytesSinceLast = 0;
+            request();
+        }
+    }
+
+    private void request() {
+        isDue = false;
         try {
             pool.execute(() -> node.snapshot(this::onDone));
         } catch (RejectedExecutionException e) {
@@ -72,6 +88,8 @@ final class SnapshotGenerator {
             LOG.warn(
                     "Failed to take a snapshot of the metadata; retrying after {} more bytes: {}",
                     bytesToNext(), status);
+        if (isDue && inProgress.compareAndSet(false, true))
+            request();
     }
 
     /** Writes a snapshot's file, on the pool. */

@@ -56,6 +56,11 @@ public record RpcTransport(EventLoop eventLoop, Executor workers, Executor looku
 
     private static final int FLUSH_AFTER = 256;
 
+    /** Returns the same resources, for connections that begin with another handshake. */
+    public RpcTransport with(Handshake other) {
+        return new RpcTransport(eventLoop, workers, lookups, types, tls, logins, other, counters, transition);
+    }
+
     /** The TLS of the connections that this node opens; null for plaintext. */
     @Nullable
     ListenerTls clientTls() {

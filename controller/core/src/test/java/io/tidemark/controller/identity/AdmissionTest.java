@@ -3,6 +3,7 @@ package io.tidemark.controller.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.controller.call.ActiveController;
 import io.tidemark.controller.call.CallStatus;
@@ -129,7 +130,8 @@ class AdmissionTest {
         Voters voters = new Voters(shard);
         List<Verdict> verdicts = new ArrayList<>();
         AdmissionRound rounds = new AdmissionRound(shard, voters,
-                new ControllerHandshake(self, new KnownControllers()), self, THREE, new ReportedVoters(),
+                new ControllerHandshake(self, new KnownControllers(), () -> ClusterImage.EMPTY), self, THREE,
+                new ReportedVoters(),
                 verdicts::add);
         for (int id : new int[] {2, 4})
             voters.responses.put(id, formed(id, 4).addVoters(VoterAddress.newBuilder().setNodeId(2))
@@ -146,7 +148,8 @@ class AdmissionTest {
         Voters voters = new Voters(shard);
         List<Verdict> verdicts = new ArrayList<>();
         AdmissionRound rounds = new AdmissionRound(shard, voters,
-                new ControllerHandshake(self, new KnownControllers()), self, THREE, new ReportedVoters(),
+                new ControllerHandshake(self, new KnownControllers(), () -> ClusterImage.EMPTY), self, THREE,
+                new ReportedVoters(),
                 verdicts::add);
         shard.execute(rounds::begin);
         scheduler.runForMs(10 * AdmissionRound.ROUND_MS, 1000);

@@ -36,7 +36,8 @@ class HelloTest {
     }
 
     private static HelloRequest hello(int nodeId, Uuid directory, String clusterId) {
-        return new ControllerHandshake(identity(nodeId, directory, clusterId), new KnownControllers())
+        return new ControllerHandshake(identity(nodeId, directory, clusterId), new KnownControllers(),
+                () -> ClusterImage.EMPTY)
                 .hello();
     }
 
@@ -48,7 +49,8 @@ class HelloTest {
         HelloResponse response = answer(hello);
         assertThat(response.getStatus()).isEqualTo(CallStatus.REFUSED);
         assertThat(response.getRefusal()).contains(why);
-        assertThat(new ControllerHandshake(identity(9, new Uuid(9, 9), ""), new KnownControllers())
+        assertThat(new ControllerHandshake(identity(9, new Uuid(9, 9), ""), new KnownControllers(),
+                () -> ClusterImage.EMPTY)
                 .rejectionReason("somewhere", response)).contains(why);
     }
 
@@ -59,6 +61,7 @@ class HelloTest {
                 .setClusterId("ours")
                 .setNodeId(1).setDirectoryId(DirectoryIds.of(DIRECTORY_1))
                 .setKnownDirectoryId(DirectoryIds.of(DIRECTORY_2)).setActiveController(ACTIVE)
+                .setMetadataEndOffset(IMAGE.endOffset())
                 .addAllFeatures(KnownControllers.toRanges(KnownFeatures.OF_CONTROLLERS)).build());
         assertThat(answer(hello(2, DIRECTORY_2, "")).getStatus()).isEqualTo(CallStatus.ANSWERED);
         assertThat(answer(hello(3, new Uuid(3, 3), "")).getStatus()).isEqualTo(CallStatus.ANSWERED);
@@ -81,6 +84,23 @@ class HelloTest {
     }
 
     @Test
+    void aVoterThatWasReplacedAfterThisImageIsAccepted() {
+        HelloRequest.Builder replaced = hello(2, new Uuid(5, 5), "ours").toBuilder();
+        requireRefused(replaced.setMetadataEndOffset(IMAGE.endOffset()).build(), "Remove voter 2");
+        assertThat(answer(replaced.setMetadataEndOffset(IMAGE.endOffset() + 1).build()).getStatus())
+                .isEqualTo(CallStatus.ANSWERED);
+    }
+
+    @Test
+    void theCallerRefusesAVoterWithAnotherDirectoryToo() {
+        ControllerHandshake caller = new ControllerHandshake(identity(1, DIRECTORY_1, "ours"),
+                new KnownControllers(), () -> IMAGE);
+        HelloResponse response = new HelloHandler(identity(2, new Uuid(5, 5), "ours"), List::of)
+                .handle(caller.hello(), ClusterImage.EMPTY, ACTIVE);
+        assertThat(caller.rejectionReason("somewhere", response)).contains("might vote twice");
+    }
+
+    @Test
     void anotherControllerWithThisOnesNodeIdIsRefused() {
         requireRefused(hello(1, new Uuid(5, 5), "ours"), "node.id of its own");
     }
@@ -88,7 +108,8 @@ class HelloTest {
     @Test
     void theCallerValidatesItsPeerAndRecordsItsIdentity() {
         KnownControllers others = new KnownControllers();
-        ControllerHandshake handshake = new ControllerHandshake(identity(2, DIRECTORY_2, "ours"), others);
+        ControllerHandshake handshake = new ControllerHandshake(identity(2, DIRECTORY_2, "ours"), others,
+                () -> ClusterImage.EMPTY);
         HelloResponse.Builder response = HelloResponse.newBuilder().setStatus(CallStatus.ANSWERED)
                 .setNodeId(1)
                 .setDirectoryId(DirectoryIds.of(DIRECTORY_1)).setClusterId("theirs")

@@ -45,6 +45,8 @@ final class ControllersInProcess {
     private final List<Voter> voters = new ArrayList<>();
     private final Map<Integer, ControllerNode> running = new ConcurrentSkipListMap<>();
     private final ControllerCaller caller = new ControllerCaller();
+    private final StopRequest stop = new StopRequest();
+    private final List<CompletableFuture<ControllerNode>> starts = new ArrayList<>();
     private String settings = "";
 
     /** Reserves the ports; no controller is started yet. */
@@ -61,6 +63,8 @@ final class ControllersInProcess {
 
     /** Stops all controllers and requires that no invariant was broken. */
     void stopAll() throws Exception {
+        stop.trigger();
+        starts.forEach(each -> each.handle((_, _) -> true).join());
         for (int id : List.copyOf(running.keySet())) stop(id);
         caller.close();
         faults.assertNothingBroken();
@@ -123,18 +127,19 @@ final class ControllersInProcess {
     }
 
     private CompletableFuture<ControllerNode> start(int id, NodeConfig config) {
-        return CompletableFuture.supplyAsync(() -> {
+        starts.add(CompletableFuture.supplyAsync(() -> {
             try {
                 return ControllerNode.start(config,
                         new ControllerNode.Environment(new BallastDisk(OsDisk.INSTANCE),
-                                SystemClock.INSTANCE, SystemRandomness.INSTANCE, faults, new StopRequest()));
+                                SystemClock.INSTANCE, SystemRandomness.INSTANCE, faults, stop));
             } catch (Exception e) {
                 throw new CompletionException(e);
             }
-        }).thenApply(node -> {
+        }, task -> Thread.ofPlatform().start(task)).thenApply(node -> {
             running.put(id, node);
             return node;
-        });
+        }));
+        return starts.getLast();
     }
 
     void startAll(int voterCount) throws Exception {

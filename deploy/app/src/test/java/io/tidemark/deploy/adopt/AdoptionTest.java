@@ -315,7 +315,8 @@ class AdoptionTest {
 
     private String refusalOfHello(StoppedKafkaNode caller, int id) throws Exception {
         return new HelloHandler(identity(one, 1), List::of)
-                .handle(new ControllerHandshake(identity(caller, id), new KnownControllers()).hello(),
+                .handle(new ControllerHandshake(identity(caller, id), new KnownControllers(),
+                        () -> ClusterImage.EMPTY).hello(),
                         ClusterImage.EMPTY, ActiveController.getDefaultInstance())
                 .getRefusal();
     }

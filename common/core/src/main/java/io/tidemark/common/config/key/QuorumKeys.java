@@ -23,7 +23,9 @@ public final class QuorumKeys {
                     + " new, and include themselves.");
     public static final ConfigKey<Boolean> CONTROLLER_QUORUM_AUTO_JOIN_ENABLE = TABLE
             .flag("controller.quorum.auto.join.enable", false)
-            .doc("Whether a new controller joins the voters by itself.");
+            .served()
+            .doc("Whether a controller without a vote adds itself to the voters when it starts, also in place of its"
+                    + " own lost disk. A new cluster then forms only once all its voters run.");
     public static final ConfigKey<Integer> CONTROLLER_QUORUM_ELECTION_TIMEOUT_MS = TABLE
             .ms("controller.quorum.election.timeout.ms", ELECTION_MS)
             .atLeast(0).served()

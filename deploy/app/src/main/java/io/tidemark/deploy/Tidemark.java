@@ -1,6 +1,7 @@
 package io.tidemark.deploy;
 
 import io.tidemark.cli.ConsoleCommand;
+import io.tidemark.common.port.HostNames;
 import io.tidemark.deploy.node.NodeCommand;
 import io.tidemark.deploy.node.NodeProcess;
 import java.io.PrintWriter;
@@ -28,6 +29,7 @@ public final class Tidemark extends ConsoleCommand {
     private boolean debug;
 
     public static void main(String[] args) {
+        HostNames.shortenCaches();
         PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         int exitCode = run(args, System.getenv(), out, err);

@@ -402,7 +402,7 @@ final class LeaderFetcher {
         }
         epochOfLink = context.brokerEpoch().getAsLong();
         Listener at = address.get();
-        link = context.connector().open(at.getHost(), at.getPort(), new BrokerLink.Listener() {
+        link = context.connector().open(leader, at.getHost(), at.getPort(), new BrokerLink.Listener() {
             @Override
             public void onConnected() {
                 sendSoon();

@@ -1,8 +1,6 @@
 package io.tidemark.broker.follow;
 
-import io.tidemark.broker.net.link.BrokerLink;
-import io.tidemark.broker.net.link.LinkSecurity;
-import io.tidemark.broker.net.link.RequestLink;
+import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.peer.BrokerAddresses;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.EventLoopShard;
@@ -13,7 +11,6 @@ import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.request.FetchPosition;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /**
@@ -21,10 +18,6 @@ import java.util.function.LongSupplier;
  * those in sync, and another one while some catch up. Owned by the shard.
  */
 public final class ShardFetchers implements FetchSchedule {
-    /** Opens connections to other brokers. */
-    interface Connector {
-        RequestLink open(String host, int port, BrokerLink.Listener listener);
-    }
 
     /**
      * The dependencies that all fetchers of the shard share.
@@ -34,7 +27,7 @@ public final class ShardFetchers implements FetchSchedule {
      * @param contact records which leaders do not answer
      */
     record Context(Shard shard, int brokerId, LongSupplier brokerEpoch, BrokerAddresses addresses,
-            Connector connector,
+            BrokerConnector connector,
             FetchSettings settings, LeaderContact contact) {
         /** Whether this broker is in the ISR of a partition. */
         boolean isInSync(Partition partition) {
@@ -46,24 +39,15 @@ public final class ShardFetchers implements FetchSchedule {
     /** Which partitions a fetcher fetches for. */
     private record Source(int leader, boolean isForInSync) {}
 
-    private static final int CONNECT_TIMEOUT_MS = 1_000;
-
     private final Context context;
     private final Map<Source, LeaderFetcher> bySource = new HashMap<>();
     private final Map<PartitionKey, LeaderFetcher> byPartition = new HashMap<>();
 
-    /**
-     * Creates an instance without connections.
-     *
-     * @param resolver resolves host names, which may block
-     * @param security secures the connections
-     */
+    /** Creates an instance without connections. */
     public ShardFetchers(EventLoopShard shard, NodeConfig node, LongSupplier brokerEpoch,
-            BrokerAddresses addresses, Executor resolver, LinkSecurity security, LeaderContact contact) {
+            BrokerAddresses addresses, BrokerConnector connector, LeaderContact contact) {
         this(new Context(shard, node.nodeId(), brokerEpoch, addresses,
-                (host, port, listener) -> BrokerLink.open(shard, resolver, security, host, port,
-                        CONNECT_TIMEOUT_MS,
-                        listener),
+                connector,
                 FetchSettings.of(node), contact));
     }
 

@@ -1,17 +1,13 @@
 package io.tidemark.broker.peer;
 
-import io.tidemark.broker.net.link.BrokerLink;
-import io.tidemark.broker.net.link.LinkSecurity;
-import io.tidemark.broker.net.link.RequestLink;
+import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.common.metadata.record.Listener;
-import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Shard;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -23,19 +19,13 @@ import org.jspecify.annotations.Nullable;
  * any thread.
  */
 public final class BrokerCalls implements Peers {
-    private static final int CONNECT_TIMEOUT_MS = 1_000;
 
     /** How often, in milliseconds, to check whether a broker with pending requests still has its address. */
     static final int ADDRESS_CHECK_MS = 250;
 
-    /** Opens connections to other brokers. */
-    interface Connector {
-        RequestLink open(String host, int port, BrokerLink.Listener listener);
-    }
-
     private final Shard shard;
     private final BrokerAddresses addresses;
-    private final Connector connector;
+    private final BrokerConnector connector;
     private final Map<Integer, PendingCalls> byBroker = new HashMap<>();
     private final Set<PendingCalls> checkedPeriodically = new HashSet<>();
     private boolean isClosed;
@@ -46,17 +36,8 @@ public final class BrokerCalls implements Peers {
      * @param shard the shard that owns this object
      * @param addresses the addresses of the live brokers. Requests to a broker that is no longer among them fail at
      *     once, because a machine that has died does not close its connections
-     * @param resolver resolves host names, which may block
-     * @param security secures the connections
      */
-    public BrokerCalls(EventLoopShard shard, BrokerAddresses addresses, Executor resolver,
-            LinkSecurity security) {
-        this(shard, addresses,
-                (host, port, listener) -> BrokerLink.open(shard, resolver, security, host, port,
-                        CONNECT_TIMEOUT_MS, listener));
-    }
-
-    BrokerCalls(Shard shard, BrokerAddresses addresses, Connector connector) {
+    public BrokerCalls(Shard shard, BrokerAddresses addresses, BrokerConnector connector) {
         this.shard = shard;
         this.addresses = addresses;
         this.connector = connector;

@@ -1,5 +1,6 @@
 package io.tidemark.broker.peer;
 
+import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.record.Listener;
@@ -61,8 +62,8 @@ final class PendingCalls implements BrokerLink.Listener {
         this.onEnd = onEnd;
     }
 
-    void open(BrokerCalls.Connector connector) {
-        link = connector.open(address.getHost(), address.getPort(), this);
+    void open(BrokerConnector connector) {
+        link = connector.open(brokerId, address.getHost(), address.getPort(), this);
     }
 
     boolean isTo(Listener other) {

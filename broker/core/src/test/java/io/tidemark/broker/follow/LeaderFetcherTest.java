@@ -49,7 +49,7 @@ class LeaderFetcherTest {
     private final SimulatedDisk disk = new SimulatedDisk(1);
     private final LeaderContact contact = new LeaderContact(scheduler.clock());
     private final ShardFetchers fetchers = new ShardFetchers(new ShardFetchers.Context(shard, SELF, () -> 10,
-            this::addressOf, (_, _, listener) -> connected(listener),
+            this::addressOf, (_, _, _, listener) -> connected(listener),
             new FetchSettings(MAX_WAIT_MS, 1, MAX_BYTES, MAX_BYTES, 1_000), contact));
     private final FailingFaultHandler faults = new FailingFaultHandler();
     private final LogStore store = SimulatedReplicas.store(SELF, disk, scheduler.clock(),

@@ -22,7 +22,7 @@ public final class SimulatedFetchers {
             BrokerAddresses addresses, int maxWaitMs, int maxBytes,
             BiFunction<String, BrokerLink.Listener, RequestLink> connector) {
         return new ShardFetchers(new ShardFetchers.Context(shard, brokerId, brokerEpoch, addresses,
-                (host, _, listener) -> connector.apply(host, listener),
+                (_, host, _, listener) -> connector.apply(host, listener),
                 new FetchSettings(maxWaitMs, 1, maxBytes, maxBytes, 200),
                 new LeaderContact(new SimulatedClock())));
     }

@@ -29,7 +29,7 @@ class BrokerCallsTest {
     private final SimulatedShard shard = scheduler.shard("shard");
     private final List<Link> links = new ArrayList<>();
     private final List<String> results = new ArrayList<>();
-    private final BrokerCalls calls = new BrokerCalls(shard, _ -> address(), (host, _, listener) -> {
+    private final BrokerCalls calls = new BrokerCalls(shard, _ -> address(), (_, host, _, listener) -> {
         links.add(new Link(host, listener));
         return links.getLast();
     });

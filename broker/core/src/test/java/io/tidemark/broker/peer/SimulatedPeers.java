@@ -12,6 +12,6 @@ public final class SimulatedPeers {
     /** Creates an instance that is owned by one shard. {@code connector} opens a connection to the broker on a host. */
     public static Peers of(Shard shard, BrokerAddresses addresses,
             BiFunction<String, BrokerLink.Listener, RequestLink> connector) {
-        return new BrokerCalls(shard, addresses, (host, _, listener) -> connector.apply(host, listener));
+        return new BrokerCalls(shard, addresses, (_, host, _, listener) -> connector.apply(host, listener));
     }
 }

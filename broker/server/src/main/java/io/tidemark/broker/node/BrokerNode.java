@@ -48,11 +48,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -162,9 +164,9 @@ final class BrokerNode {
      *
      * @throws NodeStartException if it cannot start
      */
-    void serve() throws IOException, NodeStartException, InterruptedException {
-        if (voters.ids().isEmpty())
-            findVoters();
+    void serve(Supplier<Optional<String>> controllerStart)
+            throws IOException, NodeStartException, InterruptedException {
+        findVoters();
         String clusterId = clusterId();
         handshake.clusterId(clusterId);
         BrokerPlugins plugins = BrokerPlugins.start(config, environment, clusterId, images);
@@ -177,7 +179,7 @@ final class BrokerNode {
                         new StoreCheck(config.nodeId(), new ForwardingToController(shard(), started::forward),
                                 () -> images.settings().broker(), this::validate, io),
                         tls, security.authentication(), LinkSecurity.of(config.listeners(), security),
-                        budgets, plugins),
+                        budgets, plugins, controllerStart),
                 new MirrorForwarding(shard(), started::forward, images), network::limit,
                 network.addressQuotas(), () -> isStopping);
         services = created;
@@ -199,6 +201,8 @@ final class BrokerNode {
     }
 
     private void findVoters() throws NodeStartException, InterruptedException {
+        if (!voters.ids().isEmpty())
+            return;
         BootstrapSearch search = BootstrapSearch.of(shard(), calls, voters.servers(), handshake::hello,
                 rejectionTimeoutMs());
         voters.setBootstrapVoters(await(search.begin()));

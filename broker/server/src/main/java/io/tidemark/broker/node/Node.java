@@ -77,7 +77,7 @@ public final class Node {
             serveTools(newController);
         }
         if (newBroker != null)
-            newBroker.serve();
+            newBroker.serve(controller == null ? Optional::empty : controller::notReadyBecause);
         monitoring.onServing();
         return "Node %d serves %s".formatted(config.nodeId(),
                 newBroker == null ? controllers() : newBroker.addresses());

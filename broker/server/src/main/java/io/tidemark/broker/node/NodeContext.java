@@ -2,6 +2,7 @@ package io.tidemark.broker.node;
 
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.authentication.NodeAuthentication;
+import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.NodeConfig;
@@ -13,6 +14,7 @@ import io.tidemark.common.port.ShardGroup;
 import io.tidemark.replication.directory.LogStore;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * The parts of a node that its broker's own services are built from; features get a {@link BrokerContext}. Thread-safe.
@@ -26,12 +28,18 @@ import java.util.concurrent.Executor;
  * @param tls the key and trust stores
  * @param authentication of clients
  * @param linkSecurity secures the connections to other brokers
+ * @param controllerStart returns why the controller of this node is not ready yet
  */
 record NodeContext(NodeConfig config, NodeEnvironment environment, ShardGroup shards,
         EventLoopShard metadataShard, LogStore store,
         Executor io, Executor lookups, MetadataCache images, Forwarding forwarding, BrokerTls tls,
         NodeAuthentication authentication, LinkSecurity linkSecurity, MemoryBudgets budgets,
-        BrokerPlugins plugins) {
+        BrokerPlugins plugins, Supplier<Optional<String>> controllerStart) {
+
+    /** Returns what opens a shard's connections to other brokers. */
+    BrokerConnector connector(EventLoopShard shard) {
+        return BrokerConnector.of(shard, lookups, linkSecurity, () -> images.get().clusterId());
+    }
 
     /**
      * Returns the address of another broker: its listener with the name of this broker's own one between brokers, so

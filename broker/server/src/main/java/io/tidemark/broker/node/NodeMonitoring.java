@@ -80,6 +80,8 @@ final class NodeMonitoring implements MonitoredNode {
         if (ofClients != null)
             reasons.addAll(ofClients.notReadyBecause());
         ControllerNode ofQuorum = controller;
+        if (ofQuorum != null && ofClients == null)
+            ofQuorum.notReadyBecause().ifPresent(reasons::add);
         if (ofQuorum != null && !ofQuorum.hasLeader())
             reasons.add("No active controller is known.");
         return reasons;

@@ -83,7 +83,7 @@ final class ReplicaService implements BrokerService {
         leaderContact = new LeaderContact(context.environment().clock());
         fetchers = context.shards().all().stream()
                 .map(shard -> new ShardFetchers(shard, context.config(), context.images()::ownBrokerEpoch,
-                        context::address, context.lookups(), context.linkSecurity(), leaderContact))
+                        context::address, context.connector(shard), leaderContact))
                 .toList();
         repairCalls = context.shards().all().stream().map(this::connect).toList();
         damaged = new DamagedReplicas(context.environment().clock());
@@ -105,7 +105,7 @@ final class ReplicaService implements BrokerService {
         // A fenced broker leads no partition, so no request is sent to it.
         BrokerCalls opened = new BrokerCalls(shard,
                 broker -> context.images().isAlive(broker) ? context.address(broker) : Optional.empty(),
-                context.lookups(), context.linkSecurity());
+                context.connector(shard));
         calls.put(opened, shard);
         return opened;
     }

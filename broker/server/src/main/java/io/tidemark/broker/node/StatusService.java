@@ -6,6 +6,7 @@ import io.tidemark.broker.repair.DamagedReplicas;
 import io.tidemark.broker.repair.RequestedScrubs;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.status.ClusterStatus;
+import io.tidemark.broker.status.InitialCatchUp;
 import io.tidemark.broker.status.OwnStatus;
 import io.tidemark.broker.status.ResourceStatus;
 import io.tidemark.broker.status.ThrottleStatus;
@@ -19,11 +20,13 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Responds to requests for the node's status. */
 final class StatusService implements BrokerService {
     private final OwnStatus own;
+    private final InitialCatchUp catchUp;
     private final ClusterStatus cluster;
     private final NodeContext context;
     private final DamagedReplicas damaged;
@@ -44,8 +47,12 @@ final class StatusService implements BrokerService {
         this.throttled = throttled;
         this.features = features;
         balance = replicas.loadReporter()::status;
+        catchUp = new InitialCatchUp(context.config().nodeId());
         own = new OwnStatus(context.config(), context.images(), context.environment().clock(),
-                context.environment().version(), isStopping);
+                context.environment().version(), isStopping,
+                () -> Stream
+                        .concat(catchUp.notReadyBecause().stream(), context.controllerStart().get().stream())
+                        .toList());
         cluster = new ClusterStatus(context.metadataShard(), context.images(), replicas.host(),
                 replicas.leaderContact(),
                 context.environment().clock());
@@ -61,11 +68,13 @@ final class StatusService implements BrokerService {
     @Override
     public void onRegistered(long epoch) {
         cluster.onRegistered(epoch);
+        catchUp.onRegistered(epoch);
     }
 
     @Override
     public void onDelta(ClusterDelta delta) {
         cluster.onDelta(delta);
+        catchUp.onDelta(delta);
     }
 
     /** Returns one sentence for each reason why the node is not ready. Safe on any thread. */

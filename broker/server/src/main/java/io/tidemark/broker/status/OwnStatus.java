@@ -7,8 +7,10 @@ import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.status.NodeStatusResponse;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Describes the node itself, from values that any thread may read. Safe on any thread. */
 public final class OwnStatus {
@@ -17,16 +19,18 @@ public final class OwnStatus {
     private final Clock clock;
     private final String version;
     private final BooleanSupplier isStopping;
+    private final Supplier<List<String>> catchingUp;
     private final long startedNanos;
 
     /** Creates the description of a node that is starting now. */
     public OwnStatus(NodeConfig config, MetadataCache images, Clock clock, String version,
-            BooleanSupplier isStopping) {
+            BooleanSupplier isStopping, Supplier<List<String>> catchingUp) {
         this.config = config;
         this.images = images;
         this.clock = clock;
         this.version = version;
         this.isStopping = isStopping;
+        this.catchingUp = catchingUp;
         startedNanos = clock.monotonicNanos();
     }
 
@@ -50,6 +54,7 @@ public final class OwnStatus {
     private Readiness readiness(ClusterImage image) {
         BrokerImage self = image.brokers().broker(config.nodeId());
         return new Readiness(isStopping.getAsBoolean(), self != null && !self.isFenced(),
-                images.controllerSilentMs(), config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS));
+                images.controllerSilentMs(), config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS),
+                catchingUp.get());
     }
 }

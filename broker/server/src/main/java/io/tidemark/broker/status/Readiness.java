@@ -4,15 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whether a node that accepts connections is ready for clients: it is not being stopped, the cluster counts on it, and
- * its metadata is current. Decided here only.
+ * Whether a node that accepts connections is ready for clients: it is not being stopped, the cluster counts on it, its
+ * metadata is current, and it has caught up once. Decided here only.
  *
  * @param isStopping whether the node's process is being stopped
  * @param isUnfenced whether the node's newest metadata shows its broker registered and not fenced
  * @param controllerSilentMs milliseconds since the active controller last answered; {@link #NEVER} if it never did
  * @param sessionTimeoutMs the time after which the controllers fence a silent broker
+ * @param catchingUp a sentence for each part of the node that has not caught up since the start
  */
-record Readiness(boolean isStopping, boolean isUnfenced, long controllerSilentMs, long sessionTimeoutMs) {
+record Readiness(boolean isStopping, boolean isUnfenced, long controllerSilentMs, long sessionTimeoutMs,
+        List<String> catchingUp) {
     static final long NEVER = -1;
 
     boolean isReady() {
@@ -31,6 +33,7 @@ record Readiness(boolean isStopping, boolean isUnfenced, long controllerSilentMs
         else if (controllerSilentMs > sessionTimeoutMs)
             reasons.add("No active controller has responded for " + controllerSilentMs
                     + " ms, and broker.session.timeout.ms is " + sessionTimeoutMs + ".");
+        reasons.addAll(catchingUp);
         return reasons;
     }
 }

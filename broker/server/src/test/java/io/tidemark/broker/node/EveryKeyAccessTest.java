@@ -30,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -90,7 +91,7 @@ class EveryKeyAccessTest {
                             throw new AssertionError(key + " was forwarded");
                         }, BrokerTls.load(config, null),
                         NodeAuthentication.load(config, () -> images.get().access(), environment.clock()),
-                        LinkSecurity.NONE, MemoryBudgets.unlimited(), BrokerPlugins.NONE),
+                        LinkSecurity.NONE, MemoryBudgets.unlimited(), BrokerPlugins.NONE, Optional::empty),
                 (_, _, _) -> {}, _ -> {}, SimulatedClient.addressQuotas(), () -> false).router();
     }
 

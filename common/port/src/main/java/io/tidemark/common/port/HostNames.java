@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** How a node resolves host names, which may appear late and may lead to another address later. */
 public final class HostNames {
     /** How long the JVM keeps an address, in seconds; its default is 30. */
-    private static final String CACHE_SECONDS = "5";
+    private static final String CACHE_SECONDS = "1";
 
     /** How long the JVM keeps the failure of a lookup, in seconds, in place of its default. */
     private static final String FAILURE_CACHE_SECONDS = "1";
@@ -22,8 +21,6 @@ public final class HostNames {
     private static final int THREADS = 8;
     private static final int MAX_WAITING_LOOKUPS = 4_096;
     private static final int RETRY_MS = 250;
-
-    private static final Logger LOG = LoggerFactory.getLogger(HostNames.class);
 
     private HostNames() {}
 
@@ -53,7 +50,9 @@ public final class HostNames {
         for (String host : hosts) {
             if (resolves(host))
                 continue;
-            LOG.warn("Failed to resolve {}, the host of a listener; waiting up to {} ms for it", host,
+            // No constant: commands use this class, and start no logger.
+            LoggerFactory.getLogger(HostNames.class).warn(
+                    "Failed to resolve {}, the host of a listener; waiting up to {} ms for it", host,
                     timeoutMs);
             while (!resolves(host)
                     && clock.monotonicNanos() - startNanos < TimeUnit.MILLISECONDS.toNanos(timeoutMs)) {

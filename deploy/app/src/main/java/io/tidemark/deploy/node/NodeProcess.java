@@ -8,7 +8,6 @@ import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.HaltingFaultHandler;
-import io.tidemark.common.port.HostNames;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.common.port.SystemClock;
@@ -58,7 +57,6 @@ public final class NodeProcess {
      */
     @SuppressWarnings("FutureReturnValueIgnored") // Fatal errors complete the future; the callback does not fail.
     public void run() throws CommandException, IOException, InterruptedException {
-        HostNames.shortenCaches();
         HaltingFaultHandler faults = new HaltingFaultHandler();
         new MemoryWatch(SystemClock.INSTANCE).begin(stopped);
         Node node = createNode(faults);

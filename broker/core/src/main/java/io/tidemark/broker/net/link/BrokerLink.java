@@ -35,8 +35,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLHandshakeException;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +54,7 @@ public final class BrokerLink implements RequestLink {
 
     /** The client id of all requests between brokers. */
     public static final String CLIENT_ID = "tidemark-broker";
+    private static final short FIRST_WITH_NODE_ID = 5;
     private static final ResponseDecoder DECODER = new ResponseDecoder(WireLimits.RESPONSES);
 
     /** Receives the events of a connection. Called on the shard. */
@@ -76,6 +80,7 @@ public final class BrokerLink implements RequestLink {
     /** The requests that wait until the node has logged in again. */
     private final Deque<Runnable> delayed = new ArrayDeque<>();
     private @Nullable Channel channel;
+    private @Nullable ApiVersionsRequestData identityCheck;
     private int lastCorrelationId;
     private boolean isConnected;
     private boolean isClosed;
@@ -115,6 +120,16 @@ public final class BrokerLink implements RequestLink {
             shard.execute(() -> link.fail("the resolver queue is full; cannot resolve " + host));
         }
         return link;
+    }
+
+    /**
+     * Makes the connection fail if another broker answers (KIP-1242): a cached name may lead to an address that another
+     * container has taken over. Must be called in the task that opened it.
+     */
+    BrokerLink expecting(String clusterId, int brokerId) {
+        identityCheck = new ApiVersionsRequestData().setClusterId(clusterId).setNodeId(brokerId)
+                .setClientSoftwareName(CLIENT_ID).setClientSoftwareVersion("1");
+        return this;
     }
 
     private void connect(String host, InetSocketAddress address, int timeoutMs) {
@@ -201,6 +216,21 @@ public final class BrokerLink implements RequestLink {
                 delayed.remove().run();
             return;
         }
+        if (identityCheck == null)
+            onIdentified();
+        else
+            request(FIRST_WITH_NODE_ID, identityCheck, this::onIdentity);
+    }
+
+    /** An earlier release does not support the check, and passes it. */
+    private void onIdentity(ApiMessage response) {
+        if (((ApiVersionsResponseData) response).errorCode() == Errors.REBOOTSTRAP_REQUIRED.code())
+            fail("another broker responds at this address");
+        else if (!isConnected)
+            onIdentified();
+    }
+
+    private void onIdentified() {
         isConnected = true;
         listener.onConnected();
     }

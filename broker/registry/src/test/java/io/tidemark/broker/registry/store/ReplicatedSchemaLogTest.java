@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.peer.BrokerCalls;
 import io.tidemark.broker.peer.Peers;
@@ -147,10 +148,9 @@ class ReplicatedSchemaLogTest {
 
     private Peers connect() {
         Listener address = Listener.newBuilder().setHost("127.0.0.1").setPort(broker.port()).build();
-        connections.add(new BrokerCalls((EventLoopShard) context.metadataShard(),
-                _ -> Optional.of(address),
-                context.io(),
-                LinkSecurity.NONE));
+        connections.add(new BrokerCalls(context.metadataShard(), _ -> Optional.of(address),
+                BrokerConnector.of((EventLoopShard) context.metadataShard(), context.io(), LinkSecurity.NONE,
+                        () -> "")));
         return connections.getLast();
     }
 }

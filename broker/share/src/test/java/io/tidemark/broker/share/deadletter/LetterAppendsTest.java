@@ -3,6 +3,7 @@ package io.tidemark.broker.share.deadletter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.peer.BrokerCalls;
 import io.tidemark.broker.replica.MetadataCache;
@@ -57,8 +58,8 @@ class LetterAppendsTest {
                 Events.unfenced(TestBroker.SELF, 10), Events.topic(id, "dlq.a"),
                 Events.created(Events.partition(id, 0, TestBroker.SELF))), 1).after());
         BrokerCalls calls = new BrokerCalls(shards.shard(0), _ -> Optional.of(
-                Listener.newBuilder().setHost("127.0.0.1").setPort(leader.port()).build()), Runnable::run,
-                LinkSecurity.NONE);
+                Listener.newBuilder().setHost("127.0.0.1").setPort(leader.port()).build()),
+                BrokerConnector.of(shards.shard(0), Runnable::run, LinkSecurity.NONE, () -> ""));
         CompletableFuture<AppendResult> result = new CompletableFuture<>();
         new LetterAppends(images, leader.host, calls, SystemClock.INSTANCE).append(
                 new TopicIdPartition(id, 0, "dlq.a"), MemoryRecords.withRecords(Compression.NONE, letters),

@@ -1,17 +1,13 @@
 # A node of Tidemark. Built from this directory once scripts/build has made the distribution in target/tidemark:
-# "scripts/compose up -d" does both. docs/getting-started/containers.md says how to configure it.
+# "scripts/compose up -d" does both. docs/reference/image.md says how to configure it.
 FROM eclipse-temurin:25-jre
 
-# A number that no base image has given away, so that volumes belong to the same user on every host.
-RUN groupadd --gid 10001 tidemark \
- && useradd --uid 10001 --gid tidemark --no-create-home --home-dir /opt/tidemark --shell /usr/sbin/nologin tidemark \
- && mkdir -p /var/lib/tidemark /etc/tidemark \
- && chown tidemark:tidemark /var/lib/tidemark /etc/tidemark
-
+ENV TIDEMARK_CONTAINER=true LC_ALL=C.UTF-8
 COPY target/tidemark /opt/tidemark
-COPY docker/entrypoint /opt/tidemark/bin/
+COPY docker /opt/tidemark/docker
+RUN /opt/tidemark/docker/install
 
-USER tidemark
+USER 10001
 WORKDIR /opt/tidemark
 VOLUME /var/lib/tidemark
 EXPOSE 9092 8081

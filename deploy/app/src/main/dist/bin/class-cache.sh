@@ -7,7 +7,13 @@ CLASS_CACHE_TIME=2026-01-01T00:00:00Z
 
 # date_class_cache LIB: gives the jars and caches of LIB their fixed time.
 date_class_cache() {
-  touch --no-create --date="$CLASS_CACHE_TIME" -- "$1"/*.jar "$1"/{commands,node}.aot "$1/class-cache.sha256"
+  local sums=$1/class-cache.sha256 file others=()
+  touch --no-create --date="$CLASS_CACHE_TIME" -- "$sums" || return
+  # An image would store each touched file again.
+  for file in "$1"/*.jar "$1"/{commands,node}.aot; do
+    [[ ! $file -nt $sums && ! $file -ot $sums ]] || others+=("$file")
+  done
+  ((${#others[@]} == 0)) || touch --no-create --date="$CLASS_CACHE_TIME" -- "${others[@]}"
 }
 
 # sign_class_cache LIB: writes the checksums of the jars for which the caches were made.

@@ -2,6 +2,7 @@ package io.tidemark.deploy;
 
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.common.port.HostNames;
+import io.tidemark.deploy.container.ConflictingSettings;
 import io.tidemark.deploy.node.NodeCommand;
 import io.tidemark.deploy.node.NodeProcess;
 import java.io.PrintWriter;
@@ -68,7 +69,7 @@ public final class Tidemark extends ConsoleCommand {
             return ExitCode.OK;
         } catch (Exception e) {
             new ErrorReporter(() -> isDebugging).report(err, "tidemark " + NodeCommand.NAME, e);
-            return ExitCode.SOFTWARE;
+            return e instanceof ConflictingSettings ? ExitCode.USAGE : ExitCode.SOFTWARE;
         }
     }
 

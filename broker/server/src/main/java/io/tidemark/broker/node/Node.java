@@ -11,6 +11,7 @@ import io.tidemark.controller.node.ControllerNode;
 import io.tidemark.controller.raft.RaftRefused;
 import io.tidemark.replication.directory.KafkaDirectories;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -112,6 +113,11 @@ public final class Node {
         } catch (IOException e) {
             LOG.warn("The controller listener refuses Kafka's tools: {}", e.getMessage());
         }
+    }
+
+    /** Returns one sentence for each reason why the node is not ready. Safe on any thread that may block. */
+    public List<String> notReadyBecause() {
+        return monitoring.notReadyBecause();
     }
 
     private String controllers() {

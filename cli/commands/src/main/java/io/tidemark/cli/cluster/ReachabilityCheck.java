@@ -1,10 +1,13 @@
 package io.tidemark.cli.cluster;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.PollingPause;
+import io.tidemark.common.port.SystemClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.ClientDnsLookup;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.common.config.ConfigException;
@@ -14,11 +17,27 @@ import org.apache.kafka.common.config.ConfigException;
  */
 final class ReachabilityCheck {
     private static final int CONNECT_TIMEOUT_MS = 5_000;
+    /** For how long a server may yet start; the launcher sets it in containers. */
+    private static final long WAIT_MS = Long.getLong("tidemark.connect.wait.ms", 0);
+    private static final int RETRY_MS = 200;
 
     private ReachabilityCheck() {}
 
     /** Returns if one of the servers accepts a connection. */
     static void check(String servers) throws CommandException {
+        long endNanos = SystemClock.INSTANCE.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(WAIT_MS);
+        while (SystemClock.INSTANCE.monotonicNanos() < endNanos) {
+            try {
+                checkOnce(servers);
+                return;
+            } catch (CommandException notYet) {
+                PollingPause.ofMillis(RETRY_MS);
+            }
+        }
+        checkOnce(servers);
+    }
+
+    private static void checkOnce(String servers) throws CommandException {
         String reason = "";
         for (InetSocketAddress server : addresses(servers)) {
             try (Socket socket = new Socket()) {

@@ -4,6 +4,7 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.common.sasl.LoginChecks;
+import io.tidemark.deploy.container.ContainerNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -40,7 +41,10 @@ public final class NodeCommand extends ConsoleCommand {
         return 0;
     }
 
-    private int check() {
+    private int check() throws CommandException, IOException {
+        ContainerNode container = ContainerNode.detect();
+        if (container != null)
+            container.configure(file);
         FileCheck check = FileCheck.of(
                 NodeProcess.configLoader().check(file, overrides, config -> new LoginChecks(config).run()));
         if (isJson)

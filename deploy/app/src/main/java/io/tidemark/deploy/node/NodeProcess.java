@@ -12,6 +12,7 @@ import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.deploy.container.ContainerNode;
 import io.tidemark.deploy.logging.LogbackLevels;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -59,11 +60,15 @@ public final class NodeProcess {
     public void run() throws CommandException, IOException, InterruptedException {
         HaltingFaultHandler faults = new HaltingFaultHandler();
         new MemoryWatch(SystemClock.INSTANCE).begin(stopped);
-        Node node = createNode(faults);
+        ContainerNode container = ContainerNode.detect();
+        NodeConfig config = container == null ? config() : configIn(container);
+        Node node = createNode(config, faults);
         Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "stop"));
         node.fatal().thenAccept(this::onFatalError);
         try {
             out.println(node.start());
+            if (container != null)
+                container.onServing(config.nodeId(), node::notReadyBecause, out);
             out.flush();
             mayEnd.await();
         } catch (NodeStartException e) {
@@ -78,13 +83,23 @@ public final class NodeProcess {
             node.stop();
             stopped.countDown();
         }
+        requireNoFatalError();
+    }
+
+    private void requireNoFatalError() throws CommandException {
         String why = fatalError.get();
         if (why != null)
             throw new CommandException(why);
     }
 
-    private Node createNode(HaltingFaultHandler faults) throws CommandException, IOException {
+    private NodeConfig configIn(ContainerNode container) throws CommandException, IOException {
+        container.configure(file);
         NodeConfig config = config();
+        container.prepare(config);
+        return config;
+    }
+
+    private Node createNode(NodeConfig config, HaltingFaultHandler faults) throws IOException {
         NodeSizing.apply(config);
         return new Node(config, new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
                 SystemRandomness.INSTANCE, faults, LogbackLevels.ofProcess(), ProductVersion.read(), stop));

@@ -10,12 +10,10 @@ import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.controller.identity.InitialUsers;
 import io.tidemark.controller.identity.VoterFile;
 import io.tidemark.controller.storage.SegmentLogStorage;
-import io.tidemark.replication.directory.KafkaDirectories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -70,10 +68,7 @@ final class FormatStorage extends ConsoleCommand implements OptionHints {
     @Override
     public Integer call() throws CommandException {
         NodeConfig config = PropertiesFile.readNode(file);
-        Optional<String> foreign = KafkaDirectories.refusal(OsDisk.INSTANCE,
-                KafkaStorage.directories(config));
-        if (foreign.isPresent())
-            throw new CommandException(foreign.get());
+        KafkaStorage.refuseKafkasData(config);
         if (quorum != null)
             QuorumCheck.check(config, quorum.standalone, quorum.initialControllers)
                     .ifPresent(err()::println);

@@ -1,10 +1,17 @@
 package io.tidemark.deploy.storage;
 
+import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.replication.directory.KafkaDirectories;
+import io.tidemark.replication.inspect.IoReason;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.apache.kafka.common.Uuid;
 import picocli.CommandLine.Command;
@@ -27,8 +34,28 @@ public final class KafkaStorage extends ConsoleCommand {
         return 0;
     }
 
+    /** Formats the directories that are new, and fails if another one belongs to another node or cluster. */
+    public static void formatNew(NodeConfig config, String clusterId) throws CommandException {
+        refuseKafkasData(config);
+        DirectoryFormatter formatter = new DirectoryFormatter(OsDisk.INSTANCE, SystemRandomness.INSTANCE,
+                config.nodeId(), clusterId);
+        try {
+            for (Path directory : formatter.unformatted(directories(config), true))
+                formatter.format(directory);
+        } catch (IOException e) {
+            throw new CommandException(
+                    "Failed to format %s: %s".formatted(directories(config), IoReason.of(e)), e);
+        }
+    }
+
+    static void refuseKafkasData(NodeConfig config) throws CommandException {
+        Optional<String> foreign = KafkaDirectories.refusal(OsDisk.INSTANCE, directories(config));
+        if (foreign.isPresent())
+            throw new CommandException(foreign.get());
+    }
+
     /** The log directories and that of the metadata log, each once and in order. */
-    static List<Path> directories(NodeConfig config) {
+    public static List<Path> directories(NodeConfig config) {
         TreeSet<Path> directories = new TreeSet<>(config.logDirs());
         directories.add(config.metadataLogDir());
         return new ArrayList<>(directories);

@@ -1,0 +1,103 @@
+package io.tidemark.deploy.container;
+
+import io.tidemark.broker.metrics.MonitoredNode;
+import io.tidemark.broker.metrics.MonitoringServer;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.PrivateFiles;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.port.SystemClock;
+import io.tidemark.deploy.storage.KafkaStorage;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The steps that the image adds to the start of a node. */
+public final class ContainerNode {
+    private static final Path ROOT = Path.of("/");
+    private static final Path OWN_FILE = Path.of("/etc/tidemark/server.properties");
+    /** Tells {@code tidemark-health} the port of the check. */
+    private static final String PORT_FILE = "tidemark-health.port";
+    private static final Logger LOG = LoggerFactory.getLogger(ContainerNode.class);
+
+    private final Map<String, String> environment = System.getenv();
+    /** Whether the image's own script starts the node, and not a command that brings its file. */
+    private final boolean configures = environment.containsKey("TIDEMARK_CONFIGURE");
+    private final DataDirectory data = new DataDirectory(ROOT, Mounts.read());
+
+    private ContainerNode() throws IOException {}
+
+    /** Returns null outside the image. */
+    public static @Nullable ContainerNode detect() throws IOException {
+        return Boolean.parseBoolean(System.getenv("TIDEMARK_CONTAINER")) ? new ContainerNode() : null;
+    }
+
+    /** Writes the node's file, unless the operator has. */
+    public void configure(Path file) throws CommandException, IOException {
+        if (!configures)
+            return;
+        ContainerSettings settings = new ContainerSettings(ROOT, new KafkaVariables(environment), data);
+        if (file.equals(OWN_FILE))
+            settings.requireNoneBeside(file);
+        else
+            PrivateFiles.write(file, settings.toText());
+    }
+
+    /** Checks the node's directories, and formats new ones for {@code CLUSTER_ID}. */
+    public void prepare(NodeConfig config) throws CommandException, IOException {
+        requireWritable(config.metadataLogDir());
+        KafkaStorage.directories(config).forEach(each -> data.warning(each).ifPresent(LOG::warn));
+        String clusterId = environment.getOrDefault("CLUSTER_ID", "");
+        if (configures && !clusterId.isEmpty())
+            KafkaStorage.formatNew(config, clusterId);
+    }
+
+    /** Volumes that were prepared for Kafka's images belong to the user 1000. */
+    private static void requireWritable(Path directory) throws CommandException, IOException {
+        if (!Files.isDirectory(directory) || Files.isWritable(directory)
+                || Files.getFileStore(directory).isReadOnly())
+            return;
+        throw new CommandException(
+                ("%s belongs to user %s, and the container's user %s cannot write to it: run the"
+                        + " container as its owner (user: \"%2$s\"), or change the owner")
+                        .formatted(directory, Files.getAttribute(directory, "unix:uid"),
+                                Files.getAttribute(Path.of("/proc/self"), "unix:uid")));
+    }
+
+    /** Answers the image's health check, whatever listeners the node has, and prints what Kafka's tools wait for. */
+    public void onServing(int nodeId, Supplier<List<String>> notReadyBecause, PrintWriter out) {
+        try {
+            MonitoringServer server = MonitoringServer.start(
+                    new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
+                    new HealthOnly(notReadyBecause), SystemClock.INSTANCE);
+            Path directory = Path.of(Files.isWritable(Path.of("/tmp")) ? "/tmp" : "/dev/shm");
+            Files.writeString(directory.resolve(PORT_FILE), server.port() + "\n");
+        } catch (IOException e) {
+            LOG.warn("Failed to set up the container's health check, which will ask port 9092: {}",
+                    e.toString());
+        }
+        out.println("[BrokerLifecycleManager id=" + nodeId + "] Transitioning from RECOVERY to RUNNING.");
+        out.println("[KafkaRaftServer nodeId=" + nodeId + "] Kafka Server started");
+    }
+
+    private record HealthOnly(Supplier<List<String>> reasons) implements MonitoredNode {
+        @Override
+        public List<MetricSource> metrics() {
+            return List.of();
+        }
+
+        @Override
+        public List<String> notReadyBecause() {
+            return reasons.get();
+        }
+    }
+}

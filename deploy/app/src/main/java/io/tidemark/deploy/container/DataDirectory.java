@@ -1,0 +1,63 @@
+package io.tidemark.deploy.container;
+
+import io.tidemark.cli.CommandException;
+import io.tidemark.common.port.OsDisk;
+import io.tidemark.controller.storage.SegmentLogStorage;
+import io.tidemark.replication.directory.KafkaDirectories;
+import io.tidemark.replication.directory.MetaProperties;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the log directory of a container that does not set one, among those where this image and Kafka's images have
+ * their data. Existing data decides before mounts do, so that a new volume never hides it.
+ *
+ * @param root of the container's file system
+ */
+record DataDirectory(Path root, Mounts mounts) {
+    /** Our own is the first. */
+    private List<Path> candidates() {
+        // All of /tmp may be mounted for other reasons, and be shared with other containers.
+        Stream<Path> temporary = Stream.of("tmp/kraft-combined-logs", "tmp/kafka-logs").map(root::resolve)
+                .filter(mounts::isMountPoint);
+        return Stream
+                .concat(Stream.of("var/lib/tidemark", "var/lib/kafka/data").map(root::resolve), temporary)
+                .toList();
+    }
+
+    Path choose() throws CommandException {
+        List<Path> used = candidates().stream().filter(DataDirectory::hasData).toList();
+        List<Path> ours = used.stream()
+                .filter(each -> KafkaDirectories.refusal(OsDisk.INSTANCE, List.of(each)).isEmpty()).toList();
+        if (ours.size() > 1)
+            throw new CommandException(
+                    "There is data in both %s and %s: set KAFKA_LOG_DIRS to the one of this node"
+                            .formatted(ours.get(0), ours.get(1)));
+        return Stream.of(ours, used, volumes(), candidates()).flatMap(List::stream).findFirst().orElseThrow();
+    }
+
+    private List<Path> volumes() {
+        return candidates().stream().filter(mounts::keeps).toList();
+    }
+
+    private static boolean hasData(Path directory) {
+        return Files.exists(directory.resolve(MetaProperties.FILE_NAME))
+                || Files.exists(directory.resolve(SegmentLogStorage.DIRECTORY_NAME));
+    }
+
+    /** Returns a sentence for the operator if the data in a directory ends with the container. */
+    Optional<String> warning(Path directory) {
+        if (mounts.keeps(directory))
+            return Optional.empty();
+        String remedy = volumes().stream().findFirst()
+                .map(volume -> "move the data to the volume at " + volume
+                        + ", and set log.dirs (KAFKA_LOG_DIRS) to that")
+                .orElse("mount a named volume there");
+        return Optional
+                .of("%s is not on a persistent volume, so its data is lost when the container is removed: %s"
+                        .formatted(directory, remedy));
+    }
+}

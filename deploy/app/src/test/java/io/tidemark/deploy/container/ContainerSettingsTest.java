@@ -1,0 +1,145 @@
+package io.tidemark.deploy.container;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tidemark.cli.CommandException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ContainerSettingsTest {
+    private static final String OWN = "var/lib/tidemark";
+    private static final String KAFKAS = "var/lib/kafka/data";
+    private static final String NAMED = "/var/lib/docker/volumes/shop_data/_data";
+
+    private final Path root;
+    private final StringBuilder mounts = new StringBuilder("1 0 0:1 / / rw - overlay overlay rw\n");
+
+    ContainerSettingsTest(@TempDir Path root) {
+        this.root = root;
+        mount("/var/lib/docker/volumes/" + "0f".repeat(32) + "/_data", OWN, "ext4");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OUTER__TLS_SSL_CLIENT_AUTH, outer_tls.ssl.client.auth",
+        "OUTER___TLS_SSL_CLIENT_AUTH, outer_tls.ssl.client.auth",
+        "IN___HOUSE_SSL_CLIENT_AUTH, in-house.ssl.client.auth",
+        "IN__HOUSE_SSL_CLIENT_AUTH, in-house.ssl.client.auth",
+        "IN-HOUSE_SSL_CLIENT_AUTH, in-house.ssl.client.auth",
+        "USERS_SCRAM___SHA___512_SASL_JAAS_CONFIG, users.scram-sha-512.sasl.jaas.config",
+        "USERS_SCRAM__SHA__512_SASL_JAAS_CONFIG, users.scram-sha-512.sasl.jaas.config",
+        "A__B_SSL_CLIENT_AUTH, a_b.ssl.client.auth",
+        "NO__SUCH_SSL_CLIENT_AUTH, no_such.ssl.client.auth"})
+    void underscoresAreReadAsByKafkaUnlessOnlyTheFormerReadingNamesAKey(String variable, String key)
+            throws Exception {
+        assertThat(
+                lines(Map.of("KAFKA_LISTENER_NAME_" + variable, "x", "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP",
+                        "OUTER_TLS:SSL, IN-HOUSE:SSL,USERS:SASL_SSL,A_B:SSL,A-B:SSL")))
+                .contains("listener.name." + key + "=x");
+    }
+
+    @Test
+    void valuesStayAsTheyAreAndOtherVariablesSetNothing() throws Exception {
+        assertThat(
+                lines(Map.of("KAFKA_SSL_KEYSTORE_KEY", "a=b\n${env:C}\\", "KAFKA_OPTS", "-Dx", "OTHER", "y")))
+                .containsExactly("log.dirs=" + root.resolve(OWN), "ssl.keystore.key=a=b\\n${env:C}\\\\");
+        assertThat(lines(Map.of("KAFKA_HEAP_OPTS", "-Xmx1g", "KAFKA_PORT_9092_TCP", "x")))
+                .contains("node.id=1");
+    }
+
+    @Test
+    void variablesOverrideTheSharedFileButNotOurOwn() throws Exception {
+        write("mnt/shared/config/server.properties", "\uFEFFnode.id=2\r\nlog.dirs=/data");
+        assertThat(lines(Map.of("KAFKA_NODE_ID", "3"))).containsExactly("log.dirs=/data", "node.id=3");
+        assertThatThrownBy(() -> settings(Map.of("KAFKA_NODE_ID", "3")).requireNoneBeside(root))
+                .hasMessageContaining("KAFKA_NODE_ID");
+        assertThatThrownBy(() -> settings(Map.of()).requireNoneBeside(root))
+                .hasMessageContaining("/mnt/shared");
+    }
+
+    @Test
+    void storesAndPasswordsComeFromTheFolderOfSecrets() throws Exception {
+        write("etc/kafka/secrets/password", "a\\b\r\n");
+        assertThat(lines(
+                Map.of("KAFKA_SSL_KEYSTORE_FILENAME", "node.jks", "KAFKA_SSL_KEY_CREDENTIALS", "password")))
+                .hasSize(3).contains("ssl.keystore.location=" + root + "/etc/kafka/secrets/node.jks",
+                        "ssl.key.password=a\\\\b");
+        assertThatThrownBy(() -> lines(Map.of("KAFKA_SSL_KEY_CREDENTIALS", "hunter2")))
+                .hasMessageStartingWith("KAFKA_SSL_KEY_CREDENTIALS must name a file")
+                .hasMessageNotContaining("hunter2");
+    }
+
+    @Test
+    void listenersFollowTheAdvertisedOnesUnlessTheDefaultServesThem() throws Exception {
+        assertThat(lines(Map.of("KAFKA_ADVERTISED_LISTENERS", "PLAINTEXT://a:1,HOST://[::1]:2")))
+                .contains("listeners=PLAINTEXT://0.0.0.0:1,HOST://0.0.0.0:2");
+        assertThat(lines(Map.of("KAFKA_ADVERTISED_LISTENERS", "PLAINTEXT://a:1"))).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"var/lib/kafka/data, var/lib/kafka/data", "var/lib/kafka, var/lib/kafka/data",
+        "tmp/kraft-combined-logs, tmp/kraft-combined-logs", "var/lib/tidemark, var/lib/tidemark"})
+    void aNewNodeUsesTheVolume(String mountPoint, String expected) throws Exception {
+        mount(NAMED, mountPoint, "ext4");
+        assertThat(data().choose()).isEqualTo(root.resolve(expected));
+        assertThat(data().warning(data().choose())).isEmpty();
+    }
+
+    @Test
+    void temporaryMountsAreNoVolumes() throws Exception {
+        mount("/", KAFKAS, "tmpfs");
+        mount("/tmp", "tmp", "ext4");
+        assertThat(data().choose()).isEqualTo(root.resolve(OWN));
+        assertThat(data().warning(data().choose()).orElseThrow()).endsWith("mount a named volume there");
+    }
+
+    /** Earlier images ignored that volume, and compose passes the anonymous one on to the next container. */
+    @Test
+    void existingDataIsNotHiddenByAVolumeOrChosenByChance() throws Exception {
+        mount(NAMED, KAFKAS, "ext4");
+        write(OWN + "/meta.properties", "");
+        assertThat(data().choose()).isEqualTo(root.resolve(OWN));
+        assertThat(data().warning(data().choose()).orElseThrow())
+                .contains("to the volume at " + root.resolve(KAFKAS));
+
+        write(KAFKAS + "/meta.properties", "");
+        assertThatThrownBy(data()::choose).hasMessageContaining("set KAFKA_LOG_DIRS");
+    }
+
+    @Test
+    void kafkasDataIsChosenForTheNodeToRefuseUnlessOursIsBesideIt() throws Exception {
+        write(KAFKAS + "/__cluster_metadata-0/quorum-state", "");
+        assertThat(data().choose()).isEqualTo(root.resolve(KAFKAS));
+        write(OWN + "/meta.properties", "");
+        assertThat(data().choose()).isEqualTo(root.resolve(OWN));
+    }
+
+    private void mount(String source, String target, String type) {
+        mounts.append(
+                "2 1 8:1 %s %s rw master:1 - %s none rw\n".formatted(source, root.resolve(target), type));
+    }
+
+    private void write(String file, String text) throws IOException {
+        Files.createDirectories(root.resolve(file).getParent());
+        Files.writeString(root.resolve(file), text);
+    }
+
+    private DataDirectory data() {
+        return new DataDirectory(root, Mounts.parse(mounts.toString()));
+    }
+
+    private ContainerSettings settings(Map<String, String> variables) {
+        return new ContainerSettings(root, new KafkaVariables(variables), data());
+    }
+
+    private List<String> lines(Map<String, String> variables) throws CommandException {
+        return settings(variables).toText().lines().toList();
+    }
+}

@@ -3,6 +3,7 @@ package io.tidemark.common.tls;
 import io.netty.handler.ssl.ClientAuth;
 import io.tidemark.common.port.OsDisk;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyException;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.apache.kafka.common.KafkaException;
@@ -91,11 +93,24 @@ public final class LoadedStores implements SslEngineFactory {
             throw new KeyException("PEM needs either ssl.keystore.location, or both ssl.keystore.key and"
                     + " ssl.keystore.certificate.chain");
         try {
-            String text = Utils.readFileAsString(file);
+            String text = pemText(Path.of(file));
             return PemKeyStore.parse(text, text, settings.keyPassword());
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw new KeyException("Failed to load " + file + ": " + e.getMessage(), e);
         }
+    }
+
+    private static String pemText(Path location) throws IOException {
+        StringJoiner text = new StringJoiner("\n");
+        for (Path file : files(location))
+            text.add(Utils.readFileAsString(file.toString()));
+        return text.toString();
+    }
+
+    /** A store is one file, or a directory with the two files of a Kubernetes TLS Secret. */
+    private static List<Path> files(Path location) {
+        return Files.isDirectory(location) ? List.of(location.resolve("tls.key"), location.resolve("tls.crt"))
+                : List.of(location);
     }
 
     /** Returns when the files were last modified; fails if one is missing. */
@@ -103,12 +118,14 @@ public final class LoadedStores implements SslEngineFactory {
         List<Long> times = new ArrayList<>();
         for (String location : List.of(SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG,
                 SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG)) {
-            String file = settings.text(location);
-            if (file.isEmpty())
+            String store = settings.text(location);
+            if (store.isEmpty())
                 continue;
-            if (!OsDisk.INSTANCE.exists(Path.of(file)))
-                throw new IOException("the file " + file + " is missing");
-            times.add(OsDisk.INSTANCE.modifiedMs(Path.of(file)));
+            for (Path file : files(Path.of(store))) {
+                if (!OsDisk.INSTANCE.exists(file))
+                    throw new IOException("the file " + file + " is missing");
+                times.add(OsDisk.INSTANCE.modifiedMs(file));
+            }
         }
         return times;
     }

@@ -116,6 +116,24 @@ class ListenerTlsTest {
         assertThat(subject(tls)).isEqualTo("CN=node");
     }
 
+    @Test
+    void aDirectoryWithKeyAndCertificateIsReadAgainOnceBothMatch() throws Exception {
+        Path key = Files.writeString(directory.resolve("tls.key"), NODE.getPrivateKeyPEM());
+        Path certificate = Files.writeString(directory.resolve("tls.crt"), NODE.getCertificatePathPEM());
+        String settings = trust() + "ssl.allow.dn.changes=true\nssl.keystore.type=PEM\nssl.keystore.location="
+                + directory;
+        ListenerTls tls = load(settings);
+        X509Bundle next = AUTHORITY.issue("CN=next");
+
+        Files.setLastModifiedTime(Files.writeString(key, next.getPrivateKeyPEM()), FileTime.fromMillis(0));
+        assertThatThrownBy(() -> tls.exchange(settings(settings))).isInstanceOf(IOException.class);
+        assertThat(subject(tls)).isEqualTo("CN=node");
+
+        Files.writeString(certificate, next.getCertificatePathPEM());
+        assertThat(tls.exchange(settings(settings))).isTrue();
+        assertThat(subject(tls)).isEqualTo("CN=next");
+    }
+
     private void write(String pem, int age) throws IOException {
         Path file = Files.writeString(directory.resolve("keys.pem"), pem);
         Files.setLastModifiedTime(file, FileTime.from(Instant.EPOCH.plusSeconds(age)));

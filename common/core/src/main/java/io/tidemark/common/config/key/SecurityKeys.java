@@ -50,7 +50,8 @@ public final class SecurityKeys {
     public static final ConfigKey<Optional<String>> SSL_KEYSTORE_LOCATION = TABLE
             .optional("ssl.keystore.location", ValueType.TEXT)
             .dynamicPerListener().served()
-            .doc("The file with the node's key and certificate. It is read again when it has changed.");
+            .doc("The file with the node's key and certificate; for PEM also a directory with `tls.key` and"
+                    + " `tls.crt`. It is read again when it has changed.");
     public static final ConfigKey<String> SSL_KEYSTORE_TYPE = TABLE.text("ssl.keystore.type", "JKS")
             .dynamicPerListener().served().doc("Its format: JKS, PKCS12 or PEM.");
     public static final ConfigKey<Optional<Secret>> SSL_KEYSTORE_PASSWORD = TABLE

@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 /** The options that name the cluster and the settings for Kafka's clients. */
 public class ConnectionOptions {
     private static final String BOOTSTRAP_VARIABLE = "TIDEMARK_BOOTSTRAP";
+    private static final String CONFIG_VARIABLE = "TIDEMARK_COMMAND_CONFIG";
     private static final String DEFAULT_BOOTSTRAP = "127.0.0.1:9092";
 
     public static final String SERVERS_DESCRIPTION = "The bootstrap servers (default: $" + BOOTSTRAP_VARIABLE
@@ -21,7 +22,8 @@ public class ConnectionOptions {
         "--bootstrap-server"}, paramLabel = "HOST:PORT[,..]", description = SERVERS_DESCRIPTION)
     private @Nullable String bootstrapServers;
 
-    @Option(names = "--command-config", paramLabel = "FILE", description = "Properties for Kafka's client, such as its security settings.")
+    @Option(names = "--command-config", paramLabel = "FILE", description = "Properties for Kafka's client, such as its security settings (default without -b: $"
+            + CONFIG_VARIABLE + ").")
     private @Nullable Path commandConfig;
 
     /** Returns the options of a command that has other names for them. */
@@ -57,8 +59,12 @@ public class ConnectionOptions {
 
     /** Returns the settings that {@link #connect(Map)} uses, {@code bootstrap.servers} included. */
     public Map<String, Object> settings(Map<String, String> moreSettings) throws CommandException {
-        Map<String, Object> settings = new HashMap<>(
-                commandConfig == null ? Map.of() : PropertiesFile.read(commandConfig));
+        boolean namesCluster = namesServers()
+                || moreSettings.containsKey(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG)
+                || moreSettings.containsKey(AdminClientConfig.BOOTSTRAP_CONTROLLERS_CONFIG);
+        // The default file's credentials must not go to another cluster.
+        Path file = commandConfig != null || namesCluster ? commandConfig : defaultConfig();
+        Map<String, Object> settings = new HashMap<>(file == null ? Map.of() : PropertiesFile.read(file));
         settings.putAll(moreSettings);
         if (bootstrapServers != null)
             settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
@@ -69,6 +75,11 @@ public class ConnectionOptions {
     /** The file of {@code --command-config}; null if there is none. */
     public @Nullable Path commandConfig() {
         return commandConfig;
+    }
+
+    private static @Nullable Path defaultConfig() {
+        String file = System.getenv(CONFIG_VARIABLE);
+        return file == null || file.isBlank() ? null : Path.of(file);
     }
 
     private static String defaultServers() {

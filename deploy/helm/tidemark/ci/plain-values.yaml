@@ -1,0 +1,2 @@
+# Three nodes with both roles, which may share a machine.
+pods: {onePerMachine: false}

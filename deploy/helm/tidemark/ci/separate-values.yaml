@@ -1,0 +1,4 @@
+controllers: {separate: true}
+racks: {enabled: true}
+registry: {enabled: true}
+admissionPolicy: {enabled: true}

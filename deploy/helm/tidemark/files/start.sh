@@ -1,0 +1,36 @@
+#!/usr/bin/env bash
+# Starts the pod's node with the settings that differ between pods. Arguments go to "tidemark node", such as --check.
+set -euo pipefail
+
+index=${POD_NAME##*-}
+host=$POD_NAME.$DOMAIN
+id=$((FIRST_CONTROLLER_ID + index))
+roles=() listeners=() advertised=() settings=()
+
+if [[ $COMPONENT == broker ]]; then
+  id=$((FIRST_BROKER_ID + index))
+  roles+=(broker)
+  listeners+=(CLIENTS://:9092 BROKERS://:9094)
+  advertised+=("CLIENTS://$host:9092" "BROKERS://$host:9094")
+  if [[ -v EXTERNAL_PORT ]]; then
+    outside=${EXTERNAL_HOST:-$HOST_IP}
+    [[ $outside != *:* ]] || outside="[$outside]"
+    listeners+=(EXTERNAL://:9095)
+    advertised+=("EXTERNAL://${outside//'{index}'/$index}:$((EXTERNAL_PORT + EXTERNAL_PORT_STEP * index))")
+  fi
+fi
+
+if ((id >= FIRST_CONTROLLER_ID && id < FIRST_CONTROLLER_ID + CONTROLLERS)); then
+  roles+=(controller)
+  listeners+=(CONTROLLER://:9093)
+  advertised+=("CONTROLLER://$host:9093")
+fi
+
+[[ ! -v ZONE_FILE ]] || ZONE=$(< "$ZONE_FILE")
+if [[ -v ZONE ]]; then
+  settings+=("broker.rack=${ZONE:?the pod has no zone. Before Kubernetes 1.35, racks.enabled needs racks.kubectlImage.}")
+fi
+
+IFS=,
+settings+=("node.id=$id" "process.roles=${roles[*]}" "listeners=${listeners[*]}" "advertised.listeners=${advertised[*]}")
+exec tidemark node "${0%/*}/server.properties" "${settings[@]/#/--override=}" "$@"

@@ -1,0 +1,20 @@
+#!/usr/bin/env bash
+# Unregisters the brokers whose pods were removed. The command refuses one that runs or has replicas.
+set -euo pipefail
+
+# An upgrade may be the repair of a cluster that is down, and must not fail here.
+if ! registered=$(tidemark brokers list --json); then
+  echo "The cluster does not answer. If brokers were removed, run 'tidemark brokers unregister ID' later."
+  exit 0
+fi
+
+stop_seconds=180
+while read -r broker; do
+  [[ $broker =~ \"$NAME-([0-9]+)\."$DOMAIN" ]] || continue
+  index=${BASH_REMATCH[1]}
+  ((index >= BROKERS)) || continue
+  until tidemark brokers unregister $((FIRST_BROKER_ID + index)); do
+    ((SECONDS < stop_seconds)) || exit 1
+    sleep 3
+  done
+done <<< "$registered"

@@ -1,0 +1,140 @@
+{{/* A value as text. Helm reads numbers as floats, and would print 1e+09. */}}
+{{- define "tidemark.text" -}}
+{{ kindIs "string" . | ternary . (toJson .) }}
+{{- end }}
+
+{{/* A value as one word of a shell. */}}
+{{- define "tidemark.word" -}}
+'{{ include "tidemark.text" . | replace "'" "'\\''" }}'
+{{- end }}
+
+{{- define "tidemark.voters" -}}
+{{- $set := print (include "tidemark.name" .) (.Values.controllers.separate | ternary "-controller" "") }}
+{{- range $index := until (int .Values.controllers.replicas) }}
+{{- if $index }},{{ end }}{{ add (include "tidemark.firstControllerId" $) $index }}@{{ $set }}-{{ $index }}.{{ include "tidemark.domain" $ }}:9093
+{{- end }}
+{{- end }}
+
+{{- define "tidemark.clientProtocol" -}}
+{{ if .Values.auth.enabled }}SASL_SSL{{ else if .Values.tls.enabled }}SSL{{ else }}PLAINTEXT{{ end }}
+{{- end }}
+
+{{/*
+The keys that the chart sets for all nodes, as YAML; files/start.sh adds those of each pod. Nothing here may depend on
+the number of brokers, or scaling would restart them.
+*/}}
+{{- define "tidemark.settings" -}}
+{{- $clients := include "tidemark.clientProtocol" . }}
+{{- $nodes := .Values.tls.enabled | ternary "SSL" "PLAINTEXT" }}
+log.dirs: /var/lib/tidemark/data
+metrics.listener: 0.0.0.0:9404
+listener.security.protocol.map: CLIENTS:{{ $clients }},EXTERNAL:{{ $clients }},BROKERS:{{ $nodes }},CONTROLLER:{{ $nodes }}
+inter.broker.listener.name: BROKERS
+controller.listener.names: CONTROLLER
+controller.quorum.voters: {{ include "tidemark.voters" . }}
+controller.quorum.auto.join.enable: true
+config.providers: env,dir
+config.providers.env.class: org.apache.kafka.common.config.provider.EnvVarConfigProvider
+config.providers.dir.class: org.apache.kafka.common.config.provider.DirectoryConfigProvider
+{{- range list "default" "offsets.topic" "transaction.state.log" "share.coordinator.state.topic" }}
+{{ . }}.replication.factor: {{ $.Values.replicationFactor }}
+{{- end }}
+
+{{- if .Values.tls.enabled }}
+{{- $certificates := include "tidemark.certificates" . | fromYaml }}
+ssl.keystore.type: PEM
+ssl.keystore.location: /etc/tidemark-tls/{{ if $certificates.clients }}clients{{ else }}nodes{{ end }}
+{{- if $certificates.external }}
+listener.name.external.ssl.keystore.location: /etc/tidemark-tls/external
+{{- end }}
+# Scaling changes the external names in a certificate.
+ssl.allow.san.changes: true
+{{- range list "brokers" "controller" }}
+listener.name.{{ . }}.ssl.keystore.location: /etc/tidemark-tls/nodes
+listener.name.{{ . }}.ssl.truststore.type: PEM
+listener.name.{{ . }}.ssl.truststore.location: /etc/tidemark-tls/nodes/ca.crt
+listener.name.{{ . }}.ssl.client.auth: required
+listener.name.{{ . }}.ssl.principal.mapping.rules: DEFAULT
+{{- end }}
+{{- end }}
+
+{{- if .Values.auth.enabled }}
+{{- $subject := .Values.tls.subject | default (print "CN=" (include "tidemark.commonName" .)) }}
+sasl.enabled.mechanisms: SCRAM-SHA-512
+authorizer.class.name: org.apache.kafka.metadata.authorizer.StandardAuthorizer
+allow.everyone.if.no.acl.found: false
+super.users: {{ prepend .Values.auth.superUsers $subject | join ";User:" | print "User:" | quote }}
+{{- end }}
+
+{{- if .Values.racks.enabled }}
+replica.selector.class: org.apache.kafka.common.replica.RackAwareReplicaSelector
+{{- end }}
+
+{{- if .Values.registry.enabled }}
+http.listener: {{ .Values.tls.enabled | ternary "https" "http" }}://0.0.0.0:8081
+http.security.listener.name: CLIENTS
+{{- end }}
+
+{{- if .Values.tieredStorage.enabled }}
+{{- $store := .Values.tieredStorage }}
+remote.log.storage.system.enable: true
+remote.log.storage.url: {{ required "tieredStorage.enabled needs tieredStorage.url." $store.url | quote }}
+{{- range $key, $value := dict "endpoint" $store.endpoint "region" $store.region "path.style.access" $store.pathStyleAccess }}
+{{- if $value }}
+remote.log.storage.s3.{{ $key }}: {{ quote $value }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "tidemark.serverProperties" -}}
+{{- range list (include "tidemark.settings" . | fromYaml) .Values.config }}
+{{- range $key, $value := . }}
+{{ $key }}={{ include "tidemark.text" $value | replace "\\" "\\\\" | replace "\n" "\\n" | replace "\r" "\\r" }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* For commands in the pods. It names pods, since the bootstrap service has no endpoints while no node is ready. */}}
+{{- define "tidemark.adminProperties" -}}
+bootstrap.servers=
+{{- range $index := until (min 3 .Values.brokers.replicas | int) }}
+{{- if $index }},{{ end }}{{ include "tidemark.name" $ }}-{{ $index }}.{{ include "tidemark.domain" $ }}:9094
+{{- end }}
+{{- if .Values.tls.enabled }}
+security.protocol=SSL
+config.providers=dir
+config.providers.dir.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider
+ssl.keystore.type=PEM
+ssl.keystore.key=${dir:/etc/tidemark-tls/nodes:tls.key}
+ssl.keystore.certificate.chain=${dir:/etc/tidemark-tls/nodes:tls.crt}
+ssl.truststore.type=PEM
+ssl.truststore.location=/etc/tidemark-tls/nodes/ca.crt
+{{- end }}
+{{- end }}
+
+{{/* The values that no upgrade may change, as NAME=VALUE with spaces between. */}}
+{{- define "tidemark.fixedValues" -}}
+fullnameOverride={{ include "tidemark.name" . }} clusterDomain={{ .Values.clusterDomain }} tls.enabled={{ .Values.tls.enabled }}
+{{- "" }} brokers.idOffset={{ int .Values.brokers.idOffset }} controllers.separate={{ .Values.controllers.separate }}
+{{- if .Values.controllers.separate }} controllers.idOffset={{ int .Values.controllers.idOffset }}{{ end }}
+{{- end }}
+
+{{/* The topics and users of the values, as calls of the functions in files/provision.sh. */}}
+{{- define "tidemark.declared" -}}
+{{- range .Values.topics }}
+topic {{ include "tidemark.word" .name }} {{ .replicas | default $.Values.replicationFactor | int }} --partitions={{ int .partitions }}
+{{- range $key, $value := .config }} --config={{ include "tidemark.word" $key }}={{ include "tidemark.word" $value }}{{ end }}
+{{- end }}
+{{- range $user := .Values.auth.users }}
+user {{ include "tidemark.word" .name }}
+{{- range .acls }}
+acl --user={{ include "tidemark.word" $user.name }}
+{{- range $option, $value := . }}
+{{- if not (kindIs "bool" $value) }} --{{ kebabcase $option }}={{ include "tidemark.word" $value }}
+{{- else if $value }} --{{ $option }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}

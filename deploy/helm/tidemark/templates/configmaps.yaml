@@ -1,0 +1,20 @@
+apiVersion: v1
+kind: ConfigMap
+{{ include "tidemark.metadata" (list . "") }}
+data:
+  server.properties: | {{- include "tidemark.serverProperties" . | indent 4 }}
+  admin.properties: | {{- include "tidemark.adminProperties" . | nindent 4 }}
+  start.sh: | {{- .Files.Get "files/start.sh" | trim | nindent 4 }}
+  declared.sh: {{ include "tidemark.declared" . | toJson }}
+---
+# The guard of the next upgrade or rollback compares its values with these.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ include "tidemark.layoutName" . }}
+  namespace: {{ .Release.Namespace | quote }}
+  labels: {{- include "tidemark.labels" . | nindent 4 }}
+data:
+  brokers: "{{ .Values.brokers.replicas }}"
+  controllers: "{{ .Values.controllers.replicas }}"
+  fixed-values: {{ include "tidemark.fixedValues" . | quote }}

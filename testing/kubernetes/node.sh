@@ -126,6 +126,11 @@ EOF
   kubectl create --filename volumes.yaml > /dev/null
 }
 
+# The kubelet deletes the logs of a pod with the pod.
+keep_pod_logs() {
+  while sleep 2; do cp --recursive --link --force /var/log/pods/. /var/log/all-pods || true; done
+}
+
 start_node() {
   create_network
   start_containerd
@@ -138,6 +143,7 @@ start_node() {
   kubectl taint node node node.kubernetes.io/not-ready-
   # Zero leaves a setting of the kernel as it is.
   start kube-proxy --kubeconfig kubeconfig --cluster-cidr "$pods" --oom-score-adj 0 --conntrack-max-per-core 0
+  start keep_pod_logs
   start coredns -conf "$here/Corefile"
   await getent hosts kubernetes.default.svc.cluster.local
   await kubectl --server https://kubernetes.default.svc --request-timeout 5s get --raw /readyz

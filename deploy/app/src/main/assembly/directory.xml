@@ -8,5 +8,6 @@
   <includeBaseDirectory>false</includeBaseDirectory>
   <componentDescriptors>
     <componentDescriptor>src/main/assembly/distribution.xml</componentDescriptor>
+    <componentDescriptor>src/main/assembly/kafka-scripts.xml</componentDescriptor>
   </componentDescriptors>
 </assembly>

@@ -38,6 +38,14 @@ public final class OptionRules {
             throw usageError(action + " needs " + option);
     }
 
+    /** Rejects these numeric options if they are given and not above 0. */
+    public void requirePositive(String... options) {
+        for (String option : options) {
+            if (has(option) && spec.findOption(option).<Number>getValue().longValue() <= 0)
+                throw usageError(option + " must be at least 1");
+        }
+    }
+
     /** Rejects an option together with another one. */
     public void exclude(String option, String other) {
         if (has(option) && has(other))

@@ -8,11 +8,11 @@ import java.util.concurrent.TimeUnit;
  *
  * @param nanosPerRecord the time between two records; 0 without a rate
  */
-record Pace(double nanosPerRecord) {
+public record Pace(double nanosPerRecord) {
     static final Pace UNLIMITED = new Pace(0);
 
-    static Pace perSecond(long records) {
-        return new Pace((double) TimeUnit.SECONDS.toNanos(1) / records);
+    public static Pace perSecond(double records) {
+        return new Pace(TimeUnit.SECONDS.toNanos(1) / records);
     }
 
     /** The pace of one of several producers that together keep this pace. */
@@ -23,9 +23,9 @@ record Pace(double nanosPerRecord) {
     /**
      * Returns when a record is due, on the clock of the other two moments.
      *
-     * @param record the record's number, from 0
+     * @param record its number, from 0
      */
-    long dueNanos(long record, long startNanos, long nowNanos) {
+    public long dueNanos(long record, long startNanos, long nowNanos) {
         return nanosPerRecord == 0 ? nowNanos : startNanos + (long) (record * nanosPerRecord);
     }
 }

@@ -5,13 +5,13 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /** How much passed in a time; bytes are those of keys and values. A megabyte is a million bytes. */
-record Throughput(long records, long bytes, long elapsedNanos) {
-    static final Throughput NONE = new Throughput(0, 0, 0);
+public record Throughput(long records, long bytes, long elapsedNanos) {
+    public static final Throughput NONE = new Throughput(0, 0, 0);
 
     private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final double BYTES_PER_MEGABYTE = 1e6;
 
-    Throughput since(Throughput earlier) {
+    public Throughput since(Throughput earlier) {
         return new Throughput(records - earlier.records, bytes - earlier.bytes,
                 elapsedNanos - earlier.elapsedNanos);
     }
@@ -20,12 +20,21 @@ record Throughput(long records, long bytes, long elapsedNanos) {
         return elapsedNanos / NANOS_PER_SECOND;
     }
 
-    double recordsPerSecond() {
+    public double recordsPerSecond() {
         return elapsedNanos <= 0 ? 0 : records / seconds();
     }
 
     double megabytesPerSecond() {
         return elapsedNanos <= 0 ? 0 : bytes / seconds() / BYTES_PER_MEGABYTE;
+    }
+
+    /** The unit that Kafka's tools call MB. */
+    public double mebibytes() {
+        return (double) bytes / (1 << 20);
+    }
+
+    public double mebibytesPerSecond() {
+        return elapsedNanos <= 0 ? 0 : mebibytes() / seconds();
     }
 
     /** Such as "1,200 records/s, 1.20 MB/s". */

@@ -40,6 +40,10 @@ final class FormatStorage extends ConsoleCommand implements OptionHints {
         "--add-scram"}, paramLabel = "MECHANISM=[name=USER,password=SECRET]", description = "A first user of a new cluster; repeatable. Format all controllers with the same ones.")
     private List<String> users = List.of();
 
+    @Option(names = {"-r",
+        "--release-version"}, paramLabel = "RELEASE", description = "Has no effect: a new cluster gets the newest feature levels.")
+    private @Nullable String release;
+
     @ArgGroup
     private @Nullable Quorum quorum;
 
@@ -62,16 +66,14 @@ final class FormatStorage extends ConsoleCommand implements OptionHints {
     @Override
     public Map<String, String> optionHints() {
         String levels = "it is not needed: a new cluster gets the newest feature levels";
-        return Map.of("--release-version", levels, "-r", levels, "--feature", levels, "-f", levels);
+        return Map.of("--feature", levels, "-f", levels);
     }
 
     @Override
     public Integer call() throws CommandException {
         NodeConfig config = PropertiesFile.readNode(file);
         KafkaStorage.refuseKafkasData(config);
-        if (quorum != null)
-            QuorumCheck.check(config, quorum.standalone, quorum.initialControllers)
-                    .ifPresent(err()::println);
+        checkOptions(config);
         try {
             InitialUsers initialUsers = InitialUsers.of(ScramArgument.credentials(users));
             DirectoryFormatter formatter = new DirectoryFormatter(OsDisk.INSTANCE, SystemRandomness.INSTANCE,
@@ -91,6 +93,13 @@ final class FormatStorage extends ConsoleCommand implements OptionHints {
             throw new CommandException("Failed to format the log directories: " + e.getMessage(), e);
         }
         return 0;
+    }
+
+    private void checkOptions(NodeConfig config) throws CommandException {
+        if (quorum != null)
+            QuorumCheck.check(config, quorum.standalone, quorum.initialControllers).ifPresent(err()::println);
+        if (release != null)
+            err().println("--release-version has no effect: a new cluster gets the newest feature levels.");
     }
 
     /**

@@ -9,6 +9,8 @@ import io.tidemark.testing.cluster.FreePorts;
 import io.tidemark.testing.cluster.Polling;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -61,7 +63,8 @@ class KafkaScriptsIT {
                                 """);
 
         clusterId = shell("bin/kafka-storage.sh random-uuid").strip();
-        shell("bin/kafka-storage.sh format --standalone -t " + clusterId + " -c config/server.properties");
+        shell("bin/kafka-storage.sh format --standalone --release-version 4.0 -t " + clusterId
+                + " -c config/server.properties");
         bash("bin/kafka-server-start.sh -daemon config/server.properties")
                 .withEnvironment(AotCache.environment(ChosenServers.script("tidemark"))).output();
         awaitNode(directory.resolve("logs/kafkaServer.out"));
@@ -183,6 +186,84 @@ class KafkaScriptsIT {
                                 Quota configs for user-principal 'ann' are consumer_byte_rate=2048.0, producer_byte_rate=1024.0
                                 SCRAM credential configs for user-principal 'ann' are SCRAM-SHA-256=iterations=8192
                                 """);
+    }
+
+    @Test
+    void everyScriptAlsoExistsWithoutItsSuffix() throws Exception {
+        assertThat(shell(
+                "for each in bin/kafka-*.sh; do test -x ${each%.sh} && cmp $each ${each%.sh} && echo same || exit; done"))
+                .hasLineCount(17);
+    }
+
+    @Test
+    void aScriptRunsThroughALinkWithTheVariablesOfANodesContainer() throws Exception {
+        assertThat(shell("ln -s bin/kafka-cluster linked && KAFKA_HEAP_OPTS=-Xms1t"
+                + " KAFKA_OPTS='-javaagent:jmx_prometheus.jar=7071:rules.yml -Dcom.sun.management.jmxremote.port=none'"
+                + " ./linked cluster-id -b " + servers)).isEqualTo("Cluster ID: " + clusterId + "\n");
+    }
+
+    @Test
+    void nodesAndTheirApisArePrintedAsKafkasToolsPrintThem() throws Exception {
+        Files.writeString(directory.resolve("patient"), "request.timeout.ms=" + PATIENCE.toMillis() / 2);
+        String config = "--command-config " + directory.resolve("patient");
+        assertThat(sameAsKafka("kafka-broker-api-versions", "org.apache.kafka.tools.BrokerApiVersionsCommand",
+                config)).contains("(id: " + NODE_ID, "\tProduce(0): ");
+        for (String action : List.of("list-endpoints", "api-versions")) {
+            String line = action + " -b " + servers + " " + config;
+            assertThat(shell("bin/kafka-cluster.sh " + line)).isEqualTo(
+                    ReferenceTools.output("org.apache.kafka.tools.ClusterTool", List.of(line.split(" ")))
+                            .replaceAll(" +\n", "\n"));
+        }
+    }
+
+    @Test
+    void theHealthCheckFailsIfAServerAcceptsButDoesNotAnswer() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+            Files.writeString(directory.resolve("impatient"), "request.timeout.ms=100");
+            assertThat(shell(
+                    "bin/kafka-broker-api-versions --command-config impatient --bootstrap-server localhost:"
+                            + silent.getLocalPort() + " 2>&1; echo $?"))
+                    .contains("No broker answers at").endsWith("\n1\n");
+        }
+    }
+
+    @Test
+    void offsetsArePrintedAsKafkasToolPrintsThem() throws Exception {
+        String main = "org.apache.kafka.tools.GetOffsetShell";
+        kafkasTool("org.apache.kafka.tools.TopicCommand", "--create --topic ends --partitions 12");
+        kafkasTool("org.apache.kafka.tools.ProducerPerformance",
+                "--topic ends --num-records 99 --throughput -1"
+                        + " --command-property max.in.flight.requests.per.connection=1"
+                        + " --payload-monotonic --key-distribution range --record-key-range 99");
+
+        assertThat(sameAsKafka("kafka-get-offsets.sh", main,
+                "--topic-partitions 'ends:-1,end.:2,ends:4-6,ends:10-'")).hasLineCount(6);
+        assertThat(sameAsKafka("kafka-get-offsets.sh", main, "--topic ends --partitions 1,3 --time -2"))
+                .isEqualTo("ends:1:0\nends:3:0\n");
+    }
+
+    @Test
+    void thePerformanceToolsWriteKafkasRecordsAndPrintItsLines() throws Exception {
+        UnaryOperator<String> withoutFigures = text -> text.replaceAll("-?\\d+|Infinity", "0").replace("0.0",
+                "0");
+        kafkasTool("org.apache.kafka.tools.TopicCommand", "--create --topic measured");
+
+        sameAsKafka("kafka-producer-perf-test.sh", "org.apache.kafka.tools.ProducerPerformance",
+                "--topic measured --num-records 5 --record-size 20 --throughput 100 --reporting-interval 600000"
+                        + " --key-distribution random --record-key-range 1000 --command-property acks=all max.in.flight.requests.per.connection=1",
+                withoutFigures);
+        String read = "--topic measured --num-records 10 --timeout " + PATIENCE.toMillis()
+                + " --command-property group.protocol=consumer";
+        String figures = shell("bin/kafka-consumer-perf-test.sh --bootstrap-server " + servers + " " + read);
+
+        assertThat(figures).containsPattern(", 0\\.0002, [\\d.]+, 10, ");
+        assertThat(withoutFigures.apply(figures)).isEqualTo(
+                withoutFigures.apply(kafkasTool("org.apache.kafka.tools.ConsumerPerformance", read)));
+        List<String> records = shell(
+                "bin/kafka-console-consumer --topic measured --from-beginning --max-messages 10"
+                        + " --property print.key=true --bootstrap-server " + servers)
+                .lines().toList();
+        assertThat(records.subList(0, 5)).doesNotHaveDuplicates().isEqualTo(records.subList(5, 10));
     }
 
     /** Kafka's tool prints the ACLs in any order. */

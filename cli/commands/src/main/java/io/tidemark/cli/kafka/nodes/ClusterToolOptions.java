@@ -1,0 +1,42 @@
+package io.tidemark.cli.kafka.nodes;
+
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.ConnectionOptions;
+import io.tidemark.cli.kafka.OptionRules;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The options that all subcommands of {@code kafka-cluster.sh} have. Only that tool has these short names. */
+final class ClusterToolOptions {
+    @Option(names = {"-b",
+        "--bootstrap-server"}, paramLabel = "HOST:PORT[,..]", description = ConnectionOptions.SERVERS_DESCRIPTION)
+    private @Nullable String servers;
+
+    @Option(names = {"-c", "--command-config",
+        "--config"}, paramLabel = "FILE", description = "Properties for Kafka's client, such as its security settings.")
+    private @Nullable Path config;
+
+    @Option(names = {"-C",
+        "--bootstrap-controller"}, paramLabel = "HOST:PORT[,..]", description = "Connect to these controllers instead of brokers.")
+    private @Nullable String controllers;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    ClusterClient connect() throws CommandException {
+        OptionRules rules = new OptionRules(spec);
+        rules.exclude("--bootstrap-server", "--bootstrap-controller");
+        rules.exclude("--include-fenced-brokers", "--bootstrap-controller");
+        ConnectionOptions options = ConnectionOptions.of(servers, config);
+        return controllers == null ? options.connect() : options.connectToControllers(controllers);
+    }
+
+    Map<String, Object> settings() throws CommandException {
+        return ConnectionOptions.of(servers, config).settings(Map.of());
+    }
+}

@@ -1,0 +1,88 @@
+package io.tidemark.cli.kafka.nodes;
+
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
+import io.tidemark.cli.cluster.ApiVersionsClient;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.kafka.KafkaTable;
+import io.tidemark.cli.show.ConsoleText;
+import java.util.Collection;
+import java.util.Comparator;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.common.Node;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The tool {@code kafka-cluster.sh}; its options follow the subcommand. */
+@Command(name = "kafka-cluster.sh", description = "Shows the cluster's id and nodes, and unregisters nodes, with the options and the output of Kafka's tool.", footer = {
+    "", "Example:", "  kafka-cluster.sh cluster-id --bootstrap-server 127.0.0.1:9092"})
+public final class KafkaClusterTool extends ConsoleCommand {
+    private static final int COLUMN_WIDTH = 10;
+
+    /** Called without a subcommand, which is an error. */
+    @Override
+    public Integer call() {
+        throw usageError(
+                "Specify a subcommand: cluster-id, list-endpoints, api-versions, unregister or unregister-controller");
+    }
+
+    @Command(name = "cluster-id", description = "Prints the cluster's id.")
+    void clusterId(@Mixin ClusterToolOptions options) throws CommandException {
+        try (ClusterClient client = options.connect()) {
+            String id = client.await(client.admin().describeCluster().clusterId());
+            out().println(ConsoleText.sanitize("Cluster ID: " + id));
+        }
+    }
+
+    @Command(name = "list-endpoints", description = "Lists the addresses of the brokers or controllers.")
+    void listEndpoints(@Mixin ClusterToolOptions options,
+            @Option(names = "--include-fenced-brokers", description = "Also list brokers that are fenced.") boolean withFenced)
+            throws CommandException {
+        try (ClusterClient client = options.connect()) {
+            Collection<Node> nodes = client.await(client.admin()
+                    .describeCluster(new DescribeClusterOptions().includeFencedBrokers(withFenced)).nodes());
+            int rackWidth = nodes.stream().anyMatch(Node::hasRack) ? 0 : COLUMN_WIDTH;
+            KafkaTable<Node> table = new KafkaTable<Node>().column("ID", COLUMN_WIDTH, Node::id)
+                    .column("HOST", 0, Node::host)
+                    .column("PORT", COLUMN_WIDTH, Node::port)
+                    .column("RACK", rackWidth, node -> String.valueOf(node.rack()));
+            if (!client.usesControllers())
+                table.column("STATE", COLUMN_WIDTH, node -> node.isFenced() ? "fenced" : "unfenced");
+            table.column("ENDPOINT_TYPE", 0, _ -> client.usesControllers() ? "controller" : "broker");
+            table.print(out(), nodes);
+        }
+    }
+
+    @Command(name = "api-versions", description = "Lists the APIs of each broker or controller.")
+    void apiVersions(@Mixin ClusterToolOptions options) throws CommandException {
+        try (ClusterClient client = options.connect();
+                ApiVersionsClient versions = new ApiVersionsClient(options.settings())) {
+            client.await(client.admin().describeCluster().nodes()).stream()
+                    .sorted(Comparator.comparingInt(Node::id)).map(versions::describe)
+                    .forEach(out()::println);
+        }
+    }
+
+    @Command(name = "unregister", description = "Unregisters a broker.")
+    void unregister(@Mixin ClusterToolOptions options,
+            @Option(names = {"-i",
+                "--id"}, paramLabel = "N", required = true, description = "The broker's node.id.") int id)
+            throws CommandException {
+        try (ClusterClient client = options.connect()) {
+            client.await(client.admin().unregisterBroker(id).all());
+            out().println("Broker " + id + " is no longer registered.");
+        }
+    }
+
+    @Command(name = "unregister-controller", description = "Unregisters a controller that is no voter.")
+    void unregisterController(@Mixin ClusterToolOptions options,
+            @Option(names = {"-i",
+                "--id"}, paramLabel = "N", required = true, description = "The controller's node.id.") int id)
+            throws CommandException {
+        try (ClusterClient client = options.connect()) {
+            client.await(client.admin().unregisterController(id).all());
+            out().println("Controller " + id + " is no longer registered.");
+        }
+    }
+}

@@ -19,7 +19,8 @@ class CommandRulesTest {
     /** The last words of commands that change a cluster. */
     private static final Set<String> CHANGES = Set.of("create", "alter", "delete", "delete-offsets", "reset",
             "set", "unset",
-            "add", "append", "remove", "replace", "drain", "unregister", "elect", "run", "cancel", "upgrade",
+            "add", "append", "remove", "replace", "drain", "uncordon", "unregister", "elect", "run", "cancel",
+            "upgrade",
             "downgrade", "init", "renew", "set-password", "register", "import", "config", "pause");
 
     /** Commands that change something and have no {@code --dry-run}, each with the reason. */

@@ -104,7 +104,7 @@ final class GuardedNodeStatus implements NodeStatusHandler {
         if (MirrorAccess.needsAlter(request))
             needed.add(AccessRight.onCluster(AclOperation.ALTER));
         if (request.getIncludeCluster() || request.getIncludeThrottled() || request.getIncludeTiers()
-                || request.hasScrub() || request.hasMirror())
+                || request.hasScrub() || request.hasMirror() || request.getIncludePlacements())
             needed.add(AccessRight.onCluster(AclOperation.DESCRIBE));
         if (request.getIncludeThrottled())
             needed.add(AccessRight.onCluster(AclOperation.DESCRIBE_CONFIGS));

@@ -211,7 +211,7 @@ final class BrokerNode {
     private void start(ControllerClient created, LogStore logs, Executor pool, ReplicaService reporting) {
         created.watch(new LogStoreStatus(logs, reporting.damaged(), reporting.logEnds(), pool));
         created.compare(environment.clock(), environment.clock()::onCompared);
-        created.reportCapacity(reporting.memory()::replicaCapacity);
+        created.reportCapacity(reporting::replicaCapacity);
         created.requireProgress(progress::checkProgress);
         created.balance(reporting.loadReporter());
         created.start();

@@ -19,6 +19,7 @@ import io.tidemark.broker.replica.LogEndReporter;
 import io.tidemark.broker.replica.PartitionMemory;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.broker.status.BrokerCordon;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -28,6 +29,7 @@ import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.port.StateKind;
+import io.tidemark.controller.decision.ReplicaCapacities;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.repair.RepairSource;
 import java.util.ArrayList;
@@ -73,6 +75,7 @@ final class ReplicaService implements BrokerService {
     private final LoadReporter loadReporter;
     private final LogEndReporter logEnds;
     private final PartitionMemory memory;
+    private final BrokerCordon cordon;
 
     ReplicaService(NodeContext context) {
         this.context = context;
@@ -94,6 +97,7 @@ final class ReplicaService implements BrokerService {
         logEnds = new LogEndReporter(context.config().nodeId(), context.metadataShard(), host);
         memory = new PartitionMemory(context.config(), context.images(), host,
                 context.budgets().of(StateKind.PARTITIONS));
+        cordon = new BrokerCordon(context.config(), context.store());
         readings = new ReplicaReadings(host.shards(), context.images());
         loadReporter = LoadReporter.of(context.metadataShard(), context.environment().clock(),
                 context.config().nodeId(), context.images(), host, context.io(), context.store(),
@@ -145,6 +149,15 @@ final class ReplicaService implements BrokerService {
         return logEnds;
     }
 
+    BrokerCordon cordon() {
+        return cordon;
+    }
+
+    /** Returns the capacity that heartbeats report. */
+    int replicaCapacity() {
+        return cordon.isCordonedLocally() ? ReplicaCapacities.CORDONED : memory.replicaCapacity();
+    }
+
     PartitionMemory memory() {
         return memory;
     }
@@ -191,12 +204,14 @@ final class ReplicaService implements BrokerService {
 
     @Override
     public void onRegistered(long epoch) {
+        cordon.onRegistered(epoch);
         host.onRegistered(epoch);
         recheck.onRegistered(epoch, context.images().get());
     }
 
     @Override
     public void onDelta(ClusterDelta delta) {
+        cordon.onImage(delta.after());
         host.onDelta(delta);
         loadReporter.onDelta(delta);
         logEnds.onDelta(delta);

@@ -5,6 +5,7 @@ import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.repair.DamagedReplicas;
 import io.tidemark.broker.repair.RequestedScrubs;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.broker.status.BrokerCordon;
 import io.tidemark.broker.status.ClusterStatus;
 import io.tidemark.broker.status.InitialCatchUp;
 import io.tidemark.broker.status.OwnStatus;
@@ -35,6 +36,7 @@ final class StatusService implements BrokerService {
     private final ThrottleStatus throttled;
     private final List<BrokerService> features;
     private final TierStatuses tiers;
+    private final BrokerCordon cordon;
     private final Supplier<String> balance;
 
     /**
@@ -57,6 +59,7 @@ final class StatusService implements BrokerService {
                 replicas.leaderContact(),
                 context.environment().clock());
         damaged = replicas.damaged();
+        cordon = replicas.cordon();
         directories = context.store().directories();
         tiers = new TierStatuses(replicas.host().shards(),
                 replicas.remoteStorage().map(RemoteStorage::health).orElse(null),
@@ -92,6 +95,8 @@ final class StatusService implements BrokerService {
             ResourceStatus.addCertificates(response, context.tls().expiries(),
                     context.environment().clock().wallMs());
         }
+        if (request.getIncludeCluster() || request.getIncludePlacements())
+            response.addAllPlacements(cordon.placements(context.images().get()));
         if (request.getIncludeThrottled())
             throttled.addTo(response);
         addFeatures(features.iterator(), request, response,

@@ -4,6 +4,7 @@ import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ErrorResponses;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.common.config.ConfigException;
+import io.tidemark.common.config.CordonConfig;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.port.Outcome;
 import java.io.IOException;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Checks changes of this broker's TLS and SASL settings before they are forwarded to the controllers, which cannot read
  * its files. Kafka's clients send changes of a broker's config to that broker. A request with settings that cannot be
  * used, or that are for another broker, is refused as a whole, and so is one with a connection limit for an unknown
- * listener. Safe on any thread.
+ * listener, or a cordon of an unknown directory. Safe on any thread.
  */
 final class StoreCheck implements Forwarding {
     /** Tells in an exception why a configuration cannot be used; may block. */
@@ -82,7 +83,8 @@ final class StoreCheck implements Forwarding {
                         ErrorResponses.of(key, version, body, Errors.INVALID_REQUEST, reason)));
         List<BrokerConfigChange> all = BrokerConfigChange.in(body, () -> newest.get().ownValues());
         Optional<String> ignoredLimit = all.stream().filter(each -> each.brokerId() == ownId)
-                .flatMap(this::ignoredLimits).findFirst();
+                .flatMap(each -> Stream.concat(ignoredLimits(each), ignoredCordon(each).stream()))
+                .findFirst();
         List<BrokerConfigChange> changes = all.stream()
                 .filter(each -> each.brokerId() == ownId ? each.affectsSecurity() : each.setsSecurity())
                 .toList();
@@ -101,6 +103,11 @@ final class StoreCheck implements Forwarding {
     private Stream<String> ignoredLimits(BrokerConfigChange change) {
         return change.listenerLimits().entrySet().stream()
                 .flatMap(each -> newest.get().ignoredRestriction(each.getKey(), each.getValue()).stream());
+    }
+
+    private Optional<String> ignoredCordon(BrokerConfigChange change) {
+        return change.values().containsKey("cordoned.log.dirs")
+                ? new CordonConfig(newest.get().with(change.values())).problem() : Optional.empty();
     }
 
     /** Returns why the changes are refused; empty if they are valid. May block. */

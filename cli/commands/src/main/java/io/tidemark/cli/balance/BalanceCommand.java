@@ -4,6 +4,8 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.layout.ObservedLayout;
+import io.tidemark.cli.reassign.BrokerDrain;
+import io.tidemark.cli.reassign.BrokerDrain.ShownPlan;
 import io.tidemark.cli.reassign.MoveOptions;
 import io.tidemark.cli.reassign.PlanExecution;
 import io.tidemark.cli.show.JsonLines;
@@ -34,7 +36,7 @@ public final class BalanceCommand extends ConnectingCommand {
     @Mixin
     private MoveOptions moves;
 
-    @Option(names = "--drain", split = ",", paramLabel = "N", description = "Move all replicas off these brokers, which may be running or down.")
+    @Option(names = "--drain", split = ",", paramLabel = "N", description = "Cordon these brokers, which may be running or down, and move all replicas off them.")
     private Set<Integer> drained = new TreeSet<>();
 
     @Option(names = "--except-topics", split = ",", paramLabel = "NAME", description = "Do not move these topics.")
@@ -52,20 +54,26 @@ public final class BalanceCommand extends ConnectingCommand {
             EndOffsetProbe probe = new EndOffsetProbe(client, clock);
             ObservedLayout observed = ObservedLayout.read(client);
             LoadSample sample = LoadSample.take(client, clock, probe, observed);
-            BalancePlan plan = BalancePlanner.plan(BalanceInputs.of(observed, sample, drained, fixed));
-            requirePossible(plan.obstacles());
-            BalanceView view = new BalanceView(plan, limit == null ? ESTIMATED_RATE : limit);
-            if (!isSure && !moves.isDryRun() && !plan.moves().isEmpty())
-                throw new CommandException(showOnly(view));
             CopyRateControl control = new CopyRateControl(limit == null ? HIGHEST_RATE : limit,
                     sample.latencyNanos());
             PlanExecution execution = new PlanExecution(client, moves, spec.commandLine(),
                     new LoadFollowingPace(clock, probe, control));
-            boolean isDone = execution.run(observed, BalanceInputs.toReassignment(plan), view);
+            boolean isDone = new BrokerDrain(client, execution).run(observed, drained,
+                    isSure && !moves.isDryRun(), now -> plan(now, sample));
             if (isDone && moves.showsNextStep())
                 printNextSteps();
             return isDone ? 0 : 1;
         }
+    }
+
+    private ShownPlan plan(ObservedLayout observed, LoadSample sample) throws CommandException {
+        Long limit = moves.throttle();
+        BalancePlan plan = BalancePlanner.plan(BalanceInputs.of(observed, sample, drained, fixed));
+        requirePossible(plan.obstacles());
+        BalanceView view = new BalanceView(plan, limit == null ? ESTIMATED_RATE : limit);
+        if (!isSure && !moves.isDryRun() && !plan.moves().isEmpty())
+            throw new CommandException(showOnly(view));
+        return new ShownPlan(BalanceInputs.toReassignment(plan), view);
     }
 
     private void printNextSteps() {

@@ -44,7 +44,7 @@ final class BalanceInputs {
         for (int id : observed.layout().brokerIds()) {
             LayoutBroker broker = observed.layout().broker(id);
             BrokerRole role = drained.contains(id) ? BrokerRole.DRAINED
-                    : broker != null && broker.isRunning() ? BrokerRole.ACTIVE : BrokerRole.DOWN;
+                    : broker != null && broker.isReceiver() ? BrokerRole.ACTIVE : BrokerRole.DOWN;
             brokers.add(new BalanceBroker(id, broker == null ? null : broker.rack(), role,
                     room(sample.storage().get(id))));
         }

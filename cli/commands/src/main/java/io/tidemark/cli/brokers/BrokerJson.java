@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A broker in JSON. The sizes are null if it does not respond. */
 record BrokerJson(int broker, String state, @Nullable String rack, @Nullable String address, int leaders,
-        int replicas, int outOfSync, @Nullable Long bytes, OptionalLong usableBytes) {
+        int replicas, int outOfSync, @Nullable Long bytes, OptionalLong usableBytes, boolean cordoned) {
     record Directory(String path, boolean failed, int replicas, long bytes, OptionalLong totalBytes,
             OptionalLong usableBytes) {}
 
@@ -21,7 +21,7 @@ record BrokerJson(int broker, String state, @Nullable String rack, @Nullable Str
         return new BrokerJson(broker.id(), broker.state().name().toLowerCase(Locale.ROOT), broker.rack(),
                 broker.address(), broker.leaders(), broker.replicas(), broker.outOfSync().size(),
                 storage == null ? null : (Long) storage.bytes(),
-                storage == null ? OptionalLong.empty() : storage.usableBytes());
+                storage == null ? OptionalLong.empty() : storage.usableBytes(), broker.isCordoned());
     }
 
     static WithDirectories withDirectories(BrokerSummary broker) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param storage its log directories; null if it did not answer
  */
 record BrokerSummary(int id, @Nullable Node node, int leaders, int replicas, List<TopicPartition> outOfSync,
-        @Nullable BrokerStorage storage) {
+        @Nullable BrokerStorage storage, boolean isCordoned) {
     /** Whether a broker can serve clients. */
     enum State {
         RUNNING("running"), FENCED("not running"), UNREGISTERED("unregistered");
@@ -65,7 +65,7 @@ record BrokerSummary(int id, @Nullable Node node, int leaders, int replicas, Lis
         return ids.stream()
                 .map(id -> new BrokerSummary(id, nodes.get(id), leaders.getOrDefault(id, 0),
                         replicas.getOrDefault(id, 0), outOfSync.getOrDefault(id, List.of()),
-                        observed.storage().get(id)))
+                        observed.storage().get(id), observed.placements().get(id).getCordoned()))
                 .toList();
     }
 

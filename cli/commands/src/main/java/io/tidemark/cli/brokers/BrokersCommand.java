@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 /** The parent of the commands about brokers. */
 @Command(name = "brokers", description = "Lists, drains, replaces and unregisters brokers.", subcommands = {
     ListBrokersCommand.class, DescribeBrokerCommand.class, DrainBrokerCommand.class,
-    ReplaceBrokerCommand.class,
+    ReplaceBrokerCommand.class, UncordonBrokerCommand.class, CanStopCommand.class, CanRemoveCommand.class,
     UnregisterBrokerCommand.class}, footer = {"", "Example:", "  tidemark brokers list"})
 public final class BrokersCommand extends CommandGroup {
     /** The broker with that id, which is registered or holds replicas. */

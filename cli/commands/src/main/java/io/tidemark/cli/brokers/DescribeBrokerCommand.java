@@ -47,6 +47,8 @@ final class DescribeBrokerCommand extends ConnectingCommand {
         out.println("Broker %d: %s%s, leads %s, holds %s".formatted(broker.id(), broker.state().text(),
                 address(broker), ConsoleText.count(broker.leaders(), "partition"),
                 ConsoleText.count(broker.replicas(), "replica")));
+        if (broker.isCordoned())
+            out.println("  Cordoned: it gets no new replicas");
         BrokerStorage storage = broker.storage();
         if (storage != null) {
             Table table = new Table("DIRECTORY", "STATE", "REPLICAS", "SIZE", "DISK", "DISK FREE");

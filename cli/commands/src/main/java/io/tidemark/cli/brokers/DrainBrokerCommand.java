@@ -5,6 +5,8 @@ import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.layout.PlanGoal;
+import io.tidemark.cli.reassign.BrokerDrain;
+import io.tidemark.cli.reassign.BrokerDrain.ShownPlan;
 import io.tidemark.cli.reassign.MoveOptions;
 import io.tidemark.cli.reassign.PlanExecution;
 import java.util.Set;
@@ -13,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Moves everything that a broker holds to the others, which share it evenly. */
-@Command(name = "drain", description = "Moves all replicas and leaders of a broker to the others, and waits for completion. "
+@Command(name = "drain", description = "Cordons a broker, moves all its replicas and leaders to the others, and waits for completion. "
         + "The broker may be running or down.", footer = {"", "Example:",
             "  tidemark brokers drain 3 --throttle 50MB"})
 final class DrainBrokerCommand extends ConnectingCommand {
@@ -28,8 +30,9 @@ final class DrainBrokerCommand extends ConnectingCommand {
         try (ClusterClient client = options.connect()) {
             ObservedLayout observed = ObservedLayout.read(client);
             BrokerSummary broker = BrokersCommand.find(observed, id);
-            boolean isDone = new PlanExecution(client, moves, spec.commandLine()).run(observed,
-                    PlanGoal.without(observed.layout(), Set.of(id)).plan(observed.layout()));
+            boolean isDone = new BrokerDrain(client, new PlanExecution(client, moves, spec.commandLine()))
+                    .run(observed, Set.of(id), !moves.isDryRun(),
+                            now -> ShownPlan.of(now.layout(), PlanGoal.without(now.layout(), Set.of(id))));
             if (isDone && moves.showsNextStep())
                 out().println(BrokersCommand.nextStep(broker));
             return isDone ? 0 : 1;

@@ -28,11 +28,12 @@ final class ListBrokersCommand extends ConnectingCommand {
         }
         Table table = new Table("BROKER", "STATE", "ADDRESS", "RACK", "LEADS", "REPLICAS", "OUT OF SYNC",
                 "SIZE",
-                "DISK FREE");
+                "DISK FREE", "CORDONED");
         for (BrokerSummary each : brokers)
             table.row(each.id(), each.state().text(), each.address(), each.rack(), each.leaders(),
                     each.replicas(),
-                    each.outOfSync().size(), size(each.storage()), free(each.storage()));
+                    each.outOfSync().size(), size(each.storage()), free(each.storage()),
+                    each.isCordoned() ? "yes" : null);
         table.print(out(), "");
         return 0;
     }

@@ -5,8 +5,11 @@ import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.layout.PlanGoal;
+import io.tidemark.cli.reassign.BrokerDrain;
+import io.tidemark.cli.reassign.BrokerDrain.ShownPlan;
 import io.tidemark.cli.reassign.MoveOptions;
 import io.tidemark.cli.reassign.PlanExecution;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -35,8 +38,9 @@ final class ReplaceBrokerCommand extends ConnectingCommand {
             BrokerSummary broker = BrokersCommand.find(observed, old);
             if (!observed.layout().running().contains(replacement))
                 throw new CommandException("Broker " + replacement + " is not running; start it first");
-            boolean isDone = new PlanExecution(client, moves, spec.commandLine()).run(observed,
-                    PlanGoal.replace(observed.layout(), old, replacement).plan(observed.layout()));
+            boolean isDone = new BrokerDrain(client, new PlanExecution(client, moves, spec.commandLine()))
+                    .run(observed, Set.of(old), !moves.isDryRun(), now -> ShownPlan.of(now.layout(),
+                            PlanGoal.replace(now.layout(), old, replacement)));
             if (isDone && moves.showsNextStep())
                 out().println(BrokersCommand.nextStep(broker));
             return isDone ? 0 : 1;

@@ -2,9 +2,14 @@ package io.tidemark.cli.brokers;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.ClusterWait;
 import io.tidemark.cli.cluster.ConnectingCommand;
+import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.layout.ObservedLayout;
 import io.tidemark.cli.show.ConsoleText;
+import java.time.Duration;
+import java.util.Optional;
+import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -19,16 +24,39 @@ final class UnregisterBrokerCommand extends ConnectingCommand {
     @Option(names = "--dry-run", description = "Validate only; change nothing.")
     private boolean isDryRun;
 
+    @Option(names = "--if-exists", description = "Succeed if the cluster has no such broker.")
+    private boolean mayBeAbsent;
+
+    @Option(names = "--wait", paramLabel = "TIME", converter = Durations.class, description = "Keep trying for this long, such as 60s, while the broker is stopping.")
+    private Duration patience = Duration.ZERO;
+
     @Override
     public Integer call() throws CommandException {
-        try (ClusterClient client = options.connect()) {
-            check(BrokersCommand.find(ObservedLayout.read(client), id));
-            if (!isDryRun)
-                client.await(client.admin().unregisterBroker(id).all());
-        }
-        out().println(
-                isDryRun ? "This would unregister broker " + id : "Unregistered broker " + id);
+        String outcome = ClusterWait.until(() -> options.query(this::unregister), _ -> Optional.empty(),
+                patience, err());
+        out().println(outcome);
         return 0;
+    }
+
+    private String unregister(ClusterClient client) throws CommandException {
+        ObservedLayout observed = ObservedLayout.read(client);
+        if (observed.hiddenReplicas(id) > 0)
+            throw new CommandException("Broker " + id
+                    + " still holds replicas of topics that you may not describe; drain it as a user who may");
+        String absent = "Broker " + id + " is not registered";
+        if (mayBeAbsent && BrokerSummary.of(observed).stream().noneMatch(each -> each.id() == id))
+            return absent;
+        check(BrokersCommand.find(observed, id));
+        if (isDryRun)
+            return "This would unregister broker " + id;
+        try {
+            client.await(client.admin().unregisterBroker(id).all());
+            return "Unregistered broker " + id;
+        } catch (CommandException e) {
+            if (mayBeAbsent && e.getCause() instanceof BrokerIdNotRegisteredException)
+                return absent;
+            throw e;
+        }
     }
 
     private void check(BrokerSummary broker) throws CommandException {

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
@@ -36,6 +37,10 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedEndpointTypeException;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
+import org.apache.kafka.common.requests.IncrementalAlterConfigsResponse;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -274,6 +279,20 @@ public final class ClusterClient implements AutoCloseable {
     public Config config(ConfigResource.Type type, String name) throws CommandException {
         return await(admin().describeConfigs(List.of(new ConfigResource(type, name))).all()).values()
                 .iterator().next();
+    }
+
+    /** Changes a config through a given broker. The admin client can only change that of a broker that is running. */
+    public void alterConfig(Node through, ConfigResource resource, AlterConfigOp change)
+            throws CommandException {
+        requested.note(AclOperation.ALTER_CONFIGS, List::of);
+        AbstractResponse response = new NodeStatusExchange(new AdminClientConfig(settings),
+                Duration.ofMillis(RESPONSE_TIMEOUT_MS))
+                .send(through, new IncrementalAlterConfigsRequest.Builder(List.of(resource),
+                        Map.of(resource, List.of(change)), false).build());
+        for (var each : ((IncrementalAlterConfigsResponse) response).data().responses()) {
+            if (each.errorCode() != Errors.NONE.code())
+                throw failure(Errors.forCode(each.errorCode()).exception(each.errorMessage()));
+        }
     }
 
     public Collection<AclBinding> acls(ResourcePatternFilter resources) throws CommandException {

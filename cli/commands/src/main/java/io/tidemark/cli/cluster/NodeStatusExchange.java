@@ -1,6 +1,7 @@
 package io.tidemark.cli.cluster;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.NodeStatusResult.Answered;
 import io.tidemark.cli.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.cli.cluster.NodeStatusResult.NotSupported;
@@ -27,8 +28,12 @@ import org.apache.kafka.common.network.NetworkReceive;
 import org.apache.kafka.common.network.NetworkSend;
 import org.apache.kafka.common.network.Selectable;
 import org.apache.kafka.common.network.Selector;
+import org.apache.kafka.common.network.Send;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 
@@ -73,6 +78,18 @@ final class NodeStatusExchange {
             return e.result;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Sends one of Kafka's requests instead, for which the admin client would choose another node. */
+    AbstractResponse send(Node node, AbstractRequest request) throws CommandException {
+        RequestHeader header = new RequestHeader(request.apiKey(), request.version(), CLIENT_ID, 0);
+        try (Metrics metrics = new Metrics(); Selector selector = selector(metrics)) {
+            connect(selector, new InetSocketAddress(InetAddress.getByName(node.host()), node.port()));
+            return AbstractResponse.parseResponse(roundTrip(selector, request.toSend(header)), header);
+        } catch (Ended | IOException e) {
+            throw new CommandException(
+                    "Failed to send a request to broker " + node.id() + ": " + e.getMessage(), e);
         }
     }
 
@@ -124,13 +141,17 @@ final class NodeStatusExchange {
                 .buffer();
         ByteBuffer size = ByteBuffer.allocate(Integer.BYTES).putInt(header.remaining() + body.remaining())
                 .flip();
-        selector.send(new NetworkSend(CONNECTION, new ByteBufferSend(size, header, body)));
+        return roundTrip(selector, new ByteBufferSend(size, header, body)).position(Integer.BYTES).slice();
+    }
+
+    private ByteBuffer roundTrip(Selector selector, Send request) throws IOException, Ended {
+        selector.send(new NetworkSend(CONNECTION, request));
         NetworkReceive response = null;
         while (response == null) {
             poll(selector);
             response = selector.completedReceives().stream().findFirst().orElse(null);
         }
-        return response.payload().position(Integer.BYTES).slice();
+        return response.payload();
     }
 
     private void poll(Selector selector) throws IOException, Ended {

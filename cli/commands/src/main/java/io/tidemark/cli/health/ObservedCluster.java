@@ -1,5 +1,6 @@
 package io.tidemark.cli.health;
 
+import io.tidemark.cli.cluster.BrokerPlacements;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,18 @@ public record ObservedCluster(String clusterId, List<ObservedNode> nodes, Observ
     public Optional<String> automaticBalance() {
         return nodes.stream().map(each -> each.reported().getAutomaticBalance())
                 .filter(each -> !each.isEmpty()).findFirst();
+    }
+
+    /** The placements according to the brokers that are not fenced. */
+    public BrokerPlacements placements() {
+        return BrokerPlacements
+                .of(nodes.stream().filter(each -> !each.isFenced()).map(ObservedNode::result).toList());
+    }
+
+    /** The brokers that get no new replicas. */
+    public List<Integer> cordoned() {
+        BrokerPlacements placements = placements();
+        return nodes.stream().map(ObservedNode::id).filter(id -> placements.get(id).getCordoned()).toList();
     }
 
     /** Whether no majority of the controllers is there, so that the metadata is that of an earlier time. */

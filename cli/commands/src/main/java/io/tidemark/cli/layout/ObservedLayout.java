@@ -1,6 +1,7 @@
 package io.tidemark.cli.layout;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.BrokerPlacements;
 import io.tidemark.cli.cluster.ClusterClient;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,9 +27,11 @@ import org.apache.kafka.common.TopicPartitionInfo;
  * @param topics the topics as the cluster described them
  * @param storage the log directories of the brokers that answered
  * @param reassignments the partitions that are being reassigned
+ * @param placements the cordons
  */
 public record ObservedLayout(ReplicaLayout layout, Collection<Node> nodes, List<TopicDescription> topics,
-        Map<Integer, BrokerStorage> storage, Map<TopicPartition, PartitionReassignment> reassignments) {
+        Map<Integer, BrokerStorage> storage, Map<TopicPartition, PartitionReassignment> reassignments,
+        BrokerPlacements placements) {
     /** Reads all topics, internal ones included. */
     public static ObservedLayout read(ClusterClient client) throws CommandException {
         Admin admin = client.admin();
@@ -37,15 +40,27 @@ public record ObservedLayout(ReplicaLayout layout, Collection<Node> nodes, List<
         KafkaFuture<Map<TopicPartition, PartitionReassignment>> moving = admin.listPartitionReassignments()
                 .reassignments();
         Collection<Node> registered = client.await(nodes);
+        BrokerPlacements placements = BrokerPlacements.read(client, registered);
         List<LayoutBroker> brokers = registered.stream()
-                .map(each -> new LayoutBroker(each.id(), each.rack(), !each.isFenced())).toList();
+                .map(each -> new LayoutBroker(each.id(), each.rack(), !each.isFenced(),
+                        placements.get(each.id()).getCordoned()
+                                && !placements.isBackFromMaintenance(each.id())))
+                .toList();
         Collection<TopicDescription> topics = client.existingTopics(client.await(names), null).values();
         Map<Integer, BrokerStorage> storage = BrokerStorage.read(client,
                 brokers.stream().filter(LayoutBroker::isRunning).map(LayoutBroker::id).toList());
         Map<TopicPartition, PartitionReassignment> reassignments = client.await(moving);
         return new ObservedLayout(
                 new ReplicaLayout(brokers, partitions(topics, reassignments, largest(storage))),
-                registered, List.copyOf(topics), storage, reassignments);
+                registered, List.copyOf(topics), storage, reassignments, placements);
+    }
+
+    /** Returns how many of a broker's replicas belong to topics that the client may not describe. */
+    public long hiddenReplicas(int broker) {
+        long visible = topics.stream().flatMap(each -> each.partitions().stream())
+                .flatMap(each -> each.replicas().stream())
+                .filter(each -> each.id() == broker).count();
+        return Math.max(0, placements.get(broker).getReplicas() - visible);
     }
 
     /** Reads the registered brokers, including those that are not alive. */

@@ -38,21 +38,22 @@ public record PlanGoal(Set<String> topics, Set<Integer> receivers, Set<Integer> 
 
     /** Spreads replicas evenly over the running brokers; the others keep what they have, since they may come back. */
     public static PlanGoal spreadOverAll(ReplicaLayout layout) {
-        return new PlanGoal(Set.of(), layout.running(), Set.of(), OptionalInt.empty(), OptionalInt.empty(),
+        return new PlanGoal(Set.of(), layout.receivers(), Set.of(), OptionalInt.empty(), OptionalInt.empty(),
                 true);
     }
 
     /** Moves all replicas away from some brokers, and no others. */
     public static PlanGoal without(ReplicaLayout layout, Set<Integer> leaving) {
-        Set<Integer> receivers = new TreeSet<>(layout.running());
+        Set<Integer> receivers = new TreeSet<>(layout.receivers());
         receivers.removeAll(leaving);
         return new PlanGoal(Set.of(), receivers, leaving, OptionalInt.empty(), OptionalInt.empty(), false);
     }
 
     /** Moves the replicas of one broker to another. */
     public static PlanGoal replace(ReplicaLayout layout, int old, int replacement) {
-        PlanGoal without = without(layout, Set.of(old));
-        return new PlanGoal(Set.of(), without.receivers, without.leaving, OptionalInt.of(replacement),
+        Set<Integer> receivers = new TreeSet<>(without(layout, Set.of(old)).receivers);
+        receivers.add(replacement);
+        return new PlanGoal(Set.of(), receivers, Set.of(old), OptionalInt.of(replacement),
                 OptionalInt.empty(), false);
     }
 

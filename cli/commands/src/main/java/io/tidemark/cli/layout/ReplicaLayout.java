@@ -50,6 +50,12 @@ public final class ReplicaLayout {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** The ids of the brokers that a plan may choose for replicas. */
+    public Set<Integer> receivers() {
+        return brokers.values().stream().filter(LayoutBroker::isReceiver).map(LayoutBroker::id)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     /** The ids of all brokers: registered ones, and others that partitions name as replicas. */
     public Set<Integer> brokerIds() {
         Set<Integer> ids = new TreeSet<>(brokers.keySet());

@@ -62,6 +62,8 @@ public final class PlanExecution {
     /** Moves that are to start, and that the cluster has not confirmed. */
     private final List<PlannedMove> unconfirmed = new ArrayList<>();
 
+    private boolean hasStarted;
+
     /** When a partition that is being moved last had a leader. */
     private long copyableNanos = clock.monotonicNanos();
 
@@ -107,10 +109,31 @@ public final class PlanExecution {
         if (options.isDryRun())
             return finish("Nothing is changed (--dry-run): this would move " + report.summary(), 0, 0);
         out.flush();
+        new Cordons(client).uncordonTargets(plan.moves(), id -> observed.placements().get(id).getCordoned())
+                .forEach(id -> note("Uncordoned broker " + id + ", since the plan moves replicas to it"));
         setThrottle(plan, underWay);
         if (options.isDetached())
             return detach(plan, report);
         return watch(plan, underWay);
+    }
+
+    /** Whether the cluster has accepted moves of the plan. */
+    boolean hasStarted() {
+        return hasStarted;
+    }
+
+    /** Names the running brokers that plans leave out, except for some. */
+    void noteAvoided(ObservedLayout observed, Set<Integer> except) {
+        for (LayoutBroker each : observed.layout().brokers()) {
+            if (each.isRunning() && each.isAvoided() && !except.contains(each.id()))
+                note("Broker %d is cordoned; 'tidemark brokers uncordon %d' lets plans choose it again"
+                        .formatted(each.id(), each.id()));
+        }
+    }
+
+    void note(String sentence) {
+        err.println(ConsoleText.sanitize(sentence));
+        err.flush();
     }
 
     /** Sets the limit of the option, or removes the one that an interrupted command has left. */
@@ -163,6 +186,7 @@ public final class PlanExecution {
 
     private boolean detach(ReassignmentPlan plan, PlanView report) throws CommandException {
         reassignments.start(plan.moves());
+        hasStarted = true;
         return finish("Started: " + report.summary() + "; 'tidemark reassign watch" + throttleOption()
                 + "' shows the progress", plan.moves().size(), 0);
     }
@@ -238,6 +262,7 @@ public final class PlanExecution {
     private void observe(PlanProgress progress, CopyMonitor monitor, Progress shown) throws CommandException {
         unconfirmed.addAll(progress.start());
         reassignments.start(unconfirmed);
+        hasStarted = true;
         unconfirmed.clear();
         Collection<PlannedMove> active = progress.active();
         Set<TopicPartition> reassigning = reassignments

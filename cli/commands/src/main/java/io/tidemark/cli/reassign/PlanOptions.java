@@ -43,6 +43,10 @@ final class PlanOptions {
                     "--plan cannot be used with --topics, --brokers, --without or --replicas");
     }
 
+    boolean namesReceivers() {
+        return !brokers.isEmpty();
+    }
+
     /** Makes a plan for a layout: from a file, if there is one, else from the other options. */
     ReassignmentPlan plan(ReplicaLayout layout, @Nullable Path file) throws CommandException {
         return file == null ? goal(layout).plan(layout) : PlanFile.read(file, layout);

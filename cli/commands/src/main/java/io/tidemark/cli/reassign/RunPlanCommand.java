@@ -6,6 +6,7 @@ import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectionOptions;
 import io.tidemark.cli.layout.ObservedLayout;
 import java.nio.file.Path;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,8 +35,10 @@ final class RunPlanCommand extends ConsoleCommand {
         plan.check(spec.commandLine(), file);
         try (ClusterClient client = options.connect()) {
             ObservedLayout observed = ObservedLayout.read(client);
-            return new PlanExecution(client, moves, spec.commandLine())
-                    .run(observed, plan.plan(observed.layout(), file)) ? 0 : 1;
+            PlanExecution execution = new PlanExecution(client, moves, spec.commandLine());
+            if (file == null && !plan.namesReceivers())
+                execution.noteAvoided(observed, Set.of());
+            return execution.run(observed, plan.plan(observed.layout(), file)) ? 0 : 1;
         }
     }
 }

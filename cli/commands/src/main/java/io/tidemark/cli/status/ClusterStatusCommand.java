@@ -1,8 +1,7 @@
 package io.tidemark.cli.status;
 
 import io.tidemark.cli.CommandException;
-import io.tidemark.cli.PollingPause;
-import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.ClusterWait;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.health.ClusterDiagnosis;
@@ -10,10 +9,9 @@ import io.tidemark.cli.health.HealthFinding;
 import io.tidemark.cli.health.ObservedCluster;
 import io.tidemark.cli.health.read.ClusterReader;
 import io.tidemark.cli.show.JsonLines;
-import io.tidemark.cli.show.Progress;
-import io.tidemark.common.port.SystemClock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -22,9 +20,6 @@ import picocli.CommandLine.Option;
         + "Exits with 0 if the cluster is healthy, with 1 if not.", footer = {"", "Example:",
             "  tidemark cluster status"})
 final class ClusterStatusCommand extends ConnectingCommand {
-    /** The pause between two readings of {@code --wait}. */
-    private static final int INTERVAL_MS = 500;
-
     @Option(names = "--json", description = "One JSON object.")
     private boolean json;
 
@@ -33,7 +28,9 @@ final class ClusterStatusCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        ObservedCluster cluster = read();
+        ObservedCluster cluster = ClusterWait.until(
+                () -> options.query(client -> new ClusterReader(client).readAll()),
+                ClusterStatusCommand::firstProblem, patience, err());
         ClusterDiagnosis diagnosis = ClusterDiagnosis.of(cluster);
         List<HealthFinding> findings = diagnosis.findings();
         if (json)
@@ -43,25 +40,8 @@ final class ClusterStatusCommand extends ConnectingCommand {
         return HealthFinding.isWell(findings) ? 0 : 1;
     }
 
-    /** Reads the cluster's state, again and again until it is healthy or the time of {@code --wait} has passed. */
-    private ObservedCluster read() throws CommandException {
-        long startNanos = SystemClock.INSTANCE.monotonicNanos();
-        try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
-            while (true) {
-                boolean isLast = SystemClock.INSTANCE.monotonicNanos() - startNanos >= patience.toNanos();
-                try (ClusterClient clusterClient = options.connect()) {
-                    ObservedCluster cluster = new ClusterReader(clusterClient).readAll();
-                    List<HealthFinding> findings = ClusterDiagnosis.of(cluster).findings();
-                    if (isLast || HealthFinding.isWell(findings))
-                        return cluster;
-                    progress.update("Waiting: " + findings.getFirst().problem());
-                } catch (CommandException e) {
-                    if (isLast)
-                        throw e;
-                    progress.update("Waiting: " + e.getMessage());
-                }
-                PollingPause.ofMillis(INTERVAL_MS);
-            }
-        }
+    private static Optional<String> firstProblem(ObservedCluster cluster) {
+        List<HealthFinding> findings = ClusterDiagnosis.of(cluster).findings();
+        return HealthFinding.isWell(findings) ? Optional.empty() : Optional.of(findings.getFirst().problem());
     }
 }

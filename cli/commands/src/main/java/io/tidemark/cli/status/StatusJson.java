@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The cluster's status in JSON. */
 record StatusJson(String cluster, boolean well, boolean metadataIsOld, List<NodeJson> nodes,
         Record controllers, PartitionCounts partitions, Optional<String> automaticBalance,
-        List<Record> findings, List<String> unread) {
+        List<Record> findings, List<String> unread, List<Integer> cordoned) {
     record NodeJson(int node, @Nullable String address, String state, @Nullable String version,
             @Nullable Long uptimeMs, List<Directory> directories) {}
 
@@ -36,7 +36,7 @@ record StatusJson(String cluster, boolean well, boolean metadataIsOld, List<Node
                 cluster.nodes().stream().map(each -> node(each, diagnosis)).toList(),
                 controllers(cluster.quorum(), diagnosis),
                 new PartitionCounts(cluster.partitions().size(), byCondition), cluster.automaticBalance(),
-                findings.stream().map(FindingOutput::json).toList(), cluster.unread());
+                findings.stream().map(FindingOutput::json).toList(), cluster.unread(), cluster.cordoned());
     }
 
     private static NodeJson node(ObservedNode node, ClusterDiagnosis diagnosis) {

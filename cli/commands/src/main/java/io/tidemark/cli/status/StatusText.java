@@ -32,6 +32,8 @@ record StatusText(ObservedCluster cluster, ClusterDiagnosis diagnosis, List<Heal
         printNodes(out);
         out.println("Controllers: " + ConsoleText.sanitize(controllers()));
         out.println("Partitions:  " + partitions());
+        if (!cluster.cordoned().isEmpty())
+            out.println("Cordoned:    " + Wording.named("broker", cluster.cordoned()));
         cluster.automaticBalance()
                 .ifPresent(doing -> out.println("Balance:     " + ConsoleText.sanitize(doing)));
         FindingOutput.print(findings, out);

@@ -5,7 +5,7 @@ public enum BrokerRole {
     /** It keeps, gets and loses replicas. */
     ACTIVE,
 
-    /** It is not running, and keeps its replicas, since it may come back. */
+    /** It is cordoned, or not running and may come back: it keeps its replicas, and gets none. */
     DOWN,
 
     /** It must not keep any replica. */

@@ -100,6 +100,10 @@ public final class QuorumController implements QuorumListener {
         capacities = reported;
     }
 
+    public ReplicaCapacities capacities() {
+        return capacities;
+    }
+
     /** Returns the image of all committed records that this node has replayed. */
     public ClusterImage committed() {
         shard.requireOwner(this);

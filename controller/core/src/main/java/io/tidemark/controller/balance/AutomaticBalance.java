@@ -14,6 +14,7 @@ import io.tidemark.controller.active.ControllerCommand;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.call.BalanceDirective;
 import io.tidemark.controller.call.LoadReport;
+import io.tidemark.controller.decision.CordonedBrokers;
 import io.tidemark.controller.pull.BalanceExchange;
 import java.util.HashMap;
 import java.util.Map;
@@ -158,7 +159,8 @@ public final class AutomaticBalance implements ControllerActivationListener, Bal
         ClusterImage image = controller.committed();
         loads.keySet().removeIf(each -> image.brokers().broker(each) == null);
         Observation now = new Observation(clock.monotonicNanos(), image, loads,
-                BalanceSettings.of(config, image));
+                BalanceSettings.of(config, image),
+                CordonedBrokers.of(image, config, controller.capacities()).ids());
         isStepping = true;
         isOutdated = false;
         try {

@@ -5,6 +5,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -13,14 +14,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param image all committed metadata
  * @param loads what the brokers have reported, by their ids
+ * @param cordoned the brokers that get no new replicas
  */
 record Observation(long nowNanos, ClusterImage image, Map<Integer, BrokerLoad> loads,
-        BalanceSettings settings) {
+        BalanceSettings settings, Set<Integer> cordoned) {
     Observation {
         loads = Map.copyOf(loads);
     }
 
-    /** Returns the brokers that can get replicas now. */
+    /** Returns the brokers that can lead now. */
     List<Integer> running() {
         return image.brokers().all().stream().filter(BrokerImage::canLead).map(BrokerImage::id).toList();
     }
@@ -28,6 +30,10 @@ record Observation(long nowNanos, ClusterImage image, Map<Integer, BrokerLoad> l
     boolean isRunning(int brokerId) {
         BrokerImage broker = image.brokers().broker(brokerId);
         return broker != null && broker.canLead();
+    }
+
+    boolean takesReplicas(int brokerId) {
+        return isRunning(brokerId) && !cordoned.contains(brokerId);
     }
 
     /** Returns a partition; null if it was deleted. */

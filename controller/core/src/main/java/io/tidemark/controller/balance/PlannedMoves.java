@@ -84,6 +84,6 @@ final class PlannedMoves {
         PartitionImage partition = now.partition(move.partition());
         return partition != null && partition.hasLeader() && !partition.isReassigning()
                 && partition.replicas().toList().equals(move.from())
-                && move.added().stream().allMatch(now::isRunning);
+                && move.added().stream().allMatch(now::takesReplicas);
     }
 }

@@ -60,7 +60,7 @@ final class PlannerInput {
     private BrokerRole role(BrokerImage broker) {
         if (observation.settings().drained().contains(broker.id()))
             return BrokerRole.DRAINED;
-        return broker.canLead() ? BrokerRole.ACTIVE : BrokerRole.DOWN;
+        return observation.takesReplicas(broker.id()) ? BrokerRole.ACTIVE : BrokerRole.DOWN;
     }
 
     /** Clients may have written to two brokers in turn, so what they wrote is added up. */

@@ -1,5 +1,6 @@
 package io.tidemark.controller.call;
 
+import io.tidemark.controller.decision.ReplicaCapacities;
 import java.nio.ByteBuffer;
 import java.util.OptionalInt;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
@@ -25,7 +26,8 @@ public final class ReplicaCapacityField {
     public static OptionalInt read(BrokerHeartbeatRequestData heartbeat) {
         return heartbeat.unknownTaggedFields().stream()
                 .filter(each -> each.tag() == TAG && each.size() >= Integer.BYTES)
-                .mapToInt(each -> ByteBuffer.wrap(each.data()).getInt()).filter(replicas -> replicas >= 0)
+                .mapToInt(each -> ByteBuffer.wrap(each.data()).getInt())
+                .filter(replicas -> replicas >= ReplicaCapacities.CORDONED)
                 .findFirst();
     }
 }

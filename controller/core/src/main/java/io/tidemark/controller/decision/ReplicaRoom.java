@@ -8,17 +8,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
  * How many further replicas each broker can take, while the topics or partitions of one request are decided. Replicas of
- * internal topics count but are never refused, since all clients depend on them. Not thread-safe.
+ * internal topics count but are never refused for lack of memory, since all clients depend on them. A cordoned broker
+ * takes none. Not thread-safe.
  */
 public final class ReplicaRoom {
     private final TopicsImage topics;
     private final ReplicaCapacities capacities;
+    private final Set<Integer> cordoned;
 
     /** The replicas that the request has added so far, by broker id. */
     private final Map<Integer, Integer> added = new HashMap<>();
@@ -26,6 +29,12 @@ public final class ReplicaRoom {
     public ReplicaRoom(ClusterImage image, DecisionContext context) {
         topics = image.topics();
         capacities = context.capacities();
+        cordoned = CordonedBrokers.of(image, context).ids();
+    }
+
+    /** Returns the brokers that get no new replicas. */
+    public Set<Integer> cordoned() {
+        return cordoned;
     }
 
     /** Returns how many further replicas fit on a broker. */
@@ -39,10 +48,12 @@ public final class ReplicaRoom {
 
     /** Returns why new replicas of a topic do not fit; empty if they do. */
     public Optional<Refusal> refuse(String topic, List<BrokerIds> replicas) {
-        if (Topic.isInternal(topic))
-            return Optional.empty();
         Map<Integer, Integer> wanted = new TreeMap<>();
         count(replicas, wanted);
+        Optional<Refusal> ofCordon = wanted.keySet().stream().filter(cordoned::contains).findFirst()
+                .map(id -> new Refusal(Errors.INVALID_REPLICA_ASSIGNMENT, CordonedBrokers.explain(id)));
+        if (ofCordon.isPresent() || Topic.isInternal(topic))
+            return ofCordon;
         return wanted.entrySet().stream().filter(each -> each.getValue() > of(each.getKey())).findFirst()
                 .map(each -> refusal(each.getKey(), each.getValue()));
     }

@@ -44,6 +44,15 @@ class BalanceJobTest {
     }
 
     @Test
+    void cordonedBrokersKeepWhatTheyHaveAndGetNothing() {
+        cluster.cordoned = Set.of(0, 3);
+        cluster.step();
+        assertThat(cluster.step().directive().getStatus()).contains("are balanced");
+        assertThat(cluster.replicasOn(0)).isEqualTo(PARTITIONS);
+        assertThat(cluster.replicasOn(3)).isZero();
+    }
+
+    @Test
     void evenClusterIsLeftAloneUntilTheNextLook() {
         cluster.settle();
         BalanceStep rest = cluster.step();
@@ -221,7 +230,8 @@ class BalanceJobTest {
         cluster.apply(List.of(Events.topicDeleted(BalancedCluster.TOPIC)));
         cluster.nowNanos += TimeUnit.SECONDS.toNanos(1);
         BalanceStep step = cluster.job
-                .step(new Observation(cluster.nowNanos, cluster.image, java.util.Map.of(), cluster.settings));
+                .step(new Observation(cluster.nowNanos, cluster.image, java.util.Map.of(), cluster.settings,
+                        Set.of()));
         assertThat(step.directive().getCopiesList()).isEmpty();
         assertThat(step.starts()).isEmpty();
     }

@@ -41,6 +41,7 @@ final class BalancedCluster {
 
     /** Brokers that do not report, as those of an older release. */
     final Set<Integer> silent = new HashSet<>();
+    Set<Integer> cordoned = Set.of();
     ClusterImage image;
     BalanceSettings settings = ON;
     long nowNanos;
@@ -78,7 +79,7 @@ final class BalancedCluster {
         nowNanos += TimeUnit.MILLISECONDS.toNanos(ms);
         report();
         BalanceStep step = job
-                .step(new Observation(nowNanos, image, loads, settings));
+                .step(new Observation(nowNanos, image, loads, settings, cordoned));
         copies = step.directive().getCopiesList();
         decide(BalanceCommands.start(step.starts()));
         decide(BalanceCommands.cancel(step.cancels()));
@@ -91,7 +92,7 @@ final class BalancedCluster {
     }
 
     private void report() {
-        for (int id : new Observation(nowNanos, image, loads, settings).running()) {
+        for (int id : new Observation(nowNanos, image, loads, settings, cordoned).running()) {
             if (silent.contains(id))
                 continue;
             LoadReport report = LoadReport.newBuilder().addAllCopies(copies)

@@ -3,6 +3,7 @@ package io.tidemark.controller.decision;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.controller.decision.partition.AlterPartitionReassignments;
 import io.tidemark.controller.decision.topic.CreatePartitions;
@@ -130,6 +131,61 @@ class ReplicaRoomTest {
         assertThat(counts()).containsExactly(2, 1, 0);
         assertThat(reassign(null, "a")).as("a cancellation").containsExactly(Errors.NONE);
         assertThat(counts()).containsExactly(2, 0, 0);
+    }
+
+    @Test
+    void aCordonedBrokerGetsNoNewPartitions() {
+        cordon(2);
+        assertThat(errors(topic("a", 6, 1), topic("b", 1, 3))).containsExactly(Errors.NONE,
+                Errors.INVALID_REPLICATION_FACTOR);
+        CreatePartitionsRequestData request = new CreatePartitionsRequestData();
+        request.topics().add(new CreatePartitionsTopic().setName("a").setCount(10).setAssignments(null));
+        decide(new CreatePartitions(), request);
+        assertThat(counts()).containsExactly(5, 5, 0);
+    }
+
+    @Test
+    void assignmentsMayKeepACordonedBrokerButNotAddIt() {
+        image = ClusterImages.withTopic(ClusterImages.withTopic(image, "a", 2), "b", 0);
+        capacities.put(2, ReplicaCapacities.CORDONED);
+        assertThat(reassign(List.of(1, 2), "a", "b")).containsExactly(Errors.NONE,
+                Errors.INVALID_REPLICA_ASSIGNMENT);
+        CreatableTopic manual = topic("c", -1, -1);
+        manual.assignments()
+                .add(new CreateTopicsRequestData.CreatableReplicaAssignment().setBrokerIds(List.of(2)));
+        assertThat(errors(manual)).containsExactly(Errors.INVALID_REPLICA_ASSIGNMENT);
+    }
+
+    @Test
+    void aCordonDoesNotLowerTheReplicationFactorOfAnInternalTopic() {
+        cordon(2);
+        assertThat(create(false, topic(Topic.GROUP_METADATA_TOPIC_NAME, -1, -1)).getFirst().errorMessage())
+                .contains("replication factor of 3", "brokers uncordon 2");
+    }
+
+    @Test
+    void theAutomaticBalanceCordonsWhatItDrainsUntilThatIsUnregistered() {
+        configure("", "replica.rebalance.drained.brokers", "1,2");
+        assertThat(cordoned()).as("the balance is off").isEmpty();
+        configure("", "auto.replica.rebalance.enable", "true");
+        assertThat(cordoned()).containsOnly(1, 2);
+        cordon(2);
+        image = ClusterImages.replayed(image, CordonedBrokers.clear(image, 2));
+        assertThat(cordoned()).containsOnly(1);
+    }
+
+    private Set<Integer> cordoned() {
+        return CordonedBrokers.of(image, ClusterImages.context()).ids();
+    }
+
+    private void cordon(int broker) {
+        configure(Integer.toString(broker), "cordoned.log.dirs", "*");
+    }
+
+    private void configure(String broker, String key, String value) {
+        ConfigResource resource = broker.isEmpty() ? ConfigResource.CLUSTER_DEFAULT
+                : ConfigResource.broker(Integer.parseInt(broker));
+        image = image.replay(Events.config(resource.type(), resource.name(), Map.of(key, value)));
     }
 
     private List<Integer> counts() {

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
@@ -30,6 +31,8 @@ final class LogDirectories {
 
     /** Whether the broker's epoch is recorded in the directories. */
     private volatile boolean isEpochRecorded;
+
+    private volatile Set<Path> cordoned = Set.of();
 
     LogDirectories(LogStore.Setup setup) {
         this.setup = setup;
@@ -64,19 +67,32 @@ final class LogDirectories {
         return unopened.isEmpty() && all().stream().allMatch(each -> each.failure() == null);
     }
 
-    /** Returns the online directory with the fewest logs; throws {@link LogOfflineException} if none is online. */
+    void cordon(Set<Path> paths) {
+        cordoned = Set.copyOf(paths);
+    }
+
+    boolean isCordoned(Path path) {
+        return cordoned.contains(path);
+    }
+
+    /** The online directories for new logs. Cordoned ones are the last resort: an assigned replica must be created. */
+    List<LogDirectory> usable() {
+        List<LogDirectory> online = all().stream().filter(each -> each.failure() == null).toList();
+        List<LogDirectory> open = online.stream().filter(each -> !isCordoned(each.path())).toList();
+        return open.isEmpty() ? online : open;
+    }
+
+    /** Returns the usable directory with the fewest logs; throws {@link LogOfflineException} if none is online. */
     LogDirectory withFewestLogs() {
-        return all().stream().filter(each -> each.failure() == null)
-                .min(Comparator.comparingInt(LogDirectory::logCount))
+        return usable().stream().min(Comparator.comparingInt(LogDirectory::logCount))
                 .orElseThrow(() -> new LogOfflineException(opened.keySet().iterator().next(),
                         new IOException("all log directories are offline")));
     }
 
-    /** Gives each new log its preferred directory, or else the online one with the fewest logs; none if all are offline. */
+    /** Gives each new log its preferred directory, or else the usable one with the fewest logs; none if all are offline. */
     Map<LogDirectory, List<LogStore.NewLog>> distribute(List<LogStore.NewLog> logs) {
         Map<LogDirectory, List<LogStore.NewLog>> shares = new LinkedHashMap<>();
-        all().stream().filter(each -> each.failure() == null)
-                .forEach(each -> shares.put(each, new ArrayList<>()));
+        usable().forEach(each -> shares.put(each, new ArrayList<>()));
         for (LogStore.NewLog log : logs) {
             shares.entrySet().stream()
                     .filter(each -> each.getKey().equals(log.preferred())

@@ -202,6 +202,15 @@ public final class LogStore implements AutoCloseable {
         return List.copyOf(directories.all());
     }
 
+    /** Sets the directories that get new logs only if no other one is online. Does not block. */
+    public void cordon(Set<Path> paths) {
+        directories.cordon(paths);
+    }
+
+    public boolean isCordoned(Path directory) {
+        return directories.isCordoned(directory);
+    }
+
     /** The log of a partition, or null if there is none. */
     public @Nullable PartitionLog log(TopicPartition partition) {
         return logs.get(partition);
@@ -236,7 +245,7 @@ public final class LogStore implements AutoCloseable {
         PartitionLog existing = existing(partition, topicId);
         if (existing != null)
             return existing;
-        LogDirectory directory = preferred != null && preferred.failure() == null ? preferred
+        LogDirectory directory = preferred != null && directories.usable().contains(preferred) ? preferred
                 : directories.withFewestLogs();
         try {
             directory.checkpointLostLogs(); // the new log hides that the earlier one is missing

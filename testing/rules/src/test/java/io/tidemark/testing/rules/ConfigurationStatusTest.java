@@ -44,7 +44,7 @@ class ConfigurationStatusTest {
      */
     private static final Set<String> OF_THE_CONTROLLERS = Set.of("TopicReplicationConfig",
             "StaticMinInsyncReplicas",
-            "StaticConfigMismatch", "Adoption");
+            "StaticConfigMismatch", "Adoption", "CordonedBrokers");
 
     private static final Map<String, ConfigKey<?>> KEYS = new TreeMap<>();
     private static final List<KeyUse> USES = new ArrayList<>();

@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * <caption>Errors</caption>
  * <tr><td>LOG_DIR_NOT_FOUND</td><td>none of {@code log.dirs} has that absolute path</td></tr>
  * <tr><td>KAFKA_STORAGE_ERROR</td><td>that directory has failed, or the replica's current one</td></tr>
+ * <tr><td>INVALID_REPLICA_ASSIGNMENT</td><td>that directory is cordoned</td></tr>
  * <tr><td>INVALID_TOPIC_EXCEPTION</td><td>the directory name of the future replica would be too long</td></tr>
  * <tr><td>REPLICA_NOT_AVAILABLE</td><td>the partition exists, but this broker has no replica of it</td></tr>
  * <tr><td>UNKNOWN_TOPIC_OR_PARTITION</td><td>the partition does not exist</td></tr>
@@ -123,7 +124,7 @@ public final class AlterReplicaLogDirsApi
         if (!LogMoves.isPossible(partition))
             return Errors.INVALID_TOPIC_EXCEPTION;
         if (target != null)
-            return Errors.NONE;
+            return store.isCordoned(target.path()) ? Errors.INVALID_REPLICA_ASSIGNMENT : Errors.NONE;
         boolean isConfigured = config.logDirs().stream().anyMatch(each -> isAt(each, path));
         return isConfigured ? Errors.KAFKA_STORAGE_ERROR : Errors.LOG_DIR_NOT_FOUND;
     }

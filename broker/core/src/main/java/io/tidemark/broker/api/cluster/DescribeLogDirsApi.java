@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * listed with KAFKA_STORAGE_ERROR. The shards report the sizes, an I/O thread the disk space.
  *
  * <p>A replica that moves to another directory is also listed there, as a future replica with its offset lag.
- * Cordoned directories (KIP-1066) are not supported.
+ * Version 5 shows which directories are cordoned (KIP-1066).
  */
 public final class DescribeLogDirsApi
         implements
@@ -150,7 +150,7 @@ public final class DescribeLogDirsApi
 
     private DescribeLogDirsResult directory(Path directory, List<Replica> found) {
         DescribeLogDirsResult result = new DescribeLogDirsResult()
-                .setLogDir(directory.toAbsolutePath().toString());
+                .setLogDir(directory.toAbsolutePath().toString()).setIsCordoned(store.isCordoned(directory));
         try {
             result.setTotalBytes(disk.totalBytes(directory)).setUsableBytes(disk.usableBytes(directory));
         } catch (IOException e) {

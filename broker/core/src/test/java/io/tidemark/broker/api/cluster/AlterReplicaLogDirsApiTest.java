@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
@@ -97,6 +98,17 @@ class AlterReplicaLogDirsApiTest {
     private Path otherDirectory(Path directory) {
         return broker.config.logDirs().stream().filter(each -> !each.equals(directory)).findFirst()
                 .orElseThrow();
+    }
+
+    @Test
+    void aCordonedDirectoryGetsNeitherMovedNorNewReplicas() throws Exception {
+        Path open = directoryOf(partition("t", 0));
+        broker.store.cordon(Set.of(otherDirectory(open)));
+        assertThat(alter(2, moving(otherDirectory(open), partition("t", 0))))
+                .containsValue(Errors.INVALID_REPLICA_ASSIGNMENT);
+        broker.topic("new", 4);
+        for (int i = 0; i < 4; i++)
+            assertThat(directoryOf(partition("new", i))).isEqualTo(open);
     }
 
     @Test

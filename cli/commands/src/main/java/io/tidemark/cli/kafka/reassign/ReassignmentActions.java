@@ -9,6 +9,7 @@ import io.tidemark.cli.layout.PlanGoal;
 import io.tidemark.cli.layout.PlannedMove;
 import io.tidemark.cli.layout.ReplicaLayout;
 import io.tidemark.cli.reassign.CopyThrottle;
+import io.tidemark.cli.reassign.Cordons;
 import io.tidemark.cli.reassign.Reassignments;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -97,6 +98,7 @@ final class ReassignmentActions {
                 .collect(Collectors.toCollection(TreeSet::new)));
         if (limits.keepsFactor())
             requireFactors(moves);
+        new Cordons(clusterClient).uncordonTargets(moves, observed.placements()::isBackFromMaintenance);
         printWayBack(moves);
         if (limits.bytesPerSecond() != null)
             limit(observed, moves, limits.bytesPerSecond());

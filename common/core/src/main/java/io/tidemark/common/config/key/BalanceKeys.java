@@ -23,8 +23,8 @@ public final class BalanceKeys {
     public static final ConfigKey<List<String>> REPLICA_REBALANCE_DRAINED_BROKERS = TABLE
             .list("replica.rebalance.drained.brokers")
             .matching("ids of brokers (with commas between)", BalanceKeys::areIds).dynamic().served().own()
-            .doc("Brokers that are about to be removed: the controllers move everything away from them, and "
-                    + "nothing to them.");
+            .doc("Brokers that are about to be removed. While the automatic balance is on, they are cordoned,"
+                    + " and it moves everything away from them.");
 
     private BalanceKeys() {}
 

@@ -24,7 +24,9 @@ public final class LogKeys {
                     + " fewest; one that fails goes offline on its own. They are created and formatted at the"
                     + " first start.");
     public static final ConfigKey<List<String>> CORDONED_LOG_DIRS = TABLE.list("cordoned.log.dirs")
-            .dynamicPerBroker().doc("Directories of `log.dirs` that get no new partitions.");
+            .dynamicPerBroker().served()
+            .doc("Directories of `log.dirs` that get no new replicas. With `*` or all of them, the broker gets"
+                    + " none; `tidemark brokers drain` sets that.");
     public static final ConfigKey<Integer> LOG_SEGMENT_BYTES = TABLE.bytes("log.segment.bytes", 1_073_741_824)
             .atLeast(1_048_576).dynamic().served()
             .doc("The maximum size of a segment; a new one is rolled before it is exceeded.");

@@ -2,6 +2,7 @@ package io.tidemark.common.metadata.image;
 
 import com.carrotsearch.hppc.IntIntHashMap;
 import java.util.Collection;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** How many replicas each broker has. Derived from the topics, and kept current with their deltas. Immutable. */
@@ -16,6 +17,10 @@ final class ReplicaCounts {
 
     int of(int brokerId) {
         return byBroker.get(brokerId);
+    }
+
+    IntStream brokers() {
+        return IntStream.of(byBroker.keys().toArray());
     }
 
     /** Returns the counts after some changes. Takes time with their size and the number of brokers. */

@@ -2,6 +2,7 @@ package io.tidemark.common.metadata.image;
 
 import java.util.Collection;
 import java.util.NavigableSet;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -89,6 +90,11 @@ public final class TopicsImage {
     /** The number of replicas that are assigned to a broker, including those that a reassignment adds or removes. */
     public int replicaCount(int brokerId) {
         return replicaCounts.of(brokerId);
+    }
+
+    /** The brokers that have replicas, whether they are registered or not. */
+    public IntStream brokersWithReplicas() {
+        return replicaCounts.brokers();
     }
 
     @Override

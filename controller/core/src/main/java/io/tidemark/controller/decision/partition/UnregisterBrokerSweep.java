@@ -5,6 +5,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.BrokerUnregistered;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.controller.decision.CordonedBrokers;
 import io.tidemark.controller.decision.DecisionContext;
 import java.util.List;
 import java.util.Optional;
@@ -55,12 +56,14 @@ public final class UnregisterBrokerSweep extends BrokerSweep {
                         ? partitions.record(topic, partition, was,
                                 RequestedChange.none(was).withUncleanReplica(brokerId, false))
                         : null);
-        if (walk.isAtEnd())
-            records.add(MetadataRecord.newBuilder()
-                    .setBrokerUnregistered(BrokerUnregistered.newBuilder()
-                            .setBrokerId(brokerId)
-                            .setBrokerEpoch(brokerEpoch))
-                    .build());
+        if (!walk.isAtEnd())
+            return records;
+        records.addAll(CordonedBrokers.clear(image, brokerId));
+        records.add(MetadataRecord.newBuilder()
+                .setBrokerUnregistered(BrokerUnregistered.newBuilder()
+                        .setBrokerId(brokerId)
+                        .setBrokerEpoch(brokerEpoch))
+                .build());
         return records;
     }
 

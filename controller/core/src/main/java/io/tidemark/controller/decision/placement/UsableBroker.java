@@ -5,6 +5,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.controller.decision.DecisionContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A broker that may be given a replica.
@@ -13,12 +14,13 @@ import java.util.List;
  * @param ready whether it can lead: registered, unfenced, not in controlled shutdown, not leaving
  */
 public record UsableBroker(int id, String rack, boolean ready) {
-    /** Returns all registered brokers. */
-    public static List<UsableBroker> of(ClusterImage image, DecisionContext context) {
+    /** Returns the registered brokers that are not cordoned. */
+    public static List<UsableBroker> of(ClusterImage image, DecisionContext context, Set<Integer> cordoned) {
         List<UsableBroker> candidates = new ArrayList<>(image.brokers().byId().size());
         for (BrokerImage broker : image.brokers().all())
             candidates.add(new UsableBroker(broker.id(), broker.rack().orElse(""),
                     context.mayLead(image, broker.id())));
+        candidates.removeIf(each -> cordoned.contains(each.id()));
         return candidates;
     }
 }

@@ -134,7 +134,7 @@ public final class CreatePartitions
         List<CreatePartitionsAssignment> assignments = request.assignments();
         if (assignments == null) {
             TopicLoad load = TopicLoad.of(topic.partitions());
-            return NewPartitions.place(image, context, more, replicationFactor, load, batch)
+            return NewPartitions.place(image, context, more, replicationFactor, load, batch, room)
                     .placedWithin(room, topic.name(), image, context, load);
         }
         if (assignments.size() != more)

@@ -8,6 +8,7 @@ import io.tidemark.common.metadata.record.PartitionCreated;
 import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.decision.BoundedBatch;
+import io.tidemark.controller.decision.CordonedBrokers;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.ReplicaRoom;
@@ -51,14 +52,17 @@ sealed interface NewPartitions {
      * @param batch the batch to which their records will be added
      */
     static NewPartitions place(ClusterImage image, DecisionContext context, int partitions,
-            int replicationFactor, TopicLoad load, BoundedBatch batch) {
+            int replicationFactor, TopicLoad load, BoundedBatch batch, ReplicaRoom room) {
         if (!batch.hasRoomFor(partitions, LEAST_RECORD_BYTES + replicationFactor))
             return new Refused(BoundedBatch.tooLarge());
-        return switch (Placement.place(UsableBroker.of(image, context), partitions, replicationFactor, load,
+        return switch (Placement.place(UsableBroker.of(image, context, room.cordoned()), partitions,
+                replicationFactor, load,
                 context.randomness())) {
             case Placement.Placed placed -> new Placed(placed.replicas());
             case Placement.TooFewBrokers few ->
-                new Refused(new Refusal(Errors.INVALID_REPLICATION_FACTOR, few.why()));
+                new Refused(new Refusal(Errors.INVALID_REPLICATION_FACTOR,
+                        few.why() + room.cordoned().stream().min(Integer::compare)
+                                .map(id -> " " + CordonedBrokers.explain(id)).orElse("")));
         };
     }
 
@@ -74,7 +78,8 @@ sealed interface NewPartitions {
         NewPartitions checked = within(room, topic);
         if (checked instanceof Placed || !(this instanceof Placed(List<BrokerIds> replicas)))
             return checked;
-        return new LimitedPlacement(UsableBroker.of(image, context), replicas.getFirst().size(), room::of)
+        return new LimitedPlacement(UsableBroker.of(image, context, room.cordoned()),
+                replicas.getFirst().size(), room::of)
                 .place(replicas.size(), load, context.randomness()).<NewPartitions>map(Placed::new)
                 .orElse(checked);
     }

@@ -246,7 +246,7 @@ final class TopicCreation {
         if (partitions < 1)
             return notPlaced(Errors.INVALID_PARTITIONS,
                     "The number of partitions must be at least 1, or -1 for the default.");
-        return NewPartitions.place(image, context, partitions, replicationFactor, TopicLoad.NONE, batch)
+        return NewPartitions.place(image, context, partitions, replicationFactor, TopicLoad.NONE, batch, room)
                 .placedWithin(room, topic.name(), image, context, TopicLoad.NONE);
     }
 

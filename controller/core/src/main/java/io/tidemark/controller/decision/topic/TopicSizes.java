@@ -14,7 +14,7 @@ final class TopicSizes {
         return config.get(partitionsKey(topic));
     }
 
-    /** @param brokers the number of registered brokers */
+    /** @param brokers the number of registered brokers, cordoned ones included: a cordon must not lower the result */
     static int replicationFactor(String topic, NodeConfig config, int brokers) {
         int wanted = config.get(replicationFactorKey(topic));
         return Topic.isInternal(topic) ? Math.max(1, Math.min(wanted, brokers)) : wanted;

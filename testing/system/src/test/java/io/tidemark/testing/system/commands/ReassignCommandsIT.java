@@ -62,6 +62,7 @@ class ReassignCommandsIT {
                 .contains("Done: all partitions have their new replicas");
         assertThat(run(0, "topics", "describe", "orders")).doesNotContain("throttled");
         assertThat(run(0, "brokers", "drain", "3")).contains("Nothing has to move", "brokers unregister 3");
+        assertThat(run(0, "brokers", "uncordon", "3")).contains("Uncordoned broker 3");
     }
 
     private void writeRecords() throws Exception {

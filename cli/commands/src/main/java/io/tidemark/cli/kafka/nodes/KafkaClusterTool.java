@@ -11,12 +11,14 @@ import java.util.Comparator;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The tool {@code kafka-cluster.sh}; its options follow the subcommand. */
-@Command(name = "kafka-cluster.sh", description = "Shows the cluster's id and nodes, and unregisters nodes, with the options and the output of Kafka's tool.", footer = {
-    "", "Example:", "  kafka-cluster.sh cluster-id --bootstrap-server 127.0.0.1:9092"})
+@Command(name = "kafka-cluster.sh", description = "Shows the cluster's id and nodes, and unregisters nodes, with the options and the output of Kafka's tool.", subcommands = {
+    KafkaClusterTool.PrintId.class, KafkaClusterTool.ListEndpoints.class,
+    KafkaClusterTool.ListApiVersions.class, KafkaClusterTool.UnregisterBrokerId.class,
+    KafkaClusterTool.UnregisterControllerId.class}, footer = {
+        "", "Example:", "  kafka-cluster.sh cluster-id --bootstrap-server 127.0.0.1:9092"})
 public final class KafkaClusterTool extends ConsoleCommand {
     private static final int COLUMN_WIDTH = 10;
 
@@ -28,18 +30,21 @@ public final class KafkaClusterTool extends ConsoleCommand {
     }
 
     @Command(name = "cluster-id", description = "Prints the cluster's id.")
-    void clusterId(@Mixin ClusterToolOptions options) throws CommandException {
-        try (ClusterClient client = options.connect()) {
+    static final class PrintId extends ClusterToolAction {
+        @Override
+        void run(ClusterClient client) throws CommandException {
             String id = client.await(client.admin().describeCluster().clusterId());
             out().println(ConsoleText.sanitize("Cluster ID: " + id));
         }
     }
 
     @Command(name = "list-endpoints", description = "Lists the addresses of the brokers or controllers.")
-    void listEndpoints(@Mixin ClusterToolOptions options,
-            @Option(names = "--include-fenced-brokers", description = "Also list brokers that are fenced.") boolean withFenced)
-            throws CommandException {
-        try (ClusterClient client = options.connect()) {
+    static final class ListEndpoints extends ClusterToolAction {
+        @Option(names = "--include-fenced-brokers", description = "Also list brokers that are fenced.")
+        private boolean withFenced;
+
+        @Override
+        void run(ClusterClient client) throws CommandException {
             Collection<Node> nodes = client.await(client.admin()
                     .describeCluster(new DescribeClusterOptions().includeFencedBrokers(withFenced)).nodes());
             int rackWidth = nodes.stream().anyMatch(Node::hasRack) ? 0 : COLUMN_WIDTH;
@@ -55,32 +60,38 @@ public final class KafkaClusterTool extends ConsoleCommand {
     }
 
     @Command(name = "api-versions", description = "Lists the APIs of each broker or controller.")
-    void apiVersions(@Mixin ClusterToolOptions options) throws CommandException {
-        try (ClusterClient client = options.connect();
-                ApiVersionsClient versions = new ApiVersionsClient(options.settings())) {
-            client.await(client.admin().describeCluster().nodes()).stream()
-                    .sorted(Comparator.comparingInt(Node::id)).map(versions::describe)
-                    .forEach(out()::println);
+    static final class ListApiVersions extends ClusterToolAction {
+        @Override
+        void run(ClusterClient client) throws CommandException {
+            try (ApiVersionsClient versions = new ApiVersionsClient(settings())) {
+                client.await(client.admin().describeCluster().nodes()).stream()
+                        .sorted(Comparator.comparingInt(Node::id)).map(versions::describe)
+                        .forEach(out()::println);
+            }
         }
     }
 
     @Command(name = "unregister", description = "Unregisters a broker.")
-    void unregister(@Mixin ClusterToolOptions options,
-            @Option(names = {"-i",
-                "--id"}, paramLabel = "N", required = true, description = "The broker's node.id.") int id)
-            throws CommandException {
-        try (ClusterClient client = options.connect()) {
+    static final class UnregisterBrokerId extends ClusterToolAction {
+        @Option(names = {"-i",
+            "--id"}, paramLabel = "N", required = true, description = "The broker's node.id.")
+        private int id;
+
+        @Override
+        void run(ClusterClient client) throws CommandException {
             client.await(client.admin().unregisterBroker(id).all());
             out().println("Broker " + id + " is no longer registered.");
         }
     }
 
     @Command(name = "unregister-controller", description = "Unregisters a controller that is no voter.")
-    void unregisterController(@Mixin ClusterToolOptions options,
-            @Option(names = {"-i",
-                "--id"}, paramLabel = "N", required = true, description = "The controller's node.id.") int id)
-            throws CommandException {
-        try (ClusterClient client = options.connect()) {
+    static final class UnregisterControllerId extends ClusterToolAction {
+        @Option(names = {"-i",
+            "--id"}, paramLabel = "N", required = true, description = "The controller's node.id.")
+        private int id;
+
+        @Override
+        void run(ClusterClient client) throws CommandException {
             client.await(client.admin().unregisterController(id).all());
             out().println("Controller " + id + " is no longer registered.");
         }

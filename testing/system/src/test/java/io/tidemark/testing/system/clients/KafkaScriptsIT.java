@@ -217,6 +217,14 @@ class KafkaScriptsIT {
     }
 
     @Test
+    void theClusterToolUnregistersTheNodeOfItsOption() throws Exception {
+        assertThat(shell("bin/kafka-cluster unregister-controller --id 77 -b " + servers))
+                .isEqualTo("Controller 77 is no longer registered.\n");
+        assertThat(shell("bin/kafka-cluster unregister --id 78 -b " + servers + " 2>&1; echo $?"))
+                .contains(" 78 ").endsWith("\n1\n");
+    }
+
+    @Test
     void theHealthCheckFailsIfAServerAcceptsButDoesNotAnswer() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             Files.writeString(directory.resolve("impatient"), "request.timeout.ms=100");

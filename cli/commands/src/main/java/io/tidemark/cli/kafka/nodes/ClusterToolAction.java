@@ -1,18 +1,17 @@
 package io.tidemark.cli.kafka.nodes;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectionOptions;
 import io.tidemark.cli.kafka.OptionRules;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-/** The options that all subcommands of {@code kafka-cluster.sh} have. Only that tool has these short names. */
-final class ClusterToolOptions {
+/** A subcommand of {@code kafka-cluster.sh}, the only tool that has these short options. */
+abstract class ClusterToolAction extends ConsoleCommand {
     @Option(names = {"-b",
         "--bootstrap-server"}, paramLabel = "HOST:PORT[,..]", description = ConnectionOptions.SERVERS_DESCRIPTION)
     private @Nullable String servers;
@@ -25,10 +24,17 @@ final class ClusterToolOptions {
         "--bootstrap-controller"}, paramLabel = "HOST:PORT[,..]", description = "Connect to these controllers instead of brokers.")
     private @Nullable String controllers;
 
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec;
+    abstract void run(ClusterClient client) throws CommandException;
 
-    ClusterClient connect() throws CommandException {
+    @Override
+    public final Integer call() throws CommandException {
+        try (ClusterClient client = connect()) {
+            run(client);
+        }
+        return 0;
+    }
+
+    private ClusterClient connect() throws CommandException {
         OptionRules rules = new OptionRules(spec);
         rules.exclude("--bootstrap-server", "--bootstrap-controller");
         rules.exclude("--include-fenced-brokers", "--bootstrap-controller");

@@ -37,6 +37,7 @@
     <module>broker/server</module>
     <module>cli/commands</module>
     <module>cli/verify</module>
+    <module>deploy/junit</module>
     <module>deploy/app</module>
   </modules>
 

@@ -17,6 +17,11 @@
       <destName>tidemark.jar</destName>
     </file>
     <file>
+      <source>../junit/target/tidemark-junit-${project.version}.jar</source>
+      <outputDirectory>junit</outputDirectory>
+      <destName>tidemark-junit.jar</destName>
+    </file>
+    <file>
       <source>../../LICENSE</source>
     </file>
     <file>

@@ -82,14 +82,14 @@ final class StoreCheck implements Forwarding {
                 new Outcome.Answered<>(
                         ErrorResponses.of(key, version, body, Errors.INVALID_REQUEST, reason)));
         List<BrokerConfigChange> all = BrokerConfigChange.in(body, () -> newest.get().ownValues());
-        Optional<String> ignoredLimit = all.stream().filter(each -> each.brokerId() == ownId)
+        Optional<String> ignored = all.stream().filter(each -> each.brokerId() == ownId)
                 .flatMap(each -> Stream.concat(ignoredLimits(each), ignoredCordon(each).stream()))
                 .findFirst();
         List<BrokerConfigChange> changes = all.stream()
                 .filter(each -> each.brokerId() == ownId ? each.affectsSecurity() : each.setsSecurity())
                 .toList();
-        if (ignoredLimit.isPresent() || changes.isEmpty()) {
-            ignoredLimit.ifPresentOrElse(refuse, forward);
+        if (ignored.isPresent() || changes.isEmpty()) {
+            ignored.ifPresentOrElse(refuse, forward);
             return;
         }
         try {

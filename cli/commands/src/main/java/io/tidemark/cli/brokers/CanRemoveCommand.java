@@ -15,6 +15,7 @@ import picocli.CommandLine.Parameters;
             "  tidemark brokers can-remove 4 5"})
 final class CanRemoveCommand extends SafetyCommand {
     @Parameters(paramLabel = "N", arity = "1..*", description = "The node.id of each node.")
+    @SuppressWarnings("FieldCanBeFinal") // picocli sets it.
     private Set<Integer> ids = new TreeSet<>();
 
     @Override

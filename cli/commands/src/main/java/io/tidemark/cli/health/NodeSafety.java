@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public record NodeSafety(ObservedCluster cluster, long committedOffset, Set<Integer> currentVoters) {
     private static final String ACCEPT = "; add more, or pass --accept-downtime";
 
-    /** @param acceptsDowntime whether to accept an outage that even a healthy cluster would have */
+    /** With {@code acceptsDowntime}, an outage that even a healthy cluster would have is no reason. */
     public List<String> againstStopping(int id, boolean acceptsDowntime) {
         return ifCurrent(quorum -> {
             if (broker(id).isEmpty() && !has(quorum.voters(), id) && !has(quorum.observers(), id))

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
 
 /**
@@ -53,6 +54,12 @@ public record BrokerPlacements(List<NodeStatusResponse> statuses) {
     /** As {@link #find}, with no replicas and no cordon for an unknown broker. */
     public BrokerPlacement get(int id) {
         return find(id).orElse(BrokerPlacement.getDefaultInstance());
+    }
+
+    public Stream<Integer> drainedAutomatically() {
+        return statuses.stream().flatMap(each -> each.getPlacementsList().stream())
+                .filter(BrokerPlacement::getDrainedAutomatically).map(BrokerPlacement::getBrokerId)
+                .distinct();
     }
 
     /** Whether all responses agree on a fact about a broker. */

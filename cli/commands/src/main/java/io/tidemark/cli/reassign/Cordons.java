@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -41,14 +42,17 @@ public final class Cordons {
 
     /** Undoes any kind of drain. A cordon in a file, or of directories by name, is only reported. */
     public void uncordon(int id) throws CommandException {
-        BrokerPlacement before = BrokerPlacements.read(client, client.brokers()).get(id);
+        BrokerPlacements all = BrokerPlacements.read(client, client.brokers());
+        BrokerPlacement before = all.get(id);
         if (hasAll(before)) {
             boolean hasNames = before.getDirectoryCount() > 1;
             alter(Integer.toString(id), hasNames ? OpType.SUBTRACT : OpType.DELETE, DIRECTORIES,
                     hasNames ? CordonConfig.ALL : null);
         }
+        // Subtracting would drop the other brokers as well, if the list comes from a file.
         if (before.getDrainedAutomatically())
-            alter("", OpType.SUBTRACT, DRAINED, Integer.toString(id));
+            alter("", OpType.SET, DRAINED, all.drainedAutomatically().filter(each -> each != id)
+                    .map(String::valueOf).collect(Collectors.joining(",")));
         if (await(id, each -> !hasAll(each) && !each.getDrainedAutomatically()).getCordoned())
             throw new CommandException(
                     ("Broker %d stays cordoned, by its file or by the names of all its directories; "

@@ -82,6 +82,11 @@ class DrainIT {
         assertThat(run(0, "brokers unregister 2 --if-exists")).contains("is not registered");
         cluster.start(2);
         run(0, "topics create both --replicas 2");
+
+        run(0, "configs set --all-brokers auto.replica.rebalance.enable=true replica.rebalance.drained.brokers=1,2");
+        await("cluster status", "Cordoned:    brokers 1 and 2\n");
+        run(0, "brokers uncordon 2");
+        await("cluster status", "Cordoned:    broker 1\n");
     }
 
     @Test

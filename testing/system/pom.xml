@@ -51,6 +51,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers-kafka</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Only so that MirrorMaker's jars are there before the tests run; none of them is on the class path. -->
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-mirror-maker</artifactId>

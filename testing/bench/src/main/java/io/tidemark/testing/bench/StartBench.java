@@ -1,9 +1,11 @@
 package io.tidemark.testing.bench;
 
 import io.tidemark.testing.bench.ClusterComparison.Pair;
+import io.tidemark.testing.bench.container.ContainerStart;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.ServerCluster;
+import io.tidemark.testing.cluster.SystemCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -13,11 +15,13 @@ import java.util.Map;
 
 /**
  * Measures how long {@code tidemark topics list} takes from its start to its end, beside {@code kafka-topics --list} of
- * Apache Kafka 4.4.0, in turns and against the same node. {@code -Drounds=N} sets the number of measurements.
+ * Apache Kafka 4.4.0, in turns and against the same node. With Docker, the part {@code container} measures the
+ * start of both servers. {@code -Drounds=N} sets the number of measurements.
  */
 final class StartBench implements Part {
     private static final Targets TARGETS = new Targets(
-            List.of(Targets.atMost("list_s", 0.5), Targets.atMost("list_s_ratio", 0.5)));
+            List.of(Targets.atMost("list_s", 0.5), Targets.atMost("list_s_ratio", 0.5),
+                    Targets.atMost("container_s", 2), Targets.atMost("container_s_ratio", 0.33)));
     private static final int ROUNDS = Integer.getInteger("rounds", 10);
     private static final String TOPIC = "orders";
     /** The flags that Kafka's scripts give to its tools. */
@@ -28,8 +32,24 @@ final class StartBench implements Part {
     private StartBench() {}
 
     public static void main(String[] arguments) throws Exception {
-        new BenchmarkRunner("start", StartBench.class, List.of(), Map.of("list", new StartBench()), TARGETS)
+        new BenchmarkRunner("start", StartBench.class, List.of(), parts(), TARGETS)
                 .run(arguments);
+    }
+
+    private static Map<String, Part> parts() {
+        boolean hasDocker = SystemCommand.failureOf(List.of("docker", "info")) == null;
+        return hasDocker ? Map.of("list", new StartBench(), "container", StartBench::measureContainers)
+                : Map.of("list", new StartBench());
+    }
+
+    private static void measureContainers(Path directory, Figures figures) throws Exception {
+        try (ContainerStart start = new ContainerStart(directory)) {
+            List<Pair<Double>> rounds = new ArrayList<>();
+            for (int round = 0; round <= ROUNDS; round++)
+                rounds.add(new Pair<>(start.ours(), start.kafkas()));
+            rounds.removeFirst();
+            figures.put("container_s", rounds, each -> each);
+        }
     }
 
     @Override

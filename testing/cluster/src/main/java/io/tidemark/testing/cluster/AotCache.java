@@ -64,7 +64,7 @@ public final class AotCache {
 
     /** The cache for the nodes of a distribution, if it can have one. */
     public static Optional<Path> nodeCache(Path launcher) throws Exception {
-        // A launcher in an image is not there, and the image has no cache.
+        // A launcher in an image is not there.
         if (DIRECTORY.isEmpty() || !Files.exists(launcher))
             return Optional.empty();
         Path cache = recorded(launcher);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.RestartPolicy;
+import io.tidemark.testing.cluster.BuiltImage;
 import io.tidemark.testing.cluster.SteadyProducer;
 import io.tidemark.testing.cluster.WrittenRecords;
 import java.io.InputStream;
@@ -38,6 +39,7 @@ class ContainersIT {
 
     @BeforeAll
     static void bringUp() throws Exception {
+        BuiltImage.name(); // Compose then finds its layers in the cache.
         cluster = new ComposedCluster(DEPLOY.resolve("docker-compose.yml"));
         cluster.start();
     }

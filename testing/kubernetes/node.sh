@@ -31,14 +31,6 @@ remove_cgroups() {
   done < "$dir/cgroups"
 }
 
-# cover FILE TEXT: gives a file another content, in this mount namespace only.
-cover() {
-  local copy
-  copy=$(mktemp -p /run)
-  echo "$2" > "$copy"
-  mount --bind "$copy" "$1"
-}
-
 # Replaces everything of the machine that the kubelet and containerd write to.
 isolate_node() {
   local path type options setting
@@ -47,15 +39,17 @@ isolate_node() {
     mount -t "$type" -o "$options" cgroup "$path"
   done <<< "$(findmnt --raw --noheadings --types cgroup,cgroup2 --output TARGET,FSTYPE,FS-OPTIONS)"
   mkdir lib
+  printf 'nameserver %s\nsearch svc.cluster.local cluster.local\n' "$address" > resolv.conf
+  mount --bind resolv.conf /etc/resolv.conf
   mount -t tmpfs tmpfs /run
   mount --bind lib /var/lib
   mount --bind logs /var/log
-  # The kubelet requires these values, which have no namespace.
+  # The kubelet requires these values, which have no namespace, so it reads them from plain files.
   for setting in vm/{overcommit_memory=1,panic_on_oom=0} kernel/{panic=10,panic_on_oops=1} \
     kernel/keys/{root_maxkeys=1000000,root_maxbytes=25000000}; do
-    cover "/proc/sys/${setting%=*}" "${setting#*=}"
+    echo "${setting#*=}" > "/run/${setting##*/}"
+    mount --bind "/run/${setting##*/}" "/proc/sys/${setting%=*}"
   done
-  cover /etc/resolv.conf "nameserver $address"$'\nsearch svc.cluster.local cluster.local'
   mount --make-rshared /
   hostname node
 }

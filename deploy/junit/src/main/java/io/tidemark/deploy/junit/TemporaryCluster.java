@@ -15,11 +15,11 @@ final class TemporaryCluster {
     private final List<TidemarkNode> nodes = new ArrayList<>();
     private final PortClaims ports = new PortClaims();
     private final Reaper reaper;
-    private final ClusterWait wait;
+    private final BoundedWait wait;
 
     private TemporaryCluster(Reaper reaper, Duration timeout) {
         this.reaper = reaper;
-        wait = new ClusterWait(nodes, timeout);
+        wait = new BoundedWait(nodes, timeout);
     }
 
     /** Returns a healthy cluster, or leaves nothing behind. */
@@ -76,7 +76,7 @@ final class TemporaryCluster {
             Set<Integer> leaders = new HashSet<>();
             for (TidemarkNode node : running)
                 leaders.add(node.client().metadata().leader(partition));
-            ClusterWait.require(leaders.size() == 1 && ids(running).containsAll(leaders),
+            BoundedWait.require(leaders.size() == 1 && ids(running).containsAll(leaders),
                     "the nodes report the leaders " + leaders);
             return leaders.iterator().next();
         });

@@ -19,12 +19,12 @@ public final class TidemarkNode {
     private final NodeLayout layout;
     private final ProcessBuilder command;
     private final Reaper reaper;
-    private final ClusterWait wait;
+    private final BoundedWait wait;
     /** The state that the test has asked for, which a crash does not change. */
     private volatile RunState state = RunState.DOWN;
     private volatile @Nullable Process process;
 
-    TidemarkNode(NodeLayout layout, ProcessBuilder command, Reaper reaper, ClusterWait wait) {
+    TidemarkNode(NodeLayout layout, ProcessBuilder command, Reaper reaper, BoundedWait wait) {
         this.layout = layout;
         this.command = command;
         this.reaper = reaper;
@@ -63,7 +63,7 @@ public final class TidemarkNode {
         process().destroy();
         try {
             wait.until(this + " has stopped",
-                    () -> ClusterWait.require(!process().isAlive(), "it is still running"));
+                    () -> BoundedWait.require(!process().isAlive(), "it is still running"));
         } finally {
             kill();
         }

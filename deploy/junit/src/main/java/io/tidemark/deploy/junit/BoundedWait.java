@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Repeats an attempt while it throws an {@link IOException}, until the timeout or until a node crashes. */
-record ClusterWait(List<TidemarkNode> nodes, Duration timeout) {
+record BoundedWait(List<TidemarkNode> nodes, Duration timeout) {
     private static final long PAUSE_MS = 50;
 
     interface RepeatedQuery<T> {

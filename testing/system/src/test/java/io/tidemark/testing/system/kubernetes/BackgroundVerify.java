@@ -23,6 +23,15 @@ import java.util.stream.Collectors;
 final class BackgroundVerify implements AutoCloseable {
     private static final Pattern TOPIC = Pattern.compile("tidemark-verify-[0-9a-f]+-[ab]");
 
+    /**
+     * The address of a deleted pod drops packets. By default a client waits 10 seconds for it, which is all the time
+     * that verify gives a transaction.
+     */
+    private static final String CLIENT_CONFIG = """
+            socket.connection.setup.timeout.ms=1000
+            socket.connection.setup.timeout.max.ms=2000
+            """;
+
     private final HelmRelease release;
     private final Path history;
     private final Path log;
@@ -33,9 +42,11 @@ final class BackgroundVerify implements AutoCloseable {
         this.release = release;
         history = release.testbed().directory().resolve("history");
         log = history.resolveSibling("verify.err");
+        Path config = Files.writeString(history.resolveSibling("client.properties"), CLIENT_CONFIG);
         step("start");
         process = release
-                .tidemark("verify", "--duration", "2h", "--rate", "100", "--keep", "--history",
+                .tidemark("verify", "--duration", "2h", "--rate", "100", "--keep", "--command-config",
+                        config.toString(), "--history",
                         history.toString())
                 .start(history.resolveSibling("verify.out"), log);
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Operates a release with running pods under load. {@code -Dchart.set=KEY=VALUE,...} overrides values of the chart. */
-@EnabledIfSystemProperty(named = "campaign", matches = "kubernetes", disabledReason = "runs pods for ten minutes")
+@EnabledIfSystemProperty(named = "campaign", matches = "kubernetes", disabledReason = "runs pods for several minutes")
 class ChartOperationsIT {
     private static final String IMAGE = "localhost/tidemark-" + ProcessHandle.current().pid();
     private static final String ON_ONE_MACHINE = "pods.onePerMachine=false,brokers.resources.requests.cpu=250m";

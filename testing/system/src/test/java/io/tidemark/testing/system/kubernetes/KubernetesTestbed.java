@@ -33,7 +33,7 @@ record KubernetesTestbed(Path directory) {
     /** Builds the distribution's image, and moves it to the node under these names. */
     void loadImage(String... names) throws Exception {
         Command docker = Command.in(directory, "docker");
-        Command build = docker.with("build", ROOT.resolve("deploy").toString());
+        Command build = docker.with("build", "--force-rm", ROOT.resolve("deploy").toString());
         for (String name : names)
             build = build.with("--tag", name);
         output(build);

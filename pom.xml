@@ -95,6 +95,7 @@
     <jose4j.version>0.9.6</jose4j.version>
     <awssdk.version>2.59.7</awssdk.version>
     <s3proxy.version>4.1.0</s3proxy.version>
+    <snakeyaml.version>2.5</snakeyaml.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <junit.version>6.1.3</junit.version>
     <jqwik.version>1.9.3</jqwik.version>

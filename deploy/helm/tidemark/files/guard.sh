@@ -32,7 +32,7 @@ fi
 
 if ((BROKERS < old_brokers)); then
   mapfile -t ids < <(seq $((FIRST_BROKER_ID + BROKERS)) $((FIRST_BROKER_ID + old_brokers - 1)))
-  tidemark brokers can-remove "${ids[@]}" ||
+  tidemark brokers can-remove --wait 10s "${ids[@]}" ||
     refuse "going from $old_brokers to $BROKERS brokers needs 'tidemark brokers drain ID' first, for: ${ids[*]}"
 fi
 echo "No data and no vote is left behind."

@@ -33,4 +33,4 @@ fi
 
 IFS=,
 settings+=("node.id=$id" "process.roles=${roles[*]}" "listeners=${listeners[*]}" "advertised.listeners=${advertised[*]}")
-exec tidemark node "${0%/*}/server.properties" "${settings[@]/#/--override=}" "$@"
+exec tidemark node "${0%/*}/$COMPONENT.properties" "${settings[@]/#/--override=}" "$@"

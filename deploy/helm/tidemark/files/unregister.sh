@@ -8,13 +8,9 @@ if ! registered=$(tidemark brokers list --json); then
   exit 0
 fi
 
-stop_seconds=180
 while read -r broker; do
   [[ $broker =~ \"$NAME-([0-9]+)\."$DOMAIN" ]] || continue
   index=${BASH_REMATCH[1]}
   ((index >= BROKERS)) || continue
-  until tidemark brokers unregister $((FIRST_BROKER_ID + index)); do
-    ((SECONDS < stop_seconds)) || exit 1
-    sleep 3
-  done
+  tidemark brokers unregister --if-exists --wait 3m $((FIRST_BROKER_ID + index))
 done <<< "$registered"

@@ -87,10 +87,16 @@ remote.log.storage.s3.{{ $key }}: {{ quote $value }}
 {{- end }}
 {{- end }}
 
+{{/* Takes the root and a component. A controller would warn of keys for the brokers' listeners. */}}
 {{- define "tidemark.serverProperties" -}}
-{{- range list (include "tidemark.settings" . | fromYaml) .Values.config }}
+{{- $ := first . }}
+{{- $isBroker := eq (last .) "broker" }}
+{{- range list (include "tidemark.settings" $ | fromYaml) $.Values.config }}
 {{- range $key, $value := . }}
-{{ $key }}={{ include "tidemark.text" $value | replace "\\" "\\\\" | replace "\n" "\\n" | replace "\r" "\\r" }}
+{{- if or $isBroker (not (regexMatch `^listener\.name\.(clients|external|brokers)\.` $key)) }}
+{{- $text := include "tidemark.text" $value }}
+{{ $key }}={{ if regexMatch "^[ \t]" $text }}\{{ end }}{{ $text | replace "\\" "\\\\" | replace "\n" "\\n" | replace "\r" "\\r" }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -2,7 +2,9 @@ apiVersion: v1
 kind: ConfigMap
 {{ include "tidemark.metadata" (list . "") }}
 data:
-  server.properties: | {{- include "tidemark.serverProperties" . | indent 4 }}
+  {{- range $component, $_ := include "tidemark.sets" . | fromYaml }}
+  {{ $component }}.properties: | {{- include "tidemark.serverProperties" (list $ $component) | indent 4 }}
+  {{- end }}
   admin.properties: | {{- include "tidemark.adminProperties" . | nindent 4 }}
   start.sh: | {{- .Files.Get "files/start.sh" | trim | nindent 4 }}
   declared.sh: {{ include "tidemark.declared" . | toJson }}

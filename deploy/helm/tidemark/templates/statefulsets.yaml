@@ -25,7 +25,8 @@ spec:
     metadata:
       labels: {{ merge (dict) $labels $pods.labels | toJson }}
       annotations:
-        checksum/config: {{ print (include "tidemark.serverProperties" $) ($.Files.Get "files/start.sh") | sha256sum | quote }}
+        kubectl.kubernetes.io/default-container: tidemark
+        checksum/config: {{ print (include "tidemark.serverProperties" (list $ $component)) ($.Files.Get "files/start.sh") | sha256sum | quote }}
         {{- with $pods.annotations }}{{ toYaml . | nindent 8 }}{{ end }}
     spec:
       {{- include "tidemark.pod" $ | nindent 6 }}

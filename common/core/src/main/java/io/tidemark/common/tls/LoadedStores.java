@@ -3,7 +3,7 @@ package io.tidemark.common.tls;
 import io.netty.handler.ssl.ClientAuth;
 import io.tidemark.common.port.OsDisk;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyException;
@@ -108,9 +108,14 @@ public final class LoadedStores implements SslEngineFactory {
     }
 
     /** A store is one file, or a directory with the two files of a Kubernetes TLS Secret. */
-    private static List<Path> files(Path location) {
-        return Files.isDirectory(location) ? List.of(location.resolve("tls.key"), location.resolve("tls.crt"))
-                : List.of(location);
+    private static List<Path> files(Path location) throws IOException {
+        Path key = location.resolve("tls.key");
+        try {
+            return OsDisk.INSTANCE.exists(key) ? List.of(key, location.resolve("tls.crt"))
+                    : List.of(location);
+        } catch (FileSystemException notADirectory) {
+            return List.of(location);
+        }
     }
 
     /** Returns when the files were last modified; fails if one is missing. */

@@ -9,6 +9,7 @@ import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,8 @@ class CommandsIT {
     @TempDir
     Path temporary;
 
+    private final Map<String, String> variables = new HashMap<>();
+
     @BeforeAll
     static void startANode() throws Exception {
         cluster = TidemarkCluster.create(home, LAUNCHER, 1, SETTINGS);
@@ -69,6 +72,15 @@ class CommandsIT {
         assertThat(runOk("", "topics", "delete", "made", "--yes")).isEqualTo("Deleted 'made'\n");
         assertThat(run("", "topics", "describe", "made").err())
                 .contains("There is no topic 'made'; 'tidemark topics create made' creates it");
+    }
+
+    @Test
+    void theConfigOfTheVariableAppliesUnlessServersAreNamed() throws Exception {
+        Path file = Files.writeString(temporary.resolve("default.properties"), "security.protocol=PIGEON");
+        variables.put("TIDEMARK_COMMAND_CONFIG", file.toString());
+
+        assertThat(run("", "topics", "list").err()).contains("security.protocol");
+        assertThat(run("", "topics", "list", "-b", cluster.bootstrapServers()).exitCode()).isZero();
     }
 
     @Test
@@ -387,6 +399,7 @@ class CommandsIT {
         ProcessBuilder builder = new ProcessBuilder(command).redirectInput(in.toFile())
                 .redirectOutput(out.toFile()).redirectError(err.toFile());
         builder.environment().putAll(Map.of("TIDEMARK_BOOTSTRAP", cluster.bootstrapServers()));
+        builder.environment().putAll(variables);
         builder.environment().keySet()
                 .removeAll(List.of("TIDEMARK_DEBUG", "JAVA_TOOL_OPTIONS", "TIDEMARK_OPTS"));
         return builder.start();

@@ -1,0 +1,143 @@
+package io.tidemark.deploy.helm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.cli.cluster.PropertiesFile;
+import io.tidemark.deploy.Tidemark;
+import io.tidemark.deploy.helm.RenderedChart.ProgramExit;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs the pods' scripts with the files and variables that the chart gives them. */
+@EnabledIf(value = "io.tidemark.deploy.helm.RenderedChart#hasHelm", disabledReason = "needs helm")
+class ChartScriptsTest {
+    private static final String PRINTS_ARGUMENTS = "printf '%s\\n' \"$@\"";
+    private static final String FAILS = "echo \"$*.\" >&2; exit 1";
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @MethodSource("io.tidemark.deploy.helm.ChartTemplatesTest#variants")
+    void everyNodeAcceptsItsConfiguration(String variant) throws Exception {
+        RenderedChart chart = RenderedChart.of(variant);
+        chart.mount(directory);
+        for (JsonNode set : chart.all("StatefulSet")) {
+            for (int index = 0; index < set.requiredAt("/spec/replicas").asInt(); index++) {
+                String[] arguments = start(set, index, "zone-a").successfulOutput().split("\n", 0);
+                StringWriter report = new StringWriter();
+                PrintWriter out = new PrintWriter(report);
+
+                assertThat(Tidemark.run(arguments, Map.of(), out, out)).as("%s", report).isZero();
+                assertThat(report.toString())
+                        .doesNotContainPattern("(?m)^ *\\S+ +(ignored|accepted|no effect)");
+            }
+        }
+    }
+
+    @Test
+    void aPodsIndexDecidesItsRolesAndAddress() throws Exception {
+        RenderedChart chart = RenderedChart.of("node-ports", "--set-json=brokers.idOffset=1000000");
+        chart.mount(directory);
+        JsonNode set = chart.get("StatefulSet", "tidemark");
+
+        assertThat(start(set, 2, "a").output()).contains("node.id=1000002\n", "roles=broker,controller\n");
+        assertThat(start(set, 3, "b").output()).contains("roles=broker\n", "broker.rack=b\n",
+                "EXTERNAL://[2001:db8::1]:31103\n");
+        assertThat(chart.get("Service", "tidemark-external-3").findValuesAsText("nodePort"))
+                .containsExactly("31103");
+        assertThat(start(set, 3, "").output()).contains("has no zone").doesNotContain("--override");
+    }
+
+    private ProgramExit start(JsonNode set, int index, String zone) throws Exception {
+        Map<String, String> variables = RenderedChart.variables(set);
+        variables.replace("POD_NAME", set.at("/metadata/name").asText() + "-" + index);
+        variables.replace("HOST_IP", "2001:db8::1");
+        variables.replace("ZONE", zone);
+        variables.replace("ZONE_FILE", Files.writeString(directory.resolve("zone"), zone).toString());
+        return RenderedChart.bash(directory, PRINTS_ARGUMENTS, variables, directory + "/start.sh", "--check");
+    }
+
+    @Test
+    void valuesStayTextInPropertiesAndScripts() throws Exception {
+        RenderedChart.of("secured", """
+                --set-json=config={"big": 1000000000000, "ratio": 0.5, "text": " a\\\\b\\nnode.id=9"}\
+                """).mount(directory);
+
+        assertThat(PropertiesFile.read(directory.resolve("broker.properties"))).containsAllEntriesOf(
+                Map.of("big", "1000000000000", "ratio", "0.5", "text", " a\\b\nnode.id=9"));
+        assertThat(RenderedChart.bash(directory, PRINTS_ARGUMENTS, Map.of(), "-c",
+                "topic() { tidemark \"$@\"; }; acl() { tidemark \"$@\"; }; user() { :; }; source \"$0\"",
+                directory + "/declared.sh").successfulOutput().lines())
+                .contains("--config=retention.bytes=1000000000", "--group=billing's $(group)");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            plain    | image.tag=next                        | 0 | left behind
+            plain    | brokers.replicas=6                    | 0 | left behind
+            plain    | brokers.replicas=3                    | 1 | brokers can-remove --wait 10s 13 14.
+            plain    | controllers.replicas=1                | 1 | only while the quorum works
+            plain    | controllers.separate=true             | 1 | runs with controllers.separate=false
+            plain    | brokers.idOffset=100                  | 1 | runs with brokers.idOffset=10.
+            separate | controllers.idOffset=2000             | 1 | runs with controllers.idOffset=1000
+            plain    | tls.enabled=true,tls.existingSecret=a | 1 | runs with tls.enabled=false
+            """)
+    void withoutAClusterTheGuardPassesOnlyWhatRemovesNothing(String variant, String change, int code,
+            String reason) throws Exception {
+        String running = "--set=brokers.replicas=5,brokers.idOffset=10";
+        RenderedChart.of(variant, running).mount(directory);
+
+        ProgramExit exit = hook("guard", RenderedChart.of(variant, running, "--set=" + change), FAILS);
+
+        assertThat(exit.output()).contains(reason);
+        assertThat(exit.code()).isEqualTo(code);
+    }
+
+    @Test
+    void theGuardPassesTheFirstInstallation() throws Exception {
+        assertThat(hook("guard", RenderedChart.of("secured"), FAILS).code()).isZero();
+    }
+
+    @Test
+    void aControllerIsRemovedOnlyWithoutItsVote() throws Exception {
+        RenderedChart.of("separate").mount(directory);
+        RenderedChart smaller = RenderedChart.of("separate", "--set=controllers.replicas=2");
+        String quorum = """
+                echo '{"nodes":[{"node":1001,"role":"voter"},{"node":1002,"role":"ROLE"}]}'""";
+
+        for (String role : List.of("active", "voter"))
+            assertThat(hook("guard", smaller, quorum.replace("ROLE", role)).code()).isOne();
+        assertThat(hook("guard", smaller, quorum.replace("ROLE", "observer")).code()).isZero();
+    }
+
+    @Test
+    void onlyTheBrokersOfRemovedPodsAreUnregistered() throws Exception {
+        RenderedChart chart = RenderedChart.of("plain", "--set=brokers.idOffset=10");
+
+        assertThat(hook("unregister", chart, """
+                [ "$2" = list ] || exec echo "$@"
+                printf '{"address":"%s:9094"}\\n' tidemark-2.$DOMAIN tidemark-3.$DOMAIN tidemark-4.elsewhere
+                """).successfulOutput()).isEqualTo("brokers unregister --if-exists --wait 3m 13\n");
+        assertThat(hook("unregister", chart, FAILS).successfulOutput()).contains("does not answer");
+    }
+
+    private ProgramExit hook(String name, RenderedChart chart, String fake) throws Exception {
+        JsonNode job = chart.get("Job", "tidemark-" + name);
+        Map<String, String> variables = RenderedChart.variables(job);
+        variables.replace("RUNNING", directory.toString());
+        return RenderedChart.bash(directory, fake, variables, "-c",
+                job.findValue("command").path(2).asText());
+    }
+}

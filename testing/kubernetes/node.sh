@@ -25,9 +25,13 @@ enter_cgroups() {
 }
 
 remove_cgroups() {
-  local cgroup
+  local cgroup deadline=$((SECONDS + 30))
   while read -r cgroup; do
-    [[ ! -d $cgroup ]] || find "$cgroup" -depth -type d -delete
+    # The kernel releases a cgroup some time after its last process has ended.
+    until [[ ! -d $cgroup ]] || find "$cgroup" -depth -type d -delete; do
+      ((SECONDS < deadline)) || return
+      sleep 0.5
+    done
   done < "$dir/cgroups"
 }
 

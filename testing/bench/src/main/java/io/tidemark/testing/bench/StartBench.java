@@ -44,11 +44,13 @@ final class StartBench implements Part {
 
     private static void measureContainers(Path directory, Figures figures) throws Exception {
         try (ContainerStart start = new ContainerStart(directory)) {
-            List<Pair<Double>> rounds = new ArrayList<>();
-            for (int round = 0; round <= ROUNDS; round++)
-                rounds.add(new Pair<>(start.ours(), start.kafkas()));
-            rounds.removeFirst();
-            figures.put("container_s", rounds, each -> each);
+            for (boolean usesArchives : List.of(true, false)) {
+                List<Pair<Double>> rounds = new ArrayList<>();
+                for (int round = 0; round <= ROUNDS; round++)
+                    rounds.add(new Pair<>(start.ours(), start.kafkas(usesArchives)));
+                rounds.removeFirst();
+                figures.put(usesArchives ? "container_s" : "container_plain_s", rounds, each -> each);
+            }
         }
     }
 

@@ -18,10 +18,12 @@ public final class ContainerStart implements AutoCloseable {
     /** As apache/kafka: it formats in a JVM of its own, and both JVMs have an archive of their classes. */
     private static final String KAFKA_SCRIPT = """
             env | sed -n 's/^KAFKA_//p' | awk -F= '{gsub(/_/, ".", $1); print tolower($1) "=" $2}' > /tmp/file
-            java="java -cp /kafka/* -XX:+UseG1GC -XX:+AutoCreateSharedArchive -XX:SharedArchiveFile"
+            java="java -cp /kafka/* -XX:+UseG1GC"
             set -f
-            $java=/archives/format.jsa kafka.tools.StorageTool format -t $CLUSTER_ID -c /tmp/file
-            exec $java=/archives/server.jsa -Xms1G -Xmx1G kafka.Kafka /tmp/file
+            $java -XX:+AutoCreateSharedArchive -XX:SharedArchiveFile=/archives/format.jsa \
+              kafka.tools.StorageTool format -t $CLUSTER_ID -c /tmp/file
+            exec $java -XX:+AutoCreateSharedArchive -XX:SharedArchiveFile=/archives/server.jsa \
+              -Xms1G -Xmx1G kafka.Kafka /tmp/file
             """;
     private static final int RETRY_MS = 20;
 
@@ -36,11 +38,12 @@ public final class ContainerStart implements AutoCloseable {
         return seconds(BuiltImage.name());
     }
 
-    /** The first call creates the archives. */
-    public double kafkas() throws Exception {
+    /** @param usesArchives the first such call creates them */
+    public double kafkas(boolean usesArchives) throws Exception {
         return seconds("-v", ChosenServers.KAFKA_JARS.toAbsolutePath() + ":/kafka:ro", "-v",
                 archives + ":/archives",
-                "eclipse-temurin:25-jre", "bash", "-c", KAFKA_SCRIPT);
+                "eclipse-temurin:25-jre", "bash", "-c",
+                usesArchives ? KAFKA_SCRIPT : KAFKA_SCRIPT.replaceAll(" -XX:\\S*SharedArchive\\S*", ""));
     }
 
     private double seconds(String... image) throws Exception {

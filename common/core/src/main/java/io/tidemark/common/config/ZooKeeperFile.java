@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /** Recognizes the file of a Kafka broker that keeps its metadata in ZooKeeper. */
 public final class ZooKeeperFile {
     public static final String EXPLANATION = "This is the file of a Kafka broker with ZooKeeper, which Tidemark does not"
-            + " use: it would start a cluster of its own, with one node and no topics. For several nodes, replace"
+            + " use: with it a node starts a cluster of its own, with one node and no topics. For several nodes, replace"
             + " zookeeper.connect by process.roles and controller.quorum.voters. To keep the data, copy it with"
             + " 'tidemark mirror', or migrate Kafka to KRaft with release 3.9 and then run 'tidemark adopt'.";
 

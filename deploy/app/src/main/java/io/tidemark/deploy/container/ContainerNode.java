@@ -7,7 +7,9 @@ import io.tidemark.cli.PrivateFiles;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.SystemClock;
+import io.tidemark.controller.storage.SegmentLogStorage;
 import io.tidemark.deploy.storage.KafkaStorage;
+import io.tidemark.replication.directory.LogDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
@@ -55,6 +57,8 @@ public final class ContainerNode {
     /** Checks the node's directories, and formats new ones for {@code CLUSTER_ID}. */
     public void prepare(NodeConfig config) throws CommandException, IOException {
         requireWritable(config.metadataLogDir());
+        requireWritable(config.metadataLogDir().resolve(LogDirectory.LOCK_FILE));
+        requireWritable(config.metadataLogDir().resolve(SegmentLogStorage.DIRECTORY_NAME));
         KafkaStorage.directories(config).forEach(each -> data.warning(each).ifPresent(LOG::warn));
         String clusterId = environment.getOrDefault("CLUSTER_ID", "");
         if (configures && !clusterId.isEmpty())
@@ -62,14 +66,14 @@ public final class ContainerNode {
     }
 
     /** Volumes that were prepared for Kafka's images belong to the user 1000. */
-    private static void requireWritable(Path directory) throws CommandException, IOException {
-        if (!Files.isDirectory(directory) || Files.isWritable(directory)
-                || Files.getFileStore(directory).isReadOnly())
+    private static void requireWritable(Path path) throws CommandException, IOException {
+        if (!Files.exists(path) || Files.isWritable(path)
+                || Files.getFileStore(path).isReadOnly())
             return;
         throw new CommandException(
                 ("%s belongs to user %s, and the container's user %s cannot write to it: run the"
                         + " container as its owner (user: \"%2$s\"), or change the owner")
-                        .formatted(directory, Files.getAttribute(directory, "unix:uid"),
+                        .formatted(path, Files.getAttribute(path, "unix:uid"),
                                 Files.getAttribute(Path.of("/proc/self"), "unix:uid")));
     }
 

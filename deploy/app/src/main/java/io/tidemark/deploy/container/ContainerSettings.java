@@ -21,7 +21,11 @@ import java.util.stream.Stream;
  * @param root of the container's file system
  */
 record ContainerSettings(Path root, KafkaVariables variables, DataDirectory data) {
-    private static final String SHARED_FILE = "mnt/shared/config/server.properties";
+    private static final String FILE_NAME = "server.properties";
+    /** The only folder whose file can be combined with variables. */
+    private static final String SHARED_FOLDER = "mnt/shared/config";
+    private static final List<String> CONFIG_FOLDERS = List.of(SHARED_FOLDER, "etc/tidemark", "etc/kafka",
+            "etc/kafka/docker", "etc/kafka/kraft", "opt/kafka/config", "opt/kafka/config/kraft");
     private static final String SECRETS = "etc/kafka/secrets";
     private static final String LISTENERS = "listeners";
     private static final String ADVERTISED = "advertised.listeners";
@@ -36,24 +40,46 @@ record ContainerSettings(Path root, KafkaVariables variables, DataDirectory data
         if (!variables.names().isEmpty())
             throw new ConflictingSettings("%s is mounted, and these variables are set: %s. Use one of the two"
                     .formatted(file, String.join(" ", variables.names())));
-        if (hasSharedFile())
-            throw new ConflictingSettings(
-                    "Both %s and /%s are mounted. Use one of the two".formatted(file, SHARED_FILE));
+        for (Path other : mountedFiles()) {
+            if (!other.equals(file))
+                throw new ConflictingSettings(
+                        "Both %s and %s are mounted. Use one of the two".formatted(file, other));
+        }
     }
 
     /** A file in a folder that this user cannot enter counts: without its settings the node would serve everybody. */
-    private boolean hasSharedFile() {
-        return !Files.notExists(root.resolve(SHARED_FILE), LinkOption.NOFOLLOW_LINKS);
+    private List<Path> mountedFiles() {
+        return CONFIG_FOLDERS.stream().map(each -> root.resolve(each, FILE_NAME))
+                .filter(each -> !Files.notExists(each, LinkOption.NOFOLLOW_LINKS)).toList();
+    }
+
+    /** Kafka's images ignore some of these files, and with them their restrictions. */
+    private Map<String, String> ofMountedFile() throws CommandException {
+        List<Path> files = mountedFiles();
+        for (Path file : files) {
+            if (!file.startsWith(root.resolve(SHARED_FOLDER)))
+                requireNoneBeside(file);
+        }
+        return files.isEmpty() ? Map.of() : PropertiesFile.read(files.getFirst());
+    }
+
+    /** Docker mounts an empty folder for a mistyped path. */
+    private Map<String, String> singleNode() throws CommandException {
+        for (String folder : CONFIG_FOLDERS) {
+            if (data.mounts().isMountPoint(root.resolve(folder)))
+                throw new CommandException(
+                        ("/%s is mounted, but has no %s with settings: correct the mount, or remove it"
+                                + " for a single node without authentication").formatted(folder, FILE_NAME));
+        }
+        return SINGLE_NODE;
     }
 
     /** Returns the content of a {@code server.properties}. */
     String toText() throws CommandException {
-        Map<String, String> settings = new TreeMap<>();
-        if (hasSharedFile())
-            settings.putAll(PropertiesFile.read(root.resolve(SHARED_FILE)));
+        Map<String, String> settings = new TreeMap<>(ofMountedFile());
         settings.putAll(variables.settings());
         if (settings.isEmpty())
-            settings.putAll(SINGLE_NODE);
+            settings.putAll(singleNode());
         resolveSecrets(settings);
         deriveListeners(settings);
         if (settings.getOrDefault("log.dirs", "").isEmpty() && settings.getOrDefault("log.dir", "").isEmpty())

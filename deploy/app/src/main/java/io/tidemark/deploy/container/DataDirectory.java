@@ -52,10 +52,10 @@ record DataDirectory(Path root, Mounts mounts) {
     Optional<String> warning(Path directory) {
         if (mounts.keeps(directory))
             return Optional.empty();
-        String remedy = volumes().stream().findFirst()
+        String remedy = volumes().stream().filter(each -> !hasData(each)).findFirst()
                 .map(volume -> "move the data to the volume at " + volume
-                        + ", and set log.dirs (KAFKA_LOG_DIRS) to that")
-                .orElse("mount a named volume there");
+                        + ", and name that in log.dirs (KAFKA_LOG_DIRS) or metadata.log.dir")
+                .orElse("copy the data to a new named volume, and mount that there");
         return Optional
                 .of("%s is not on a persistent volume, so its data is lost when the container is removed: %s"
                         .formatted(directory, remedy));

@@ -38,7 +38,7 @@ record DirectoryFormatter(Disk disk, Randomness randomness, int nodeId, String c
                 throw new CommandException(
                         "The log directory " + directory + " belongs to node " + found.nodeId()
                                 + " of cluster " + found.clusterId()
-                                + "; correct log.dirs or the ids, or give the node another directory");
+                                + "; correct log.dirs, node.id or the cluster id (CLUSTER_ID in a container), or give the node another directory");
             } else if (!ignoreFormatted) {
                 throw new CommandException("The log directory " + directory
                         + " is already formatted; --ignore-formatted leaves it as it is and formats the others");

@@ -65,6 +65,22 @@ class ContainerSettingsTest {
     }
 
     @Test
+    void aFileAtAnotherOfKafkasPathsIsNeverIgnored() throws Exception {
+        write("opt/kafka/config/server.properties", "listeners=SSL://:9092");
+        assertThat(lines(Map.of())).contains("listeners=SSL://:9092");
+        assertThatThrownBy(() -> lines(Map.of("KAFKA_NODE_ID", "3"))).isInstanceOf(ConflictingSettings.class);
+        write("mnt/shared/config/server.properties", "node.id=2");
+        assertThatThrownBy(() -> lines(Map.of())).hasMessageStartingWith("Both ");
+    }
+
+    @Test
+    void anEmptyMountDoesNotStartTheOpenNode() throws Exception {
+        mount("/typo", "mnt/shared/config", "ext4");
+        assertThatThrownBy(() -> lines(Map.of())).hasMessageContaining("correct the mount");
+        assertThat(lines(Map.of("KAFKA_NODE_ID", "3"))).contains("node.id=3");
+    }
+
+    @Test
     void storesAndPasswordsComeFromTheFolderOfSecrets() throws Exception {
         write("etc/kafka/secrets/password", "a\\b\r\n");
         assertThat(lines(
@@ -97,7 +113,7 @@ class ContainerSettingsTest {
         mount("/", KAFKAS, "tmpfs");
         mount("/tmp", "tmp", "ext4");
         assertThat(data().choose()).isEqualTo(root.resolve(OWN));
-        assertThat(data().warning(data().choose()).orElseThrow()).endsWith("mount a named volume there");
+        assertThat(data().warning(data().choose()).orElseThrow()).endsWith("mount that there");
     }
 
     /** Earlier images ignored that volume, and compose passes the anonymous one on to the next container. */
@@ -115,10 +131,13 @@ class ContainerSettingsTest {
 
     @Test
     void kafkasDataIsChosenForTheNodeToRefuseUnlessOursIsBesideIt() throws Exception {
+        mount(NAMED, KAFKAS, "ext4");
         write(KAFKAS + "/__cluster_metadata-0/quorum-state", "");
         assertThat(data().choose()).isEqualTo(root.resolve(KAFKAS));
         write(OWN + "/meta.properties", "");
         assertThat(data().choose()).isEqualTo(root.resolve(OWN));
+        assertThat(data().warning(data().choose()).orElseThrow()).as("no advice to overwrite")
+                .doesNotContain(KAFKAS);
     }
 
     private void mount(String source, String target, String type) {

@@ -38,7 +38,7 @@ public final class ContainerStart implements AutoCloseable {
         return seconds(BuiltImage.name());
     }
 
-    /** @param usesArchives the first such call creates them */
+    /** Starts Kafka. The first start that uses archives creates them. */
     public double kafkas(boolean usesArchives) throws Exception {
         return seconds("-v", ChosenServers.KAFKA_JARS.toAbsolutePath() + ":/kafka:ro", "-v",
                 archives + ":/archives",

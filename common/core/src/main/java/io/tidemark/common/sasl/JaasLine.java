@@ -53,9 +53,15 @@ final class JaasLine {
             return JaasContext.loadServerContext(new ListenerName(listener), mechanism.label(), settings);
         } catch (RuntimeException invalid) {
             throw new ConfigException(List.of("%s %s: write %s".formatted(name(listener, mechanism),
-                    line.isPresent() ? "is not a valid JAAS line" : "is not set, but needed",
+                    line.isPresent() ? "is not a valid JAAS line" : "is not set, but needed" + unusableFile(),
                     example(mechanism))));
         }
+    }
+
+    private static String unusableFile() {
+        String file = System.getProperty("java.security.auth.login.config");
+        return file == null ? ""
+                : ", since the JAAS file " + file + " is missing, invalid, or has no section KafkaServer";
     }
 
     /** Reads the options of a mechanism that needs none: an empty module where there is no line. */

@@ -34,6 +34,7 @@
     <module>broker/mirror</module>
     <module>broker/http</module>
     <module>broker/registry</module>
+    <module>broker/console</module>
     <module>broker/server</module>
     <module>cli/commands</module>
     <module>cli/verify</module>
@@ -85,6 +86,9 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <jte.version>3.2.5</jte.version>
+    <htmx.version>2.0.10</htmx.version>
+    <uplot.version>1.6.30</uplot.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>2.22.4</jackson.version>
     <jackson-annotations.version>2.22</jackson-annotations.version>

@@ -7,6 +7,7 @@ import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.status.Delegation;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.ScrubRequest;
@@ -35,6 +36,9 @@ final class GuardedNodeStatus implements NodeStatusHandler {
 
     /** Stands for the topics that a client may not describe, since a request without any is for all of them. */
     private static final String NO_TOPIC = "";
+    /** Only a broker that could grant itself any right may act for others, so that it gains nothing by that. */
+    private static final List<AccessRight> DELEGATION_RIGHTS = List.of(
+            AccessRight.onCluster(AclOperation.CLUSTER_ACTION), AccessRight.onCluster(AclOperation.ALTER));
 
     private final NodeStatusHandler handler;
     private final Function<ClientConnection, ClientAccess> access;
@@ -75,6 +79,8 @@ final class GuardedNodeStatus implements NodeStatusHandler {
         if (missing != null)
             return new PermittedStatus(NodeStatusRequest.getDefaultInstance(),
                     response -> withoutDetails(response, missing.missingFor(client.principal())));
+        if (request.hasDelegation())
+            logDelegation(request.getDelegation(), client);
         if (request.hasScrub())
             logScrub(request.getScrub(), client);
         if (MirrorAccess.needsAlter(request))
@@ -99,6 +105,8 @@ final class GuardedNodeStatus implements NodeStatusHandler {
 
     private static @Nullable AccessRight missing(NodeStatusRequest request, ClientAccess client) {
         List<AccessRight> needed = new ArrayList<>();
+        if (request.hasDelegation())
+            needed.addAll(DELEGATION_RIGHTS);
         if (request.hasScrub() && !client.quietly().mayOnCluster(AclOperation.CLUSTER_ACTION))
             needed.add(AccessRight.onCluster(AclOperation.ALTER));
         if (MirrorAccess.needsAlter(request))
@@ -119,14 +127,23 @@ final class GuardedNodeStatus implements NodeStatusHandler {
 
     /** Removes the names that the client may not describe: the counts in the response would show that they exist. */
     private static NodeStatusRequest permitted(NodeStatusRequest request, ClientAccess client) {
-        return request.toBuilder().clearTopics().clearShareGroups()
-                .addAllTopics(request.getTopicsList().stream()
-                        .map(each -> client.may(AclOperation.DESCRIBE, ResourceType.TOPIC, each) ? each
-                                : NO_TOPIC)
-                        .toList())
+        return request.toBuilder().clearTopics().clearShareGroups().clearLogTopics()
+                .addAllLogTopics(describable(request.getLogTopicsList(), client))
+                .addAllTopics(describable(request.getTopicsList(), client))
                 .addAllShareGroups(request.getShareGroupsList().stream()
                         .filter(each -> client.has(describeGroup(each))).toList())
                 .build();
+    }
+
+    private static List<String> describable(List<String> topics, ClientAccess client) {
+        return topics.stream()
+                .map(each -> client.may(AclOperation.DESCRIBE, ResourceType.TOPIC, each) ? each : NO_TOPIC)
+                .toList();
+    }
+
+    private void logDelegation(Delegation user, ClientAccess client) {
+        audit.changed(client, NAME,
+                Stream.of("acts for " + user.getPrincipalType() + ":" + user.getPrincipalName()));
     }
 
     private void logScrub(ScrubRequest scrub, ClientAccess client) {
@@ -137,7 +154,11 @@ final class GuardedNodeStatus implements NodeStatusHandler {
 
     /** Returns whether the node is ready, and how old its metadata may be, which all of its responses depend on. */
     private static NodeStatusResponse withoutDetails(NodeStatusResponse complete, String missingRight) {
-        return NodeStatusResponse.newBuilder().setReady(complete.getReady())
+        NodeStatusResponse.Builder rest = NodeStatusResponse.newBuilder()
+                .setDelegated(complete.getDelegated());
+        if (complete.hasHostedLogs())
+            rest.setHostedLogs(complete.getHostedLogs());
+        return rest.setReady(complete.getReady())
                 .addAllNotReadyBecause(complete.getNotReadyBecauseList()).setNodeId(complete.getNodeId())
                 .setControllerSilentMs(complete.getControllerSilentMs()).setMissingRight(missingRight)
                 .addAllShareGroups(complete.getShareGroupsList()).build();

@@ -153,7 +153,7 @@ final class PluginAccessControl extends AccessControl {
     }
 
     private RequestContext context(ClientConnection connection, RequestHeader header) {
-        return plugin.context(header, connection.listenerName(), connection.principal(),
+        return plugin.context(header, connection.loginListenerName(), connection.principal(),
                 connection.remoteAddress());
     }
 }

@@ -49,6 +49,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final ConnectionTimeouts timeouts;
     private volatile KafkaPrincipal principal = KafkaPrincipal.ANONYMOUS;
     private volatile ClientSoftware software = ClientSoftware.UNKNOWN;
+    private volatile @Nullable DelegatedUser delegate;
     private boolean isPaused;
 
     /** Whether frames are being processed; a response that is given meanwhile must not start that again. */
@@ -92,6 +93,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /** Returns the client's address, or the loopback address after the connection has closed. */
     public InetAddress remoteAddress() {
+        DelegatedUser user = delegate;
+        if (user != null)
+            return user.address();
         return socketAddress() instanceof InetSocketAddress remote ? remote.getAddress()
                 : InetAddress.getLoopbackAddress();
     }
@@ -115,9 +119,27 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         requests.identify();
     }
 
-    /** Sets the principal of all further requests. */
+    /** Sets the principal of all further requests. A broker that logs in again does not end a delegation. */
     void authenticated(KafkaPrincipal client) {
-        principal = client;
+        if (!isDelegated())
+            principal = client;
+    }
+
+    /** Serves all further requests as those of a user of the console. On the shard. */
+    public void delegateTo(DelegatedUser user) {
+        delegate = user;
+        principal = user.principal();
+    }
+
+    /** Whether a broker's console uses the connection. Then principal and address are those of its user. */
+    public boolean isDelegated() {
+        return delegate != null;
+    }
+
+    /** Returns the name of the listener by whose rules the client has logged in. */
+    public String loginListenerName() {
+        DelegatedUser user = delegate;
+        return user == null ? listenerName() : user.listener();
     }
 
     public ClientSoftware software() {

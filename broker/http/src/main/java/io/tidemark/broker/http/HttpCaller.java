@@ -1,12 +1,15 @@
 package io.tidemark.broker.http;
 
 import io.tidemark.common.access.AccessRight;
+import java.net.InetAddress;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** The client of one call, with the rights that the broker's authorizer gives it. Safe on any thread. */
 public interface HttpCaller {
 
     KafkaPrincipal principal();
+
+    InetAddress host();
 
     /** Returns whether the client has a right. Without an authorizer it has all. */
     boolean has(AccessRight right);

@@ -23,6 +23,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,18 +79,21 @@ public final class HttpListener {
     /**
      * Starts to accept connections.
      *
+     * @param front returns what gets each call first. It may not ask a caller for rights, since a plug-in would deny them
      * @throws IOException if that fails, with a sentence for the operator
      */
-    public void serve(HttpApplication application, Authorization authorization) throws IOException {
+    public void serve(HttpApplication application, UnaryOperator<HttpApplication> front,
+            Authorization authorization) throws IOException {
         Shard loop = loops.shard(0);
         HttpApplication guarded = authorization.plugin().<HttpApplication>map(
                 plugin -> new PluginAuthorizedApplication(application, plugin, loop,
                         endpoint.securedAs().name()))
                 .orElse(application);
-        ServerBootstrap bootstrap = bootstrap(new HttpConnection.Shared(loop, guarded, authorization,
-                new HttpSecurity(node, endpoint, loop, logins),
-                new BrowserGuard(node.config(), endpoint, address.isLoopbackAddress()), usage,
-                limits.timeoutMs()));
+        ServerBootstrap bootstrap = bootstrap(
+                new HttpConnection.Shared(loop, front.apply(guarded), authorization,
+                        new HttpSecurity(node, endpoint, loop, logins),
+                        new BrowserGuard(node.config(), endpoint, address.isLoopbackAddress()), usage,
+                        limits.timeoutMs()));
         reserved.close();
         ChannelFuture bound = bootstrap.bind(address, endpoint.port()).awaitUninterruptibly();
         if (!bound.isSuccess())

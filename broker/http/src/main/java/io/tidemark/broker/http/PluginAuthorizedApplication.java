@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.AuthorizerPlugin;
 import io.tidemark.common.port.Shard;
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -80,6 +81,11 @@ record PluginAuthorizedApplication(HttpApplication application, AuthorizerPlugin
         @Override
         public KafkaPrincipal principal() {
             return caller.principal();
+        }
+
+        @Override
+        public InetAddress host() {
+            return caller.host();
         }
 
         @Override

@@ -79,7 +79,7 @@ final class TestHttpNode implements HttpApplication {
                 .quota();
         listener = new HttpListener(endpoint, new HttpEnvironment(config, clock, SystemRandomness.INSTANCE,
                 new FailingFaultHandler(), security, () -> access, quota), limits);
-        listener.serve(this, Authorization.of(config, () -> ClusterImage.EMPTY, clock));
+        listener.serve(this, each -> each, Authorization.of(config, () -> ClusterImage.EMPTY, clock));
     }
 
     /** Loads a file with the listeners of a protocol map, of which BROKERS is the one between brokers. */

@@ -196,8 +196,11 @@ final class BrokerNode {
     }
 
     private void serveHttp(BrokerServices running) throws IOException {
-        if (http != null)
-            http.serve(running.registry().application(), running.authorization());
+        if (http == null)
+            return;
+        HttpEndpoint endpoint = http.endpoint();
+        http.serve(running.registry().application(), registry -> running.console().before(registry, endpoint),
+                running.authorization());
     }
 
     private void findVoters() throws NodeStartException, InterruptedException {

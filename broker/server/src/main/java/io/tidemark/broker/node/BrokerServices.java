@@ -1,11 +1,14 @@
 package io.tidemark.broker.node;
 
 import io.tidemark.broker.access.Authorization;
+import io.tidemark.broker.access.DelegationHandler;
 import io.tidemark.broker.api.ApiRouter;
 import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.api.cluster.ClusterService;
 import io.tidemark.broker.api.records.RecordService;
 import io.tidemark.broker.api.telemetry.TelemetryService;
+import io.tidemark.broker.console.ConsoleService;
+import io.tidemark.broker.console.link.LinkEnvironment;
 import io.tidemark.broker.coordinator.CoordinatorService;
 import io.tidemark.broker.group.api.GroupService;
 import io.tidemark.broker.mirror.MirrorService;
@@ -16,6 +19,7 @@ import io.tidemark.broker.registry.RegistryService;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.share.api.ShareService;
+import io.tidemark.broker.status.HostedLogService;
 import io.tidemark.broker.status.ThrottleStatus;
 import io.tidemark.broker.transaction.api.TransactionService;
 import io.tidemark.broker.transactional.TransactionEnd;
@@ -38,6 +42,7 @@ final class BrokerServices {
     private final GroupService groups;
     private final QuotaService quotas;
     private final RegistryService registry;
+    private final ConsoleService console;
     private final List<BrokerService> services = new ArrayList<>();
 
     /**
@@ -61,7 +66,8 @@ final class BrokerServices {
         registry = new RegistryService(broker, context.environment().faults(), heapBytes);
         List<BrokerService> features = List.of(new CoordinatorService(broker), share, groups, transactions,
                 new MirrorService(broker, groups.coordinators(), mirrors, context.environment().faults()),
-                registry, memory(broker, heapBytes));
+                registry, new HostedLogService(replicas.host()), memory(broker, heapBytes));
+        console = new ConsoleService(consoleLinks(), heapBytes);
         quotas = new QuotaService(context, addresses);
         status = new StatusService(context, replicas, new ThrottleStatus(quotas.requests(), addresses),
                 features, isStopping);
@@ -75,7 +81,12 @@ final class BrokerServices {
                 new ClusterService(context.config(), context.images(), context.forwarding(), broker.topics(),
                         context.environment().logLevels()),
                 new TlsService(context), new TelemetryService(broker, context.environment().faults()),
-                producerExpiration(), configPublisher(network), context.plugins());
+                producerExpiration(), configPublisher(network), context.plugins(), console);
+    }
+
+    private LinkEnvironment consoleLinks() {
+        return new LinkEnvironment(context.config(), context.images(), context::address, context.lookups(),
+                context.linkSecurity(), context.environment().clock(), context.environment().faults());
     }
 
     private static BrokerService memory(BrokerContext broker, long heapBytes) {
@@ -121,6 +132,10 @@ final class BrokerServices {
         return registry;
     }
 
+    ConsoleService console() {
+        return console;
+    }
+
     Authorization authorization() {
         return authorization;
     }
@@ -147,7 +162,8 @@ final class BrokerServices {
         return new ApiRouter(context.config().nodeId(),
                 services.stream().flatMap(each -> each.handlers().stream()).toList(),
                 authorization.after(quotas.requests().filter(authorization::isBroker)),
-                authorization.guard((_, request, responder) -> status.handle(request, responder)),
+                authorization.guard(new DelegationHandler(context.config(), context.images(),
+                        (_, request, responder) -> status.handle(request, responder))),
                 context.images());
     }
 

@@ -20,10 +20,7 @@ import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.ShareConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
@@ -38,12 +35,11 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedEndpointTypeException;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsResponse;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /** Creates Kafka clients for one cluster, and waits for their results. Safe on any thread, except {@link #close}. */
@@ -58,14 +54,17 @@ public final class ClusterClient implements AutoCloseable {
 
     private final Map<String, Object> settings;
     private final String servers;
+    private final ClientTransport transport;
     private final Admin admin;
     private final RequestedRight requested;
     private volatile @Nullable MetadataFreshness freshness;
 
-    private ClusterClient(Map<String, Object> settings, String servers, Admin admin,
+    private ClusterClient(Map<String, Object> settings, String servers, ClientTransport transport,
+            Admin admin,
             RequestedRight requested) {
         this.settings = settings;
         this.servers = servers;
+        this.transport = transport;
         this.admin = admin;
         this.requested = requested;
     }
@@ -82,10 +81,18 @@ public final class ClusterClient implements AutoCloseable {
                 AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, false), settings);
         try {
             RequestedRight requested = new RequestedRight();
-            return new ClusterClient(settings, servers, new NotingAdmin(forAdmin, requested), requested);
+            return new ClusterClient(settings, servers, new SocketTransport(),
+                    new NotingAdmin(forAdmin, requested), requested);
         } catch (KafkaException e) {
             throw ClientErrors.toCommandException(servers, settings, e);
         }
+    }
+
+    /** Returns a client on connections that the caller provides. */
+    public static ClusterClient over(ClientTransport transport, Admin admin, Map<String, Object> settings) {
+        return new ClusterClient(settings,
+                String.valueOf(settings.get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG)), transport, admin,
+                new RequestedRight());
     }
 
     /** Returns the client for the next request. */
@@ -115,9 +122,7 @@ public final class ClusterClient implements AutoCloseable {
             throws CommandException {
         requested.noteClient(AclOperation.WRITE);
         try {
-            return new KafkaProducer<>(ClientTimeouts.forProducer(defaults, settings(fixed, Map.of())),
-                    new ByteArraySerializer(),
-                    new ByteArraySerializer());
+            return transport.producer(ClientTimeouts.forProducer(defaults, settings(fixed, Map.of())));
         } catch (KafkaException e) {
             throw failure(e);
         }
@@ -128,8 +133,7 @@ public final class ClusterClient implements AutoCloseable {
             throws CommandException {
         requested.noteClient(AclOperation.READ);
         try {
-            return new KafkaConsumer<>(settings(fixed, defaults), new ByteArrayDeserializer(),
-                    new ByteArrayDeserializer());
+            return transport.consumer(settings(fixed, defaults));
         } catch (KafkaException e) {
             throw failure(e);
         }
@@ -139,8 +143,7 @@ public final class ClusterClient implements AutoCloseable {
     public ShareConsumer<byte[], byte[]> shareConsumer(Map<String, Object> fixed) throws CommandException {
         requested.noteClient(AclOperation.READ);
         try {
-            return new KafkaShareConsumer<>(settings(fixed, Map.of()), new ByteArrayDeserializer(),
-                    new ByteArrayDeserializer());
+            return transport.shareConsumer(settings(fixed, Map.of()));
         } catch (KafkaException e) {
             throw failure(e);
         }
@@ -148,7 +151,7 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Creates a client that asks nodes for their status, with the settings of this cluster. */
     public NodeStatusClient nodeStatusClient() {
-        return new NodeStatusClient(settings);
+        return new NodeStatusClient(transport, settings);
     }
 
     /**
@@ -156,7 +159,8 @@ public final class ClusterClient implements AutoCloseable {
      * its own requests; {@link #await} gives up early if the check fails.
      */
     public MetadataFreshness checkFreshness() throws CommandException {
-        MetadataFreshness started = MetadataFreshness.start(settings, ReachabilityCheck.addresses(servers));
+        MetadataFreshness started = MetadataFreshness.start(transport, settings,
+                ReachabilityCheck.addresses(servers));
         freshness = started;
         return started;
     }
@@ -233,7 +237,7 @@ public final class ClusterClient implements AutoCloseable {
         if (refused != null && usesControllers())
             return new CommandException(String.valueOf(refused.getMessage()), cause);
         return refused == null ? ClientErrors.toCommandException(servers, settings, cause)
-                : new CommandException(requested.missing(refused, ClientPrincipal.of(settings)), cause);
+                : new CommandException(requested.missing(refused, transport.principal(settings)), cause);
     }
 
     /** Describes a topic, which must exist; it is not created automatically. */
@@ -281,13 +285,18 @@ public final class ClusterClient implements AutoCloseable {
                 .iterator().next();
     }
 
+    /** Sends a request to a given broker, once. */
+    public AbstractResponse send(Node node, AbstractRequest request) throws CommandException {
+        return new NodeStatusExchange(transport, new AdminClientConfig(settings),
+                Duration.ofMillis(RESPONSE_TIMEOUT_MS)).send(node, request);
+    }
+
     /** Changes a config through a given broker. The admin client can only change that of a broker that is running. */
     public void alterConfig(Node through, ConfigResource resource, AlterConfigOp change)
             throws CommandException {
         requested.note(AclOperation.ALTER_CONFIGS, List::of);
-        AbstractResponse response = new NodeStatusExchange(new AdminClientConfig(settings),
-                Duration.ofMillis(RESPONSE_TIMEOUT_MS))
-                .send(through, new IncrementalAlterConfigsRequest.Builder(List.of(resource),
+        AbstractResponse response = send(through,
+                new IncrementalAlterConfigsRequest.Builder(List.of(resource),
                         Map.of(resource, List.of(change)), false).build());
         for (var each : ((IncrementalAlterConfigsResponse) response).data().responses()) {
             if (each.errorCode() != Errors.NONE.code())

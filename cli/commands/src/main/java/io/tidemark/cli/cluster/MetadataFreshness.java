@@ -37,8 +37,10 @@ public final class MetadataFreshness {
     }
 
     /** Starts the check of one of the servers. */
-    static MetadataFreshness start(Map<String, Object> settings, List<InetSocketAddress> servers) {
-        FutureTask<Optional<NodeStatusResponse>> check = new FutureTask<>(() -> lostNode(settings, servers));
+    static MetadataFreshness start(ClientTransport transport, Map<String, Object> settings,
+            List<InetSocketAddress> servers) {
+        FutureTask<Optional<NodeStatusResponse>> check = new FutureTask<>(
+                () -> lostNode(transport, settings, servers));
         Thread thread = new Thread(check, "metadata freshness");
         thread.setDaemon(true);
         thread.start();
@@ -46,11 +48,12 @@ public final class MetadataFreshness {
     }
 
     /** The status of the first node that answers, if it is out of contact with the controllers. */
-    private static Optional<NodeStatusResponse> lostNode(Map<String, Object> settings,
+    private static Optional<NodeStatusResponse> lostNode(ClientTransport transport,
+            Map<String, Object> settings,
             List<InetSocketAddress> servers) {
         AdminClientConfig config = new AdminClientConfig(settings);
         for (InetSocketAddress server : servers.subList(0, Math.min(MAX_NODES, servers.size()))) {
-            NodeStatusResult result = new NodeStatusExchange(config, NODE_TIMEOUT).ask(
+            NodeStatusResult result = new NodeStatusExchange(transport, config, NODE_TIMEOUT).ask(
                     new Node(-1, server.getHostString(), server.getPort()),
                     NodeStatusRequest.getDefaultInstance());
             if (result instanceof Answered answered)

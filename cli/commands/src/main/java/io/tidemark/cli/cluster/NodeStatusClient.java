@@ -32,10 +32,12 @@ public final class NodeStatusClient {
     /** Added to the time of all connections, for looking up host names: that has no timeout of its own. */
     private static final long LOOKUP_TIMEOUT_MS = 1_000;
 
+    private final ClientTransport transport;
     private final AdminClientConfig config;
     private final Time time = Time.SYSTEM;
 
-    NodeStatusClient(Map<String, Object> settings) {
+    NodeStatusClient(ClientTransport transport, Map<String, Object> settings) {
+        this.transport = transport;
         config = new AdminClientConfig(settings);
     }
 
@@ -50,15 +52,23 @@ public final class NodeStatusClient {
     public Map<Node, NodeStatusResult> ask(Collection<Node> nodes, NodeStatusRequest request,
             Duration timeout)
             throws CommandException {
-        if (nodes.size() > MAX_NODES)
-            throw new CommandException("Requested the status of " + nodes.size() + " nodes, but at most "
+        Map<Node, NodeStatusRequest> requests = new LinkedHashMap<>();
+        nodes.forEach(node -> requests.put(node, request));
+        return ask(requests, timeout);
+    }
+
+    /** The same with another request for each node. */
+    public Map<Node, NodeStatusResult> ask(Map<Node, NodeStatusRequest> requests, Duration timeout)
+            throws CommandException {
+        if (requests.size() > MAX_NODES)
+            throw new CommandException("Requested the status of " + requests.size() + " nodes, but at most "
                     + MAX_NODES + " can be queried at once");
         BoundedPool pool = new BoundedPool("node-status", MAX_CONNECTIONS, MAX_NODES,
                 IllegalStateException::new);
         Map<Node, CompletableFuture<NodeStatusResult>> pending = new LinkedHashMap<>();
-        for (Node node : nodes)
-            pending.computeIfAbsent(node, _ -> CompletableFuture
-                    .supplyAsync(() -> new NodeStatusExchange(config, timeout).ask(node, request), pool));
+        requests.forEach((node, request) -> pending.put(node, CompletableFuture
+                .supplyAsync(() -> new NodeStatusExchange(transport, config, timeout).ask(node, request),
+                        pool)));
         int rounds = (pending.size() + MAX_CONNECTIONS - 1) / MAX_CONNECTIONS;
         long deadlineMs = time.hiResClockMs() + rounds * timeout.toMillis() + LOOKUP_TIMEOUT_MS;
         Map<Node, NodeStatusResult> results = new LinkedHashMap<>();

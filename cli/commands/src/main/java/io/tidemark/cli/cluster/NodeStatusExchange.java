@@ -2,6 +2,7 @@ package io.tidemark.cli.cluster;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.ClientTransport.Connections;
 import io.tidemark.cli.cluster.NodeStatusResult.Answered;
 import io.tidemark.cli.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.cli.cluster.NodeStatusResult.NotSupported;
@@ -11,13 +12,10 @@ import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Map;
-import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.RequestHeaderData;
@@ -27,7 +25,6 @@ import org.apache.kafka.common.network.ChannelState;
 import org.apache.kafka.common.network.NetworkReceive;
 import org.apache.kafka.common.network.NetworkSend;
 import org.apache.kafka.common.network.Selectable;
-import org.apache.kafka.common.network.Selector;
 import org.apache.kafka.common.network.Send;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.MessageUtil;
@@ -35,7 +32,6 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.common.utils.internals.LogContext;
 
 /**
  * One connection to one node, for one request. It sends ApiVersions first, which every node serves on a connection with
@@ -47,6 +43,7 @@ final class NodeStatusExchange {
     private static final String CLIENT_ID = "tidemark-status";
     private static final ByteBuffer NO_BODY = ByteBuffer.allocate(0);
 
+    private final ClientTransport transport;
     private final AdminClientConfig config;
     private final Time time = Time.SYSTEM;
     private final long deadlineMs;
@@ -62,14 +59,15 @@ final class NodeStatusExchange {
         }
     }
 
-    NodeStatusExchange(AdminClientConfig config, Duration timeout) {
+    NodeStatusExchange(ClientTransport transport, AdminClientConfig config, Duration timeout) {
+        this.transport = transport;
         this.config = config;
         this.deadlineMs = time.hiResClockMs() + timeout.toMillis();
     }
 
     NodeStatusResult ask(Node node, NodeStatusRequest request) {
-        try (Metrics metrics = new Metrics(); Selector selector = selector(metrics)) {
-            connect(selector, new InetSocketAddress(InetAddress.getByName(node.host()), node.port()));
+        try (Metrics metrics = new Metrics(); Connections selector = transport.connections(config, metrics)) {
+            connect(selector, new InetSocketAddress(transport.resolve(node.host()), node.port()));
             exchange(selector, ApiKeys.API_VERSIONS.id, (short) 0, NO_BODY);
             return status(selector, request);
         } catch (UnknownHostException e) {
@@ -84,8 +82,8 @@ final class NodeStatusExchange {
     /** Sends one of Kafka's requests instead, for which the admin client would choose another node. */
     AbstractResponse send(Node node, AbstractRequest request) throws CommandException {
         RequestHeader header = new RequestHeader(request.apiKey(), request.version(), CLIENT_ID, 0);
-        try (Metrics metrics = new Metrics(); Selector selector = selector(metrics)) {
-            connect(selector, new InetSocketAddress(InetAddress.getByName(node.host()), node.port()));
+        try (Metrics metrics = new Metrics(); Connections selector = transport.connections(config, metrics)) {
+            connect(selector, new InetSocketAddress(transport.resolve(node.host()), node.port()));
             return AbstractResponse.parseResponse(roundTrip(selector, request.toSend(header)), header);
         } catch (Ended | IOException e) {
             throw new CommandException(
@@ -93,14 +91,7 @@ final class NodeStatusExchange {
         }
     }
 
-    private Selector selector(Metrics metrics) {
-        LogContext logContext = new LogContext();
-        return new Selector(NodeStatusApi.MAX_RESPONSE_BYTES, Selector.NO_IDLE_TIMEOUT_MS, metrics, time,
-                CLIENT_ID, Map.of(), false, ClientUtils.createChannelBuilder(config, time, logContext),
-                logContext);
-    }
-
-    private void connect(Selector selector, InetSocketAddress address) throws IOException, Ended {
+    private void connect(Selectable selector, InetSocketAddress address) throws IOException, Ended {
         try {
             selector.connect(CONNECTION, address, Selectable.USE_DEFAULT_BUFFER_SIZE,
                     Selectable.USE_DEFAULT_BUFFER_SIZE);
@@ -114,7 +105,8 @@ final class NodeStatusExchange {
         }
     }
 
-    private NodeStatusResult status(Selector selector, NodeStatusRequest request) throws IOException, Ended {
+    private NodeStatusResult status(Selectable selector, NodeStatusRequest request)
+            throws IOException, Ended {
         long askedAtMs = time.milliseconds();
         ByteBuffer response;
         try {
@@ -134,7 +126,7 @@ final class NodeStatusExchange {
     }
 
     /** Sends a request and returns the body of its response. */
-    private ByteBuffer exchange(Selector selector, short apiKey, short version, ByteBuffer body)
+    private ByteBuffer exchange(Selectable selector, short apiKey, short version, ByteBuffer body)
             throws IOException, Ended {
         ByteBuffer header = MessageUtil.toByteBufferAccessor(new RequestHeaderData().setRequestApiKey(apiKey)
                 .setRequestApiVersion(version).setClientId(CLIENT_ID), NodeStatusApi.REQUEST_HEADER_VERSION)
@@ -144,7 +136,7 @@ final class NodeStatusExchange {
         return roundTrip(selector, new ByteBufferSend(size, header, body)).position(Integer.BYTES).slice();
     }
 
-    private ByteBuffer roundTrip(Selector selector, Send request) throws IOException, Ended {
+    private ByteBuffer roundTrip(Selectable selector, Send request) throws IOException, Ended {
         selector.send(new NetworkSend(CONNECTION, request));
         NetworkReceive response = null;
         while (response == null) {
@@ -154,7 +146,7 @@ final class NodeStatusExchange {
         return response.payload();
     }
 
-    private void poll(Selector selector) throws IOException, Ended {
+    private void poll(Selectable selector) throws IOException, Ended {
         long leftMs = deadlineMs - time.hiResClockMs();
         if (leftMs <= 0)
             throw new Ended(Reason.TIMED_OUT, "it did not answer in time");

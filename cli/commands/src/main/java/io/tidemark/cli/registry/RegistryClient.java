@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** The calls of the registry's REST API. */
 public final class RegistryClient implements AutoCloseable {
 
-    private final RegistryTransport transport;
+    private final RegistryExchange transport;
 
-    RegistryClient(RegistryTransport transport) {
+    public RegistryClient(RegistryExchange transport) {
         this.transport = transport;
     }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.tidemark.cli.CommandException;
 import java.io.IOException;
-import java.net.http.HttpResponse;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -14,13 +13,13 @@ import java.util.function.Predicate;
  * @param body a missing node if it is not JSON
  * @param isStale whether the server could not confirm that it has the newest changes
  */
-record RegistryResponse(RegistryAddress address, int status, JsonNode body, boolean isStale) {
+public record RegistryResponse(String address, int status, JsonNode body, boolean isStale) {
 
-    static RegistryResponse of(RegistryAddress address, HttpResponse<byte[]> response) {
-        int status = response.statusCode();
-        boolean isStale = response.headers().firstValue("Tidemark-Stale").isPresent();
+    public static final String STALE_HEADER = "Tidemark-Stale";
+
+    public static RegistryResponse of(String address, int status, byte[] body, boolean isStale) {
         try {
-            return new RegistryResponse(address, status, RestJson.parse(response.body()), isStale);
+            return new RegistryResponse(address, status, RestJson.parse(body), isStale);
         } catch (IOException notJson) {
             return new RegistryResponse(address, status, MissingNode.getInstance(), isStale);
         }

@@ -25,7 +25,7 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests to one server of a registry, and to the next if that fails. It follows no redirects. */
-final class RegistryTransport implements AutoCloseable {
+final class RegistryTransport implements RegistryExchange {
 
     private static final String MEDIA_TYPE = "application/vnd.schemaregistry.v1+json";
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -59,7 +59,9 @@ final class RegistryTransport implements AutoCloseable {
     }
 
     /** Sends a request. A deletion that may have arrived is not repeated, since it could then delete something newer. */
-    RegistryResponse send(String method, String path, @Nullable JsonNode body) throws CommandException {
+    @Override
+    public RegistryResponse send(String method, String path, @Nullable JsonNode body)
+            throws CommandException {
         boolean isRepeatable = !method.equals("DELETE");
         int failures = 0;
         for (int retries = 0;; Collections.rotate(addresses, -1)) {
@@ -90,7 +92,8 @@ final class RegistryTransport implements AutoCloseable {
             login.authorization(address).ifPresent(value -> request.setHeader("Authorization", value));
             HttpResponse<byte[]> response = exchange(request.build());
             if (response.statusCode() != UNAUTHORIZED)
-                return RegistryResponse.of(address, response);
+                return RegistryResponse.of(address.toString(), response.statusCode(), response.body(),
+                        response.headers().firstValue(RegistryResponse.STALE_HEADER).isPresent());
         } while (login.onChallenge(address));
         throw new CommandException("The registry at " + address + " " + refusedLogin(address));
     }

@@ -19,9 +19,9 @@ public final class SettingsClient {
     /** The name of {@value #COMPATIBILITY} in a response. */
     private static final String LEVEL = "compatibilityLevel";
 
-    private final RegistryTransport transport;
+    private final RegistryExchange transport;
 
-    SettingsClient(RegistryTransport transport) {
+    SettingsClient(RegistryExchange transport) {
         this.transport = transport;
     }
 

@@ -13,9 +13,9 @@ import org.apache.kafka.common.TopicPartitionInfo;
  * @param underReplicated the number of partitions with a replica that is not in sync
  * @param withoutLeader the number of partitions without a leader
  */
-record TopicSummary(String topic, int partitions, int replicas, int underReplicated, int withoutLeader,
+public record TopicSummary(String topic, int partitions, int replicas, int underReplicated, int withoutLeader,
         boolean internal) {
-    static TopicSummary of(TopicDescription topic) {
+    public static TopicSummary of(TopicDescription topic) {
         List<TopicPartitionInfo> partitions = topic.partitions();
         return new TopicSummary(topic.name(), partitions.size(),
                 partitions.stream().mapToInt(each -> each.replicas().size()).max().orElse(0),

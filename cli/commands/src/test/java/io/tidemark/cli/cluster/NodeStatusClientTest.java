@@ -39,7 +39,8 @@ class NodeStatusClientTest {
     private static final byte[] VERSIONS = new byte[6];
 
     private final List<ServerSocket> servers = new ArrayList<>();
-    private final NodeStatusClient client = new NodeStatusClient(Map.of("bootstrap.servers", "127.0.0.1:1"));
+    private final NodeStatusClient client = new NodeStatusClient(new SocketTransport(),
+            Map.of("bootstrap.servers", "127.0.0.1:1"));
 
     /** What a server does with a request: returns the body of its response, or null to close the connection. */
     private interface Behaviour {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import javax.security.sasl.SaslServer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.security.auth.AuthenticationContext;
@@ -78,10 +79,24 @@ public final class PrincipalPlugin {
     }
 
     private KafkaPrincipal build(AuthenticationContext context) {
+        return call(builder -> builder.build(context));
+    }
+
+    /** Serializes a principal for another broker. May block. */
+    public byte[] serialize(KafkaPrincipal principal) {
+        return call(builder -> builder.serialize(principal));
+    }
+
+    /** Reads a principal that another broker has serialized. May block. */
+    public KafkaPrincipal deserialize(byte[] principal) {
+        return call(builder -> builder.deserialize(principal));
+    }
+
+    private <T> T call(Function<KafkaPrincipalBuilder, T> method) {
         KafkaPrincipalBuilder builder = null;
         try {
             builder = create();
-            return Objects.requireNonNull(builder.build(context), className + " returned no principal");
+            return Objects.requireNonNull(method.apply(builder), className + " returned no principal");
         } catch (PluginException e) {
             throw new KafkaException(e.getMessage(), e);
         } finally {

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks the permitted dependencies between modules and packages, and which APIs are reserved for the ports. */
 class ArchitectureTest {
+    private static final String CONSOLE = "io.tidemark.broker.console";
     private static final String PORT = "io.tidemark.common.port";
 
     /** The classes that open files without the disk port, each with its reason. */
@@ -119,6 +120,15 @@ class ArchitectureTest {
     }
 
     @Test
+    void theConsolesPagesKnowTheClusterOnlyAsClients() {
+        noClasses().that().resideInAPackage(CONSOLE + "..").and().resideOutsideOfPackage(CONSOLE + ".link")
+                .should().dependOnClassesThat()
+                .resideInAnyPackage("io.tidemark.broker.replica..", "io.tidemark.broker.net.link..",
+                        "io.tidemark.replication..", "io.tidemark.controller..")
+                .because("all that a user sees must pass the authorizer").check(HOUSE);
+    }
+
+    @Test
     void loggingIsSlf4j() {
         noClasses().that()
                 .resideOutsideOfPackage("io.tidemark.deploy.logging..")
@@ -133,11 +143,18 @@ class ArchitectureTest {
     private static List<String> forbidden(String parent, Map<String, Set<String>> plan) {
         return HOUSE.stream()
                 .flatMap(each -> each.getDirectDependenciesFromSelf().stream())
-                .filter(each -> breaksPlan(parent, plan, each))
+                .filter(each -> breaksPlan(parent, plan, each) && !isConsoleAsClient(each))
                 .map(Dependency::getDescription)
                 .sorted()
                 .distinct()
                 .toList();
+    }
+
+    /** The console is a client of the cluster, and shares the code of the commands. */
+    private static boolean isConsoleAsClient(Dependency dependency) {
+        return dependency.getOriginClass().getPackageName().startsWith(CONSOLE)
+                && dependency.getTargetClass().getPackageName().startsWith("io.tidemark.cli")
+                && !dependency.getTargetClass().isAnnotatedWith("picocli.CommandLine$Command");
     }
 
     private static boolean breaksPlan(String parent, Map<String, Set<String>> plan, Dependency dependency) {

@@ -3,6 +3,7 @@ package io.tidemark.broker.net.link;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -29,8 +30,10 @@ import io.tidemark.common.wire.SendPart;
 import io.tidemark.common.wire.WireLimits;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -55,6 +58,8 @@ public final class BrokerLink implements RequestLink {
     /** The client id of all requests between brokers. */
     public static final String CLIENT_ID = "tidemark-broker";
     private static final short FIRST_WITH_NODE_ID = 5;
+    /** In a request, after its size, key and version. */
+    private static final int CORRELATION_ID_INDEX = 8;
     private static final ResponseDecoder DECODER = new ResponseDecoder(WireLimits.RESPONSES);
 
     /** Receives the events of a connection. Called on the shard. */
@@ -67,7 +72,7 @@ public final class BrokerLink implements RequestLink {
     }
 
     /** A request without a response yet. */
-    private record Pending(ApiKeys key, short version, int correlationId, Consumer<ApiMessage> response) {}
+    private record Pending(int correlationId, Consumer<ByteBuf> response) {}
 
     private final EventLoopShard shard;
     private final LinkSecurity security;
@@ -126,7 +131,7 @@ public final class BrokerLink implements RequestLink {
      * Makes the connection fail if another broker answers (KIP-1242): a cached name may lead to an address that another
      * container has taken over. Must be called in the task that opened it.
      */
-    BrokerLink expecting(String clusterId, int brokerId) {
+    public BrokerLink expecting(String clusterId, int brokerId) {
         identityCheck = new ApiVersionsRequestData().setClusterId(clusterId).setNodeId(brokerId)
                 .setClientSoftwareName(CLIENT_ID).setClientSoftwareVersion("1");
         return this;
@@ -173,13 +178,31 @@ public final class BrokerLink implements RequestLink {
 
     @Override
     public void send(short version, ApiMessage request, Consumer<ApiMessage> response) {
+        whenLoggedIn(() -> request(version, request, response));
+    }
+
+    /**
+     * Sends a request that is encoded already; {@link #canSend} must be true.
+     *
+     * @param request a frame, with its size
+     * @param response is called with a frame without its size, which is valid only during the call
+     */
+    public void relay(ByteBuffer request, Consumer<ByteBuf> response) {
+        whenLoggedIn(() -> {
+            pending.add(new Pending(request.getInt(CORRELATION_ID_INDEX), response));
+            Channel open = Objects.requireNonNull(channel);
+            open.writeAndFlush(Unpooled.wrappedBuffer(request), open.voidPromise());
+        });
+    }
+
+    private void whenLoggedIn(Runnable send) {
         shard.requireOwner(this);
         if (!canSend())
             throw new IllegalStateException(this + " is not ready for a request");
         if (login != null && login.isRunning())
-            delayed.add(() -> request(version, request, response));
+            delayed.add(send);
         else
-            request(version, request, response);
+            send.run();
     }
 
     private void request(short version, ApiMessage request, Consumer<ApiMessage> response) {
@@ -187,7 +210,9 @@ public final class BrokerLink implements RequestLink {
         if (open == null || isClosed)
             return;
         int correlationId = ++lastCorrelationId;
-        pending.add(new Pending(ApiKeys.forId(request.apiKey()), version, correlationId, response));
+        ApiKeys key = ApiKeys.forId(request.apiKey());
+        pending.add(new Pending(correlationId,
+                answer -> response.accept(DECODER.decode(key, version, answer).body())));
         OutgoingFrame frame = encoder.encode(version, correlationId, security.profile().clientId(), request);
         for (SendPart part : frame.parts())
             open.write(((SendPart.Bytes) part).buffer(), open.voidPromise());
@@ -325,7 +350,7 @@ public final class BrokerLink implements RequestLink {
                     fail("unexpected response");
                     return;
                 }
-                request.response().accept(DECODER.decode(request.key(), request.version(), frame).body());
+                request.response().accept(frame);
             } finally {
                 shard.execute(frame::release);
             }

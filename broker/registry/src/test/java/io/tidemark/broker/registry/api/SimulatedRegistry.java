@@ -10,6 +10,7 @@ import io.tidemark.broker.registry.store.SimulatedSchemaTopic;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.schema.parse.SchemaParser;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -96,6 +97,11 @@ final class SimulatedRegistry implements HttpCaller {
     @Override
     public KafkaPrincipal principal() {
         return new KafkaPrincipal("User", "app");
+    }
+
+    @Override
+    public InetAddress host() {
+        return InetAddress.getLoopbackAddress();
     }
 
     @Override

@@ -176,7 +176,7 @@ public final class ListenerKeys {
             .optional("http.listener", ValueType.TEXT)
             .matching("http://HOST:PORT or https://HOST:PORT", text -> text.isEmpty() || isUrl(text.get()))
             .own().served()
-            .doc("Where a broker serves the schema registry, such as `http://:8081`. Without a host it binds to "
+            .doc("Where a broker serves the schema registry and the console, such as `http://:8081`. Without a host it binds to "
                     + "127.0.0.1, or to all addresses if clients must log in. Without it, it serves none.");
     public static final ConfigKey<Optional<String>> HTTP_SECURITY_LISTENER_NAME = TABLE
             .optional("http.security.listener.name", ValueType.TEXT).own().served()

@@ -1,0 +1,15 @@
+package io.tidemark.broker.console;
+
+import io.tidemark.broker.console.topics.TopicPages;
+import io.tidemark.broker.console.web.Routes;
+
+/** The list of the console's sections. */
+public final class ConsoleSections {
+    private ConsoleSections() {}
+
+    public static Routes routes() {
+        Routes routes = new Routes();
+        TopicPages.addTo(routes);
+        return routes;
+    }
+}

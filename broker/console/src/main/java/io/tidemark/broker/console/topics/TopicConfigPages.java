@@ -1,0 +1,94 @@
+package io.tidemark.broker.console.topics;
+
+import io.tidemark.broker.console.web.Href;
+import io.tidemark.broker.console.web.MenuItem;
+import io.tidemark.broker.console.web.PageResult;
+import io.tidemark.broker.console.web.PageResult.FullPage;
+import io.tidemark.broker.console.web.PageResult.SeeOther;
+import io.tidemark.broker.console.web.Routes;
+import io.tidemark.broker.console.web.View;
+import io.tidemark.broker.console.web.Visit;
+import io.tidemark.cli.CommandException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** Shows and changes the settings of a topic. */
+public final class TopicConfigPages {
+    /** The keys whose change can make the brokers delete records. */
+    private static final Pattern DELETING = Pattern
+            .compile(".*(retention|cleanup|compaction|unclean|remote\\.).*");
+
+    public record TopicConfigList(String topic, List<ConfigEntry> entries) implements View {}
+
+    public record TopicConfigForm(String topic, ConfigEntry entry) implements View {
+        public boolean mayDeleteRecords() {
+            return DELETING.matcher(entry.name()).matches();
+        }
+
+        /** Returns the value that applies if the topic has none of its own. */
+        public Optional<String> inherited() {
+            return entry.synonyms().stream()
+                    .filter(each -> each.source() != ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
+                    .findFirst().map(each -> each.name() + "=" + each.value());
+        }
+    }
+
+    private TopicConfigPages() {}
+
+    static void addTo(Routes routes) {
+        routes.page("topic-configs", TopicConfigPages::list);
+        routes.page("topic-config", visit -> new FullPage(MenuItem.TOPICS, "Change setting", form(visit)));
+        routes.action("topic-config", TopicConfigPages::change);
+    }
+
+    public static boolean isOwn(ConfigEntry entry) {
+        return entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG;
+    }
+
+    private static PageResult list(Visit visit) throws CommandException {
+        String topic = visit.require("name");
+        return new FullPage(MenuItem.TOPICS, topic, new TopicConfigList(topic, read(visit).entries().stream()
+                .sorted(Comparator.comparing((ConfigEntry each) -> !isOwn(each))
+                        .thenComparing(ConfigEntry::name))
+                .toList()));
+    }
+
+    private static TopicConfigForm form(Visit visit) throws CommandException {
+        ConfigEntry entry = read(visit).get(visit.require("key"));
+        if (entry == null)
+            throw new CommandException("Topics have no setting '" + visit.text("key") + "'");
+        return new TopicConfigForm(visit.require("name"), entry);
+    }
+
+    private static PageResult change(Visit visit) throws CommandException {
+        TopicConfigForm form = form(visit);
+        if (form.mayDeleteRecords())
+            visit.requireConfirmation(form.topic());
+        String key = form.entry().name();
+        AlterConfigOp change = visit.flag("inherit")
+                ? new AlterConfigOp(new ConfigEntry(key, ""), AlterConfigOp.OpType.DELETE)
+                : new AlterConfigOp(new ConfigEntry(key, visit.require("value").strip()),
+                        AlterConfigOp.OpType.SET);
+        visit.cluster().await(visit.cluster().admin()
+                .incrementalAlterConfigs(Map.of(resource(visit), List.of(change))).all());
+        return new SeeOther(Href.to("topic-configs").with("name", form.topic()), "Changed " + key);
+    }
+
+    private static Config read(Visit visit) throws CommandException {
+        return visit.cluster().await(visit.cluster().admin().describeConfigs(List.of(resource(visit)),
+                new DescribeConfigsOptions().includeDocumentation(true).includeSynonyms(true)).all()).values()
+                .iterator().next();
+    }
+
+    private static ConfigResource resource(Visit visit) throws CommandException {
+        return new ConfigResource(ConfigResource.Type.TOPIC, visit.require("name"));
+    }
+}

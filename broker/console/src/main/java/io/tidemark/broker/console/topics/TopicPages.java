@@ -1,0 +1,56 @@
+package io.tidemark.broker.console.topics;
+
+import io.tidemark.broker.console.web.MenuItem;
+import io.tidemark.broker.console.web.PageResult;
+import io.tidemark.broker.console.web.PageResult.FullPage;
+import io.tidemark.broker.console.web.Paged;
+import io.tidemark.broker.console.web.Routes;
+import io.tidemark.broker.console.web.View;
+import io.tidemark.broker.console.web.Visit;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.topics.TopicLogs;
+import io.tidemark.cli.topics.TopicLogs.LogTotals;
+import io.tidemark.cli.topics.TopicSummary;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.TopicPartitionInfo;
+
+/** The list of topics, and the partitions of one. */
+public final class TopicPages {
+    public record TopicListRow(TopicSummary summary, LogTotals totals) {}
+
+    public record TopicList(Paged<TopicListRow> topics, boolean withInternal) implements View {}
+
+    public record TopicDetails(TopicSummary summary, LogTotals totals, Paged<TopicPartitionInfo> partitions,
+            TopicLogs logs) implements View {}
+
+    private TopicPages() {}
+
+    public static void addTo(Routes routes) {
+        routes.page("topics", TopicPages::list);
+        routes.page("topic", TopicPages::details);
+        TopicLifecyclePages.addTo(routes);
+        TopicConfigPages.addTo(routes);
+    }
+
+    private static PageResult list(Visit visit) throws CommandException {
+        ClusterClient cluster = visit.cluster();
+        boolean withInternal = visit.flag("internal");
+        Paged<String> names = Paged.byName(visit, cluster.topicNames(withInternal), name -> name);
+        Map<String, TopicDescription> topics = cluster.existingTopics(names.rows(), null);
+        TopicLogs logs = TopicLogs.read(cluster, topics.values());
+        List<TopicListRow> rows = new TreeMap<>(topics).values().stream()
+                .map(each -> new TopicListRow(TopicSummary.of(each), logs.totals(each))).toList();
+        return new FullPage(MenuItem.TOPICS, "Topics", new TopicList(names.with(rows), withInternal));
+    }
+
+    private static PageResult details(Visit visit) throws CommandException {
+        TopicDescription topic = visit.cluster().topic(visit.require("name"));
+        TopicLogs logs = TopicLogs.read(visit.cluster(), List.of(topic));
+        return new FullPage(MenuItem.TOPICS, topic.name(), new TopicDetails(TopicSummary.of(topic),
+                logs.totals(topic), Paged.of(visit, topic.partitions()), logs));
+    }
+}

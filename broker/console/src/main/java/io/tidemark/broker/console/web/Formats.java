@@ -1,0 +1,50 @@
+package io.tidemark.broker.console.web;
+
+import io.tidemark.cli.cluster.Durations;
+import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.cli.show.DataSize;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/** Formats values for templates, as the commands do. */
+public final class Formats {
+    private static final int MAX_NAME_CHARS = 250;
+    private static final DateTimeFormatter TIME = DateTimeFormatter
+            .ofPattern("uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private Formats() {}
+
+    public static String number(long number) {
+        return ConsoleText.number(number);
+    }
+
+    public static String count(long number, String noun) {
+        return ConsoleText.count(number, noun);
+    }
+
+    public static String bytes(long bytes) {
+        return DataSize.format(bytes);
+    }
+
+    public static String duration(long ms) {
+        return Durations.estimate(Duration.ofMillis(ms));
+    }
+
+    public static String time(long epochMs) {
+        return TIME.format(Instant.ofEpochMilli(epochMs));
+    }
+
+    /** Returns a name that a client has chosen, shortened, and with its invisible characters escaped. */
+    public static String name(String name) {
+        return ConsoleText
+                .sanitize(name.length() > MAX_NAME_CHARS ? name.substring(0, MAX_NAME_CHARS) + "..." : name);
+    }
+
+    /** Returns what a user must type to confirm an action on something with this name. */
+    public static String typeable(String name) {
+        return name.isBlank() ? "(blank)" : name(name).strip();
+    }
+}

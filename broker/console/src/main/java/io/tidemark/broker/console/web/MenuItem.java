@@ -1,0 +1,26 @@
+package io.tidemark.broker.console.web;
+
+import java.util.Locale;
+
+/** The entries of the navigation, in its order. */
+public enum MenuItem {
+    OVERVIEW("Overview"), TOPICS("Topics"), GROUPS("Groups"), CLIENTS("Clients"), SCHEMAS("Schemas"), //
+    NODES("Nodes"), PARTITIONS("Partitions"), REASSIGNMENTS("Reassignments"), MIRRORS("Mirrors"),
+    CHANGES("Changes"), //
+    USERS("Users"), ACLS("ACLs"), QUOTAS("Quotas");
+
+    private final String label;
+
+    MenuItem(String label) {
+        this.label = label;
+    }
+
+    public String label() {
+        return label;
+    }
+
+    /** Returns the name of its route, and of its icon. */
+    public String path() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,7 @@
+package io.tidemark.broker.console.web;
+
+import org.jspecify.annotations.Nullable;
+
+/** The navigation around a view. */
+public record PageLayout(@Nullable MenuItem section, String title, View view, String user, int nodeId,
+        boolean isReadOnly) implements View {}

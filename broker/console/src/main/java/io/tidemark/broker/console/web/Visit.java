@@ -1,0 +1,132 @@
+package io.tidemark.broker.console.web;
+
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.tidemark.broker.console.link.UserClients;
+import io.tidemark.broker.http.HttpCall;
+import io.tidemark.broker.net.DelegatedUser;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.registry.RegistryClient;
+import io.tidemark.common.port.Clock;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.kafka.common.Node;
+import org.jspecify.annotations.Nullable;
+
+/** One call of a page: its parameters, and the cluster as its user may see it. Owned by the thread of the handler. */
+public final class Visit implements AutoCloseable {
+    private static final int MAX_FIELDS = 20_000;
+
+    private final HttpCall call;
+    private final ConsoleSetup setup;
+    private final UserClients clients;
+    private final Map<String, List<String>> parameters;
+    private @Nullable ClusterClient cluster;
+
+    Visit(HttpCall call, ConsoleSetup setup, UserClients clients) throws CommandException {
+        this.call = call;
+        this.setup = setup;
+        this.clients = clients;
+        parameters = new HashMap<>(fields(call.body()));
+        parameters.putAll(call.query());
+    }
+
+    /** Decodes the body of a form. */
+    public static Map<String, List<String>> fields(String body) throws CommandException {
+        if (body.chars().filter(each -> each == '&').count() >= MAX_FIELDS)
+            throw new CommandException("A form may have at most " + MAX_FIELDS + " fields");
+        try {
+            return new QueryStringDecoder(body, StandardCharsets.UTF_8, false, MAX_FIELDS, true).parameters();
+        } catch (IllegalArgumentException _) {
+            throw new CommandException("The form has a malformed escape");
+        }
+    }
+
+    /** Returns a client whose requests the brokers authorize and audit as the user's. The visit closes it. */
+    public ClusterClient cluster() {
+        if (cluster == null)
+            cluster = clients.connect(
+                    new DelegatedUser(call.caller().principal(), call.caller().host(), setup.listener()));
+        return cluster;
+    }
+
+    /** Returns this node's schema registry, as the user. */
+    public RegistryClient registry() {
+        return new RegistryClient(new LocalRegistry(setup.registry(), call.caller()));
+    }
+
+    /** Returns the broker that serves the page. */
+    public Node node() {
+        return clients.self();
+    }
+
+    public Clock clock() {
+        return setup.clock();
+    }
+
+    /** Writes to the audit log what the brokers do not write there themselves. */
+    public void audit(String change) {
+        call.caller().auditChange("Console", change);
+    }
+
+    /** Returns the address of this page. */
+    public Href here() {
+        SortedMap<String, String> query = new TreeMap<>();
+        call.query().forEach((name, values) -> query.put(name, values.getFirst()));
+        return new Href(call.path().getLast(), query);
+    }
+
+    /** Returns the values of a parameter of the URL, or else of a field of the form. */
+    public List<String> all(String name) {
+        return parameters.getOrDefault(name, List.of());
+    }
+
+    /** Returns a parameter; the empty text if it is missing. */
+    public String text(String name) {
+        return all(name).stream().findFirst().orElse("");
+    }
+
+    /** Returns a parameter that must be there, though it may be empty. */
+    public String require(String name) throws CommandException {
+        return all(name).stream().findFirst()
+                .orElseThrow(() -> new CommandException("The parameter '" + name + "' is missing"));
+    }
+
+    /** Returns whether a check box is ticked. */
+    public boolean flag(String name) {
+        return !text(name).isEmpty();
+    }
+
+    /** Returns a number within bounds; nothing if the parameter is missing or blank. */
+    public Optional<Long> number(String name, long min, long max) throws CommandException {
+        if (text(name).isBlank())
+            return Optional.empty();
+        try {
+            long value = Long.parseLong(text(name).strip());
+            if (min <= value && value <= max)
+                return Optional.of(value);
+        } catch (NumberFormatException _) {
+            // The message below covers this, too.
+        }
+        throw new CommandException("'%s' must be a whole number from %d to %d".formatted(name, min, max));
+    }
+
+    /** Throws unless the user has typed the name of what the action destroys; see {@code ui/form.jte}. */
+    public void requireConfirmation(String name) throws CommandException {
+        if (!require("confirm").equals(Formats.typeable(name)))
+            throw new CommandException("Nothing was changed: type the name exactly as it is shown");
+    }
+
+    @Override
+    public void close() {
+        // Without waiting for calls to brokers that are down.
+        if (cluster != null)
+            cluster.admin().close(Duration.ZERO);
+    }
+}

@@ -1,0 +1,27 @@
+@import io.tidemark.broker.console.web.Formats
+@import io.tidemark.broker.console.web.MenuItem
+@import io.tidemark.broker.console.web.PageLayout
+@import io.tidemark.broker.console.web.Replies
+@param PageLayout page
+@template.ui.document(title = page.title(), content = @`
+<div class="shell ${page.isReadOnly() ? "read-only" : ""}">
+  <a class="skip" href="#main">Skip to content</a>
+  <aside>
+    <a class="brand" href="overview"><img src="assets/logo.svg" alt="" width="28" height="28">Tidemark</a>
+    <nav aria-label="Sections">
+      @for(MenuItem item : MenuItem.values())
+        @if(item == MenuItem.NODES)<span>Cluster</span>@elseif(item == MenuItem.USERS)<span>Access</span>@endif
+        <a href="${item.path()}" aria-current="${item == page.section() ? "page" : null}">@template.ui.icon(item)${item.label()}</a>
+      @endfor
+    </nav>
+    <footer>
+      <strong>${Formats.name(page.user())}</strong>
+      <span>Node ${page.nodeId()}@if(page.isReadOnly()) · read-only@endif</span>
+    </footer>
+  </aside>
+  <main id="main" tabindex="-1">
+${Replies.content(page.view())}
+  </main>
+  <output id="toast" hidden></output>
+</div>
+`)

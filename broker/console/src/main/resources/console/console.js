@@ -1,0 +1,69 @@
+// What all pages add to htmx: messages, and pauses of live parts. Text from the server is only ever set as text.
+'use strict';
+
+(() => {
+  const NOTICE_MS = 6000;
+  const toast = document.getElementById('toast');
+  let isPointerDown = false;
+
+  // The notice of a change is shown by the page that the change leads to.
+  const notice = sessionStorage.getItem('notice');
+  sessionStorage.removeItem('notice');
+  if (notice && toast) {
+    toast.textContent = notice;
+    toast.hidden = false;
+    setTimeout(() => { toast.hidden = true; }, NOTICE_MS);
+  }
+  document.addEventListener('htmx:beforeOnLoad', ({ detail }) => {
+    const next = detail.xhr.getResponseHeader('Tidemark-Notice');
+    if (next) sessionStorage.setItem('notice', decodeURIComponent(next));
+  });
+
+  /** Shows a failure in the form that was sent, or else above the content that was to be replaced. */
+  function showFailure({ elt, target }, message) {
+    let place = elt.querySelector(':scope > .failure') ?? target.querySelector(':scope > .failure');
+    if (!place) {
+      place = Object.assign(document.createElement('p'), { className: 'note bad failure', role: 'alert' });
+      target.prepend(place);
+    }
+    place.textContent = message;
+    place.hidden = false;
+  }
+  document.addEventListener('htmx:responseError', ({ detail }) => showFailure(detail, detail.xhr.responseText));
+  for (const name of ['htmx:sendError', 'htmx:timeout']) {
+    document.addEventListener(name, ({ detail }) => showFailure(detail, detail.requestConfig.verb === 'get'
+      ? 'This node does not answer, so the page is out of date.'
+      : 'This node does not answer. The change may have taken effect.'));
+  }
+
+  // A live part rests in a hidden tab, and while the user clicks or selects text. It keeps focus and scroll positions.
+  document.addEventListener('pointerdown', event => { isPointerDown = event.button === 0; });
+  for (const name of ['pointerup', 'pointercancel']) document.addEventListener(name, () => { isPointerDown = false; });
+  document.addEventListener('htmx:beforeRequest', event => {
+    if (document.hidden && event.detail.elt.matches('.live')) event.preventDefault();
+  });
+  document.addEventListener('htmx:beforeSwap', ({ detail }) => {
+    const part = detail.requestConfig.elt;
+    if (!part.matches('.live') || !detail.shouldSwap) return;
+    const selection = getSelection();
+    if (isPointerDown || (!selection.isCollapsed && part.contains(selection.anchorNode))) {
+      detail.shouldSwap = false;
+      return;
+    }
+    const link = part.contains(document.activeElement) && document.activeElement.href;
+    const scrolled = [...part.querySelectorAll('.table')].map(table => table.scrollLeft);
+    queueMicrotask(() => {
+      const next = document.getElementById(part.id);
+      if (!next) return;
+      next.querySelectorAll('.table').forEach((table, index) => { table.scrollLeft = scrolled[index] ?? 0; });
+      [...next.querySelectorAll('a')].find(each => each.href === link)?.focus({ preventScroll: true });
+    });
+  });
+
+  document.addEventListener('keydown', event => {
+    const filter = document.querySelector('input[type=search]');
+    if (event.key !== '/' || !filter || event.target.matches('input, textarea, select')) return;
+    event.preventDefault();
+    filter.focus();
+  });
+})();

@@ -64,9 +64,7 @@ final class BrokerServices {
         groups = new GroupService(broker, share.states(), transactions.verifier());
         long heapBytes = Runtime.getRuntime().maxMemory();
         registry = new RegistryService(broker, context.environment().faults(), heapBytes);
-        List<BrokerService> features = List.of(new CoordinatorService(broker), share, groups, transactions,
-                new MirrorService(broker, groups.coordinators(), mirrors, context.environment().faults()),
-                registry, new HostedLogService(replicas.host()), memory(broker, heapBytes));
+        List<BrokerService> features = features(broker, share, transactions, mirrors, heapBytes);
         console = new ConsoleService(consoleLinks(), heapBytes);
         quotas = new QuotaService(context, addresses);
         status = new StatusService(context, replicas, new ThrottleStatus(quotas.requests(), addresses),
@@ -82,6 +80,14 @@ final class BrokerServices {
                         context.environment().logLevels()),
                 new TlsService(context), new TelemetryService(broker, context.environment().faults()),
                 producerExpiration(), configPublisher(network), context.plugins(), console);
+    }
+
+    /** Returns the services that add to the node's status. */
+    private List<BrokerService> features(BrokerContext broker, ShareService share,
+            TransactionService transactions, MirrorController mirrors, long heapBytes) {
+        return List.of(new CoordinatorService(broker), share, groups, transactions,
+                new MirrorService(broker, groups.coordinators(), mirrors, context.environment().faults()),
+                registry, new HostedLogService(replicas.host()), memory(broker, heapBytes));
     }
 
     private LinkEnvironment consoleLinks() {

@@ -22,6 +22,8 @@ final class ClusterInstructions {
                   %s
                 and Kafka's own tools do, for example
                   kafka-topics.sh --bootstrap-server %s --describe --topic %s%s
+                Its console is at
+                  %s/console/
                 Serializers and 'tidemark schemas' find its schema registry at
                   export TIDEMARK_REGISTRY=%s
                 %sIts files, with what each node says in node-N/node.out:
@@ -30,7 +32,8 @@ final class ClusterInstructions {
                   kill %s
                   rm -r %s
                 """, cluster.bootstrapServers(), cluster.nodes().getFirst().address(), Topic.NAME, login,
-                cluster.nodes().getFirst().registryUrl(), metrics(cluster), cluster.directory(), pids,
+                cluster.nodes().getFirst().registryUrl(), cluster.nodes().getFirst().registryUrl(),
+                metrics(cluster), cluster.directory(), pids,
                 cluster.directory());
         out.flush();
     }

@@ -29,7 +29,7 @@ public final class QuickstartCommand extends ConsoleCommand {
     @Option(names = "--secure", description = "With TLS on all paths, users who log in with a password, and ACLs.")
     private boolean secure;
 
-    @Option(names = "--random-ports", description = "With --keep, leave the port 8081 free, which the schema registry otherwise takes if it can.")
+    @Option(names = "--random-ports", description = "With --keep, leave the port 8081 free, which the console and the schema registry otherwise take if they can.")
     private boolean randomPorts;
 
     @Override

@@ -28,8 +28,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes the place of a Kafka client's sockets. Owned by the thread that polls it, except for {@link #wakeup}. */
 final class LinkSelector implements ClientTransport.Connections {
-    private static final Runnable WAKEUP = () -> {};
-
     private final LinkPool pool;
     private final Function<InetSocketAddress, Optional<LinkKey>> brokers;
     private final ResponseLimit limit;
@@ -144,8 +142,8 @@ final class LinkSelector implements ClientTransport.Connections {
 
     @Override
     public void wakeup() {
-        if (!events.contains(WAKEUP))
-            events.add(WAKEUP);
+        if (events.isEmpty())
+            events.add(() -> {});
     }
 
     @Override

@@ -76,7 +76,7 @@ record LinkTransport(Node self, KafkaPrincipal user,
 
     Admin admin(Map<String, Object> settings) {
         AdminMetadataManager metadata = new AdminMetadataManager(SILENT, BACKOFF_MS, METADATA_AGE_MS, false) {
-            /** Every broker forwards changes. This way they are in the audit log of the node that has the login. */
+            // Every broker forwards changes. This way they are in the audit log of the node that has the login.
             @Override
             public Node controller() {
                 return self;
@@ -101,7 +101,7 @@ record LinkTransport(Node self, KafkaPrincipal user,
                 METADATA_AGE_MS, SILENT, new ClusterResourceListeners());
         metadata.bootstrap(bootstrap());
         ApiVersions versions = new ApiVersions();
-        return construct(KafkaProducer.class,
+        return LinkTransport.<KafkaProducer<byte[], byte[]>>construct(KafkaProducer.class,
                 List.of(ProducerConfig.class, Serializer.class, Serializer.class, ProducerMetadata.class,
                         KafkaClient.class, ProducerInterceptors.class, ApiVersions.class, Time.class),
                 config, new ByteArraySerializer(), new ByteArraySerializer(), metadata,
@@ -117,7 +117,7 @@ record LinkTransport(Node self, KafkaPrincipal user,
         ConsumerMetadata metadata = new ConsumerMetadata(config, subscriptions, SILENT,
                 new ClusterResourceListeners());
         metadata.bootstrap(bootstrap());
-        return construct(KafkaConsumer.class,
+        return LinkTransport.<KafkaConsumer<byte[], byte[]>>construct(KafkaConsumer.class,
                 List.of(LogContext.class, Time.class, ConsumerConfig.class, Deserializer.class,
                         Deserializer.class, KafkaClient.class, SubscriptionState.class,
                         ConsumerMetadata.class, List.class),
@@ -139,7 +139,7 @@ record LinkTransport(Node self, KafkaPrincipal user,
                 REQUEST_TIMEOUT_MS, REQUEST_TIMEOUT_MS, Time.SYSTEM, true, versions, null, SILENT,
                 host -> new InetAddress[] {resolve(host)}, null, Long.MAX_VALUE,
                 MetadataRecoveryStrategy.NONE, BootstrapConfiguration.DISABLED, false) {
-            /** What any broker can answer goes to this one, which is certainly up. */
+            // What any broker can answer goes to this one, which is certainly up.
             @Override
             public LeastLoadedNode leastLoadedNode(long nowMs) {
                 return new LeastLoadedNode(self, true);

@@ -3,12 +3,14 @@
 #
 #   clients on this machine    127.0.0.1:19092,127.0.0.1:29092,127.0.0.1:39092
 #   clients in containers      tidemark-1:9092,tidemark-2:9092,tidemark-3:9092, in the network tidemark
+#   the console                http://127.0.0.1:8081/console/
 #   the schema registry        http://127.0.0.1:8081 (8181, 8281); in containers http://tidemark-1:8081
 #
 # "scripts/compose --profile secure up -d secure" brings up another cluster instead, with TLS on all paths, users and ACLs.
 #
 #   clients on this machine    127.0.0.1:19094,127.0.0.1:29094,127.0.0.1:39094
 #   clients in containers      secure-1:9092,secure-2:9092,secure-3:9092
+#   the console                https://127.0.0.1:18081/console/
 #   the schema registry        https://127.0.0.1:18081 (18181, 18281); in containers https://secure-1:8081
 #
 # "scripts/compose --profile monitoring up -d" brings up Prometheus as well, at http://127.0.0.1:9090, and Grafana at

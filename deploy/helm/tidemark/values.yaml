@@ -96,7 +96,7 @@ racks:
   kubectlImage: ""            # before Kubernetes 1.35: an image with sh and kubectl, which gets the right to read nodes
 
 registry:
-  enabled: false
+  enabled: false              # the HTTP listener, with the schema registry and the console
 
 tieredStorage:
   enabled: false

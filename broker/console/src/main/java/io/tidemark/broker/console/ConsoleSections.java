@@ -1,5 +1,8 @@
 package io.tidemark.broker.console;
 
+import io.tidemark.broker.console.mirrors.MirrorPages;
+import io.tidemark.broker.console.moves.ReassignmentPages;
+import io.tidemark.broker.console.schemas.SchemaPages;
 import io.tidemark.broker.console.topics.TopicPages;
 import io.tidemark.broker.console.web.Routes;
 
@@ -10,6 +13,9 @@ public final class ConsoleSections {
     public static Routes routes() {
         Routes routes = new Routes();
         TopicPages.addTo(routes);
+        SchemaPages.addTo(routes);
+        MirrorPages.addTo(routes);
+        ReassignmentPages.addTo(routes);
         return routes;
     }
 }

@@ -12,10 +12,13 @@ import io.tidemark.broker.service.BrokerService;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Joins the console to a broker. It has no thread, and loads none of its pages, until somebody opens one. */
 public final class ConsoleService implements BrokerService {
     private static final String PATH = "console";
+    private static final Logger LOG = LoggerFactory.getLogger(ConsoleService.class);
 
     private final LinkEnvironment node;
     private final long heapBytes;
@@ -31,6 +34,7 @@ public final class ConsoleService implements BrokerService {
     public HttpApplication before(HttpApplication registry, HttpEndpoint endpoint) {
         if (!node.config().get(ConsoleKeys.CONSOLE_ENABLE))
             return registry;
+        LOG.info("Serving the console at {}/{}/", endpoint, PATH);
         return new HttpApplication() {
             @Override
             public CompletableFuture<HttpReply> handle(HttpCall call) {

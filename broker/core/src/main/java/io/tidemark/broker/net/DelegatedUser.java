@@ -22,8 +22,17 @@ public record DelegatedUser(KafkaPrincipal principal, InetAddress address, Strin
                 .setPrincipalName(principal.getName()).setAddress(ByteString.copyFrom(address.getAddress()))
                 .setListener(listener);
         if (principal.getClass() != KafkaPrincipal.class)
-            encoded.setCustomPrincipal(ByteString.copyFrom(builder(config, listener).serialize(principal)));
+            encoded.setCustomPrincipal(ByteString.copyFrom(serialize(builder(config, listener))));
         return encoded.build();
+    }
+
+    /** A principal that lost its class on the way could escape a rule that denies by its attributes. */
+    private byte[] serialize(PrincipalPlugin builder) {
+        byte[] bytes = builder.serialize(principal);
+        if (builder.deserialize(bytes).getClass() != principal.getClass())
+            throw new KafkaException(
+                    "The console needs a principal.builder.class whose deserialize returns the class that it builds");
+        return bytes;
     }
 
     /** Decodes a user. May block, and throws a {@link KafkaException} if that fails. */

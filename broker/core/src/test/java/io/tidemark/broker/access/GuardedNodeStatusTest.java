@@ -17,6 +17,8 @@ import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorTopicFilter;
 import io.tidemark.common.mirror.MirroredTopicDescription;
 import io.tidemark.common.status.DamagedReplica;
+import io.tidemark.common.status.Delegation;
+import io.tidemark.common.status.HostedLog;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.ScrubRequest;
@@ -83,6 +85,34 @@ class GuardedNodeStatusTest {
                     }
                 });
         return ((NodeStatusBody) response.get()).response();
+    }
+
+    @Test
+    void onlyABrokerThatCouldGrantItselfAnyRightMayActForAUser() {
+        NodeStatusRequest request = NodeStatusRequest.newBuilder()
+                .setDelegation(Delegation.newBuilder().setPrincipalType("User").setPrincipalName("ann"))
+                .build();
+        AccessRight asBroker = AccessRight.onCluster(AclOperation.CLUSTER_ACTION);
+        AccessRight alter = AccessRight.onCluster(AclOperation.ALTER);
+        for (AccessRight one : List.of(asBroker, alter)) {
+            assertThat(ask(request, one).getMissingRight()).contains("may not");
+            assertThat(handled).isEqualTo(OWN);
+        }
+
+        ask(request, asBroker, alter);
+        assertThat(handled).isEqualTo(request);
+        assertThat(audited).singleElement().asString().contains("acts for User:ann");
+    }
+
+    @Test
+    void logsNeedOnlyTheRightToDescribeTheirTopic() {
+        complete.getHostedLogsBuilder().addLogsBuilder().setTopic("open");
+        complete.getHostedLogsBuilder().addLogsBuilder().setTopic(SECRET);
+
+        assertThat(
+                ask(NodeStatusRequest.newBuilder().addLogTopics("open").addLogTopics(SECRET).build(), ON_OPEN)
+                        .getHostedLogs().getLogsList())
+                .extracting(HostedLog::getTopic).containsExactly("open");
     }
 
     @Test

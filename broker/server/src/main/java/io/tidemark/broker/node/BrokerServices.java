@@ -8,7 +8,6 @@ import io.tidemark.broker.api.cluster.ClusterService;
 import io.tidemark.broker.api.records.RecordService;
 import io.tidemark.broker.api.telemetry.TelemetryService;
 import io.tidemark.broker.console.ConsoleService;
-import io.tidemark.broker.console.link.LinkEnvironment;
 import io.tidemark.broker.coordinator.CoordinatorService;
 import io.tidemark.broker.group.api.GroupService;
 import io.tidemark.broker.mirror.MirrorService;
@@ -65,7 +64,7 @@ final class BrokerServices {
         long heapBytes = Runtime.getRuntime().maxMemory();
         registry = new RegistryService(broker, context.environment().faults(), heapBytes);
         List<BrokerService> features = features(broker, share, transactions, mirrors, heapBytes);
-        console = new ConsoleService(consoleLinks(), heapBytes);
+        console = new ConsoleService(context.consoleLinks(), heapBytes);
         quotas = new QuotaService(context, addresses);
         status = new StatusService(context, replicas, new ThrottleStatus(quotas.requests(), addresses),
                 features, isStopping);
@@ -88,11 +87,6 @@ final class BrokerServices {
         return List.of(new CoordinatorService(broker), share, groups, transactions,
                 new MirrorService(broker, groups.coordinators(), mirrors, context.environment().faults()),
                 registry, new HostedLogService(replicas.host()), memory(broker, heapBytes));
-    }
-
-    private LinkEnvironment consoleLinks() {
-        return new LinkEnvironment(context.config(), context.images(), context::address, context.lookups(),
-                context.linkSecurity(), context.environment().clock(), context.environment().faults());
     }
 
     private static BrokerService memory(BrokerContext broker, long heapBytes) {

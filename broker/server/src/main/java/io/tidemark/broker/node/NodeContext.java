@@ -2,6 +2,7 @@ package io.tidemark.broker.node;
 
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.authentication.NodeAuthentication;
+import io.tidemark.broker.console.link.LinkEnvironment;
 import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.replica.MetadataCache;
@@ -12,9 +13,12 @@ import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.replication.directory.LogStore;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Node;
 
 /**
  * The parts of a node that its broker's own services are built from; features get a {@link BrokerContext}. Thread-safe.
@@ -54,6 +58,17 @@ record NodeContext(NodeConfig config, NodeEnvironment environment, ShardGroup sh
         Optional<Listener> named = broker.listeners().stream().filter(each -> each.getName().equals(name))
                 .findFirst();
         return named.or(() -> broker.listeners().stream().findFirst().filter(this::isOfOwnProtocol));
+    }
+
+    LinkEnvironment consoleLinks() {
+        return new LinkEnvironment(config, () -> images.settings().broker(), () -> images.get().clusterId(),
+                this::brokers, lookups, linkSecurity, environment.clock(), environment.faults());
+    }
+
+    private Stream<Node> brokers() {
+        return images.get().brokers().all().stream().sorted(Comparator.comparing(BrokerImage::isFenced))
+                .flatMap(each -> address(each.id()).map(at -> new Node(each.id(), at.getHost(), at.getPort()))
+                        .stream());
     }
 
     private boolean isOfOwnProtocol(Listener other) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Something that is not copied, or is different here, as commands print it. */
-record Discrepancy(String kind, String name, String message, boolean blocking, boolean pending) {
+public record Discrepancy(String kind, String name, String message, boolean blocking, boolean pending) {
     static Discrepancy of(MirrorFinding finding) {
         return new Discrepancy(finding.getKind(), finding.getName(), finding.getMessage(),
                 finding.getBlocking(), finding.getPending());
@@ -20,7 +20,7 @@ record Discrepancy(String kind, String name, String message, boolean blocking, b
                 .toList();
     }
 
-    boolean needsOperator() {
+    public boolean needsOperator() {
         return blocking && !pending;
     }
 
@@ -29,7 +29,7 @@ record Discrepancy(String kind, String name, String message, boolean blocking, b
         return kind.equals("active group");
     }
 
-    String text() {
+    public String text() {
         return kind + (name.isEmpty() ? "" : " '" + name + "'") + ": " + message;
     }
 

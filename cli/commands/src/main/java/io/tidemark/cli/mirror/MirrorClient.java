@@ -36,7 +36,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the requests for mirrors. */
-record MirrorClient(MirrorTransport transport) {
+public record MirrorClient(MirrorTransport transport) {
     private static final long POLL_MS = 100;
     private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -44,15 +44,15 @@ record MirrorClient(MirrorTransport transport) {
     private static final Duration FORWARDED_TIMEOUT = Duration.ofMinutes(2);
     private static final long PROPAGATION_TIMEOUT_MS = 30_000;
 
-    static MirrorClient of(ClusterClient cluster) {
+    public static MirrorClient of(ClusterClient cluster) {
         return new MirrorClient(new MirrorTransport.Connected(cluster));
     }
 
-    List<MirrorView> list(String topics) throws CommandException {
+    public List<MirrorView> list(String topics) throws CommandException {
         return askAll(request("").setDescribe(filter(topics)));
     }
 
-    MirrorView describe(String name, String topics) throws CommandException {
+    public MirrorView describe(String name, String topics) throws CommandException {
         return named(name, askAll(request(name).setDescribe(filter(topics))));
     }
 
@@ -79,7 +79,7 @@ record MirrorClient(MirrorTransport transport) {
                 .setAlter(MirrorAlteration.newBuilder().setDefinition(definition).addAllFields(fields)));
     }
 
-    void setPaused(String name, boolean paused) throws CommandException {
+    public void setPaused(String name, boolean paused) throws CommandException {
         alter(MirrorChanged.newBuilder().setName(name).setPaused(paused).build(),
                 List.of(MirrorChanged.PAUSED_FIELD_NUMBER));
     }

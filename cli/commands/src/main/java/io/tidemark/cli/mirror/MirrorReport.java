@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** A mirror's status, as commands print it. */
-record MirrorReport(String name, String state, boolean healthy, Optional<Long> lagRecords,
+public record MirrorReport(String name, String state, boolean healthy, Optional<Long> lagRecords,
         Optional<Long> lagMs,
         OptionalLong synchronizedAgoMs, DefinitionLine definition, List<String> promotedTopics,
         List<CopyLine> partitions,
         List<Discrepancy> findings, List<String> unanswered) {
-    record DefinitionLine(String from, String sourceClusterId, String topics, String excludeTopics,
+    public record DefinitionLine(String from, String sourceClusterId, String topics, String excludeTopics,
             String groups,
             String followDeletes, boolean copyAccess, long throttle, int replicas) {
         static DefinitionLine of(MirrorChanged mirror) {
@@ -29,7 +29,7 @@ record MirrorReport(String name, String state, boolean healthy, Optional<Long> l
                     mirror.getMaxBytesPerSecond(), mirror.getReplicationFactor());
         }
 
-        String text() {
+        public String text() {
             return ConsoleText.sanitize(
                     "Copies from %s: topics '%s'%s, groups '%s', deletes in '%s'%s%s".formatted(from, topics,
                             excludeTopics.isEmpty() ? "" : " except '" + excludeTopics + "'", groups,
@@ -38,7 +38,7 @@ record MirrorReport(String name, String state, boolean healthy, Optional<Long> l
         }
     }
 
-    record CopyLine(String topic, int partition, String state, Optional<Long> highWatermark,
+    public record CopyLine(String topic, int partition, String state, Optional<Long> highWatermark,
             Optional<Long> lagRecords, Optional<Long> lagMs, String problem) {
         static CopyLine of(CopiedPartition copy) {
             return new CopyLine(copy.id().topic(), copy.id().partition(), copy.state(),
@@ -47,7 +47,7 @@ record MirrorReport(String name, String state, boolean healthy, Optional<Long> l
         }
     }
 
-    static MirrorReport of(MirrorView view) {
+    public static MirrorReport of(MirrorView view) {
         List<CopiedPartition> copies = view.partitions();
         boolean hasAllTopics = view.hasAllTopics();
         boolean isCopying = hasAllTopics && copies.stream().allMatch(CopiedPartition::isCopying);

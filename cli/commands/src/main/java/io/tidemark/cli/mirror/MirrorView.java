@@ -24,7 +24,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param parts one of each broker that has answered; the first is that with the newest metadata
  * @param unanswered why each of the others is missing
  */
-record MirrorView(List<MirrorDescription> parts, List<String> unanswered) {
+public record MirrorView(List<MirrorDescription> parts, List<String> unanswered) {
     private static final MirrorFinding HIDDEN_TOPICS = MirrorFinding.newBuilder().setKind("topic")
             .setMessage("You may not describe some of the topics, so the mirror's state is unknown.").build();
 
@@ -54,7 +54,7 @@ record MirrorView(List<MirrorDescription> parts, List<String> unanswered) {
     }
 
     /** Fails if the mirror has ended, or a pattern has selected no read-only topic. */
-    MirrorView requirePromotable(String pattern) throws CommandException {
+    public MirrorView requirePromotable(String pattern) throws CommandException {
         if (definition().getEnded())
             throw new CommandException("Mirror '" + name() + "' is already promoted");
         if (!pattern.isEmpty() && readOnlyTopics().isEmpty())

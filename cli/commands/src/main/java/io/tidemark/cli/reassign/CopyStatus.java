@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
  * @param absentBrokers the brokers that are to get replicas, but are not running
  * @param leaderless some of the partitions that have no leader to copy from
  */
-record CopyStatus(int partitions, long bytesCopied, long bytesToGo, long bytesPerSecond,
+public record CopyStatus(int partitions, long bytesCopied, long bytesToGo, long bytesPerSecond,
         Optional<Duration> timeLeft, Set<Integer> absentBrokers, List<String> leaderless) {
     /** The status as a line for the operator. */
-    String text() {
+    public String text() {
         StringBuilder text = new StringBuilder("%s to go, %s of %s copied".formatted(
                 ConsoleText.count(partitions, "partition"), DataSize.format(bytesCopied),
                 DataSize.format(bytesCopied + bytesToGo)));

@@ -21,7 +21,7 @@ import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
 
 /** The reassignments that are under way in a cluster, also those of other tools, with the sizes of their partitions. */
-final class OngoingReassignments {
+public final class OngoingReassignments {
     /** The most partitions in a table. */
     private static final int MAX_ROWS = 20;
 
@@ -31,14 +31,14 @@ final class OngoingReassignments {
     private final Map<TopicPartition, Long> sizes = new HashMap<>();
     private List<PlannedMove> moves = List.of();
 
-    OngoingReassignments(ClusterClient client, Clock clock) {
+    public OngoingReassignments(ClusterClient client, Clock clock) {
         this.client = client;
         this.reassignments = new Reassignments(client);
         this.monitor = new CopyMonitor(client, clock);
     }
 
     /** Reads which partitions are being reassigned now. */
-    List<PlannedMove> read() throws CommandException {
+    public List<PlannedMove> read() throws CommandException {
         Map<TopicPartition, PartitionReassignment> all = reassignments.all();
         if (!sizes.keySet().containsAll(all.keySet()))
             readSizes(all);
@@ -59,7 +59,7 @@ final class OngoingReassignments {
     }
 
     /** How far they are; measured every two seconds at most. */
-    CopyStatus status() throws CommandException {
+    public CopyStatus status() throws CommandException {
         return monitor.status(moves, reassignments.describe(moves));
     }
 

@@ -47,6 +47,12 @@ public final class Reassignments {
         alter(partitions.stream().collect(Collectors.toMap(each -> each, _ -> Optional.empty())));
     }
 
+    /** Removes the throttle, unless a reassignment still needs it. */
+    public void removeUnusedThrottle() throws CommandException {
+        if (all().isEmpty())
+            new CopyThrottle(client).remove();
+    }
+
     private void alter(Map<TopicPartition, Optional<NewPartitionReassignment>> targets)
             throws CommandException {
         for (List<TopicPartition> part : targets.keySet().stream()

@@ -37,6 +37,10 @@ public final class RegistryClient implements AutoCloseable {
         return texts(get("/subjects").require(JsonNode::isArray));
     }
 
+    public List<String> subjectsOfAllContexts() throws CommandException {
+        return texts(get("/subjects?subjectPrefix=:*:").require(JsonNode::isArray));
+    }
+
     /** Returns the prefixes of the contexts other than the default one. Old registries have no such route. */
     public List<String> contexts() throws CommandException {
         RegistryResponse response = get("/contexts");

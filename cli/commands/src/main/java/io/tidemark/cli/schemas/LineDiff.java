@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Compares two texts by the longest common subsequence of their lines. */
-final class LineDiff {
+public final class LineDiff {
 
     private static final int CONTEXT_LINES = 3;
 
@@ -25,7 +25,7 @@ final class LineDiff {
     }
 
     /** Returns the lines with {@code -}, {@code +} or a space before them, and {@code ...} between distant changes. */
-    static List<String> of(List<String> before, List<String> after) {
+    public static List<String> of(List<String> before, List<String> after) {
         LineDiff diff = new LineDiff(before, after);
         while (diff.beforeAt < before.size() || diff.afterAt < after.size())
             diff.advance();

@@ -7,16 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Formats a schema as lines that are safe for a terminal. */
-final class SchemaLines {
+public final class SchemaLines {
 
     private SchemaLines() {}
 
-    static List<String> text(SchemaDefinition schema) {
+    public static List<String> text(SchemaDefinition schema) {
         return RestJson.indent(schema.schema()).lines().map(ConsoleText::escape).toList();
     }
 
     /** Returns all but the text. */
-    static List<String> attributes(SchemaDefinition schema) {
+    public static List<String> attributes(SchemaDefinition schema) {
         List<String> lines = new ArrayList<>(List.of("Type: " + schema.schemaType()));
         schema.references().forEach(
                 each -> lines.add("Reference: " + each.name() + "=" + each.subject() + ":" + each.version()));

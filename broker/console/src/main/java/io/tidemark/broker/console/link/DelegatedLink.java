@@ -43,7 +43,7 @@ final class DelegatedLink implements BrokerLink.Listener {
         link = BrokerLink
                 .open(loop, node.lookups(), node.security(), key.host(), key.port(),
                         BrokerConnector.CONNECT_TIMEOUT_MS, this)
-                .expecting(node.images().get().clusterId(), key.broker());
+                .expecting(node.clusterId().get(), key.broker());
     }
 
     LinkKey key() {

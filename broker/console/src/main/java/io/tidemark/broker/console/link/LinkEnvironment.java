@@ -1,17 +1,21 @@
 package io.tidemark.broker.console.link;
 
 import io.tidemark.broker.net.link.LinkSecurity;
-import io.tidemark.broker.peer.BrokerAddresses;
-import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.FaultHandler;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Node;
 
 /**
  * What the node provides to the console's links. Thread-safe.
  *
+ * @param brokers returns the registered ones with their addresses for other brokers, the fenced ones last
  * @param lookups threads that resolve host names
  */
-public record LinkEnvironment(NodeConfig config, MetadataCache images, BrokerAddresses addresses,
+public record LinkEnvironment(NodeConfig config, Supplier<DynamicBrokerConfig> settings,
+        Supplier<String> clusterId, Supplier<Stream<Node>> brokers,
         Executor lookups, LinkSecurity security, Clock clock, FaultHandler faults) {}

@@ -3,11 +3,9 @@ package io.tidemark.broker.console.link;
 import io.tidemark.broker.console.link.DelegatedLink.LinkKey;
 import io.tidemark.broker.net.DelegatedUser;
 import io.tidemark.cli.cluster.ClusterClient;
-import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.status.Delegation;
 import java.net.InetSocketAddress;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.CommonClientConfigs;
@@ -36,17 +34,13 @@ public final class UserClients {
 
     /** Returns this broker, with its address for other brokers. */
     public Node self() {
-        return broker(node.config().nodeId())
+        return node.brokers().get().filter(each -> each.id() == node.config().nodeId()).findFirst()
                 .orElseThrow(() -> new LinkRefusal("This broker is not registered"));
-    }
-
-    private Optional<Node> broker(int id) {
-        return node.addresses().of(id).map(address -> new Node(id, address.getHost(), address.getPort()));
     }
 
     /** Returns a new client, which the caller must close. */
     public ClusterClient connect(DelegatedUser user) {
-        Delegation delegation = user.encode(node.images().settings().broker());
+        Delegation delegation = user.encode(node.settings().get());
         LinkTransport transport = new LinkTransport(self(), user.principal(),
                 () -> new LinkSelector(pool, address -> find(address, delegation), limit));
         Map<String, Object> settings = settings(transport.self());
@@ -55,9 +49,7 @@ public final class UserClients {
 
     /** A link logs in as this node, so it may lead only to a registered broker. */
     private Optional<LinkKey> find(InetSocketAddress address, Delegation user) {
-        return node.images().get().brokers().all().stream()
-                .sorted(Comparator.comparing(BrokerImage::isFenced))
-                .flatMap(each -> broker(each.id()).stream())
+        return node.brokers().get()
                 .filter(each -> each.host().equals(address.getHostString())
                         && each.port() == address.getPort())
                 .findFirst().map(each -> new LinkKey(user, each.id(), each.host(), each.port()));

@@ -1,9 +1,8 @@
 package io.tidemark.broker.console.web;
 
-import io.tidemark.cli.cluster.Durations;
+import io.tidemark.cli.health.Wording;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.DataSize;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -30,7 +29,7 @@ public final class Formats {
     }
 
     public static String duration(long ms) {
-        return Durations.estimate(Duration.ofMillis(ms));
+        return Wording.duration(ms);
     }
 
     public static String time(long epochMs) {

@@ -232,6 +232,16 @@ class PluginsIT {
     }
 
     @Test
+    void theConsoleActsWithThePrincipalOfTheBuilder() throws Exception {
+        create(admin, "shown").get();
+        create(admin, "withheld").get();
+        grant(AclOperation.DESCRIBE, ResourceType.TOPIC, "shown");
+
+        assertThat(http("ann", "/console/topic?name=shown", "").statusCode()).isEqualTo(200);
+        assertThat(http("ann", "/console/topic?name=withheld", "").statusCode()).isEqualTo(403);
+    }
+
+    @Test
     void theStatusOfTheClusterNeedsTheAuthorizersConsent() throws Exception {
         assertThat(run("ann", "cluster status")).contains("may not Describe the cluster");
         AclBinding describe = grant(AclOperation.DESCRIBE, ResourceType.CLUSTER, "kafka-cluster");

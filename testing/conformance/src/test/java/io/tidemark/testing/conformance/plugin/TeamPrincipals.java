@@ -17,6 +17,11 @@ public final class TeamPrincipals extends DefaultKafkaPrincipalBuilder {
     }
 
     @Override
+    public KafkaPrincipal deserialize(byte[] bytes) {
+        return new TeamPrincipal(super.deserialize(bytes).getName());
+    }
+
+    @Override
     public KafkaPrincipal build(AuthenticationContext context) {
         return new TeamPrincipal(super.build(context).getName());
     }

@@ -1,0 +1,66 @@
+package io.tidemark.broker.console.moves;
+
+import io.tidemark.broker.console.web.Href;
+import io.tidemark.broker.console.web.MenuItem;
+import io.tidemark.broker.console.web.PageResult;
+import io.tidemark.broker.console.web.PageResult.FullPage;
+import io.tidemark.broker.console.web.PageResult.SeeOther;
+import io.tidemark.broker.console.web.Paged;
+import io.tidemark.broker.console.web.Routes;
+import io.tidemark.broker.console.web.View;
+import io.tidemark.broker.console.web.Visit;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.balance.BalancePreview;
+import io.tidemark.cli.cluster.NodeStatusResult.Answered;
+import io.tidemark.cli.cluster.ResourceSettings;
+import io.tidemark.common.balance.BalanceMove;
+import io.tidemark.common.balance.BalancePlan;
+import io.tidemark.common.config.key.BalanceKeys;
+import io.tidemark.common.status.NodeStatusRequest;
+import java.time.Duration;
+import java.util.List;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** Shows what a balance would move, and switches the automatic one on and off. */
+public final class BalancePages {
+    private static final String SWITCH = BalanceKeys.AUTO_REPLICA_REBALANCE_ENABLE.name();
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(5);
+
+    /** The plan, and the settings of the automatic balance. */
+    public record BalanceDetails(BalancePlan plan, Paged<BalanceMove> moves, boolean isAutomatic,
+            String intervalSeconds, String drainedBrokers) implements View {}
+
+    private BalancePages() {}
+
+    static void addTo(Routes routes) {
+        routes.page("balance", BalancePages::preview);
+        routes.action("balance-start", visit -> setAutomatic(visit, true));
+        routes.action("balance-stop", visit -> setAutomatic(visit, false));
+    }
+
+    /** Returns what the automatic balance is doing; empty if it is off. */
+    static String status(Visit visit) throws CommandException {
+        NodeStatusRequest request = NodeStatusRequest.newBuilder().setIncludeCluster(true).build();
+        return visit.cluster().nodeStatusClient().ask(List.of(visit.node()), request, STATUS_TIMEOUT)
+                .get(visit.node()) instanceof Answered answered
+                        ? answered.status().getAutomaticBalance() : "unknown";
+    }
+
+    private static PageResult preview(Visit visit) throws CommandException {
+        ResourceSettings settings = ResourceSettings.read(visit.cluster(), ConfigResource.Type.BROKER,
+                visit.node().idString());
+        BalancePlan plan = BalancePreview.plan(visit.cluster(), visit.clock());
+        return new FullPage(MenuItem.REASSIGNMENTS, "Balance",
+                new BalanceDetails(plan, Paged.of(visit, plan.moves()), settings.isTrue(SWITCH),
+                        settings.text(BalanceKeys.REPLICA_IMBALANCE_CHECK_INTERVAL_SECONDS.name()),
+                        settings.text(BalanceKeys.REPLICA_REBALANCE_DRAINED_BROKERS.name())));
+    }
+
+    private static PageResult setAutomatic(Visit visit, boolean isOn) throws CommandException {
+        visit.cluster().alterConfig(visit.node(), new ConfigResource(ConfigResource.Type.BROKER, ""),
+                new AlterConfigOp(new ConfigEntry(SWITCH, Boolean.toString(isOn)), AlterConfigOp.OpType.SET));
+        return new SeeOther(Href.to("reassignments"), "The automatic balance is " + (isOn ? "on" : "off"));
+    }
+}

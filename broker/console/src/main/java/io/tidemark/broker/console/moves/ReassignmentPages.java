@@ -1,0 +1,63 @@
+package io.tidemark.broker.console.moves;
+
+import io.tidemark.broker.console.web.Formats;
+import io.tidemark.broker.console.web.Href;
+import io.tidemark.broker.console.web.MenuItem;
+import io.tidemark.broker.console.web.PageResult;
+import io.tidemark.broker.console.web.PageResult.FullPage;
+import io.tidemark.broker.console.web.PageResult.SeeOther;
+import io.tidemark.broker.console.web.Paged;
+import io.tidemark.broker.console.web.Routes;
+import io.tidemark.broker.console.web.View;
+import io.tidemark.broker.console.web.Visit;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.layout.PlannedMove;
+import io.tidemark.cli.reassign.CopyStatus;
+import io.tidemark.cli.reassign.OngoingReassignments;
+import io.tidemark.cli.reassign.Reassignments;
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+
+/** Shows and cancels the moves of partitions. */
+public final class ReassignmentPages {
+    public record ReassignmentList(Paged<PlannedMove> moves, CopyStatus status,
+            String automaticBalance) implements View {}
+
+    public record CancelMovesForm(String topic, int partitions) implements View {}
+
+    private ReassignmentPages() {}
+
+    public static void addTo(Routes routes) {
+        routes.page("reassignments", ReassignmentPages::list);
+        routes.page("reassignments-cancel", visit -> new FullPage(MenuItem.REASSIGNMENTS, "Cancel moves",
+                new CancelMovesForm(visit.require("topic"), moving(visit).size())));
+        routes.action("reassignments-cancel", ReassignmentPages::cancel);
+        BalancePages.addTo(routes);
+    }
+
+    private static PageResult list(Visit visit) throws CommandException {
+        OngoingReassignments ongoing = new OngoingReassignments(visit.cluster(), visit.clock());
+        return new FullPage(MenuItem.REASSIGNMENTS, "Reassignments", new ReassignmentList(
+                Paged.of(visit, ongoing.read()), ongoing.status(), BalancePages.status(visit)));
+    }
+
+    private static List<TopicPartition> moving(Visit visit) throws CommandException {
+        String topic = visit.require("topic");
+        return new Reassignments(visit.cluster()).all().keySet().stream()
+                .filter(each -> each.topic().equals(topic)).toList();
+    }
+
+    private static PageResult cancel(Visit visit) throws CommandException {
+        List<TopicPartition> partitions = moving(visit);
+        visit.requireConfirmation(visit.require("topic"));
+        Reassignments reassignments = new Reassignments(visit.cluster());
+        reassignments.cancel(partitions);
+        String notice = "Cancelled the moves of " + Formats.count(partitions.size(), "partition");
+        try {
+            reassignments.removeUnusedThrottle();
+        } catch (CommandException e) {
+            throw new CommandException(notice + ", but failed to remove the throttle: " + e.getMessage(), e);
+        }
+        return new SeeOther(Href.to("reassignments"), notice);
+    }
+}

@@ -1,0 +1,219 @@
+package io.tidemark.broker.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tidemark.broker.api.cluster.LogLevels;
+import io.tidemark.broker.console.link.LinkEnvironment;
+import io.tidemark.broker.console.link.LinkRefusal;
+import io.tidemark.broker.console.link.UserClients;
+import io.tidemark.broker.net.DelegatedUser;
+import io.tidemark.broker.net.link.LinkSecurity;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.common.config.ConfigLoader;
+import io.tidemark.common.config.DynamicBrokerConfig;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.port.OsDisk;
+import io.tidemark.common.port.StopRequest;
+import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.sim.FailingFaultHandler;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs Kafka's clients on the console's links, against a node on whose listeners everybody is a super user. */
+@Timeout(60)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ConsoleDelegationTest {
+    private static final int MAX_RESPONSE_BYTES = 256 << 10;
+    private static final String OFFICE = "192.0.2.1";
+
+    private final FailingFaultHandler faults = new FailingFaultHandler();
+    private int clientPort;
+    private NodeConfig config;
+    private Node node;
+    private Admin admin;
+    private UserClients clients;
+
+    @BeforeAll
+    void startNode(@TempDir Path root) throws Exception {
+        int brokerPort;
+        int controllerPort;
+        try (ServerSocket one = new ServerSocket(0);
+                ServerSocket two = new ServerSocket(0);
+                ServerSocket three = new ServerSocket(0)) {
+            clientPort = one.getLocalPort();
+            brokerPort = two.getLocalPort();
+            controllerPort = three.getLocalPort();
+        }
+        config = new ConfigLoader(OsDisk.INSTANCE, root)
+                .load(Files.writeString(root.resolve("server.properties"),
+                        """
+                                process.roles=broker,controller
+                                node.id=1
+                                controller.quorum.voters=1@127.0.0.1:%3$d
+                                controller.listener.names=CONTROLLER
+                                listeners=CLIENTS://127.0.0.1:%1$d,BROKERS://127.0.0.1:%2$d,CONTROLLER://127.0.0.1:%3$d
+                                listener.security.protocol.map=CONTROLLER:PLAINTEXT,CLIENTS:PLAINTEXT,BROKERS:PLAINTEXT
+                                inter.broker.listener.name=BROKERS
+                                authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+                                super.users=User:admin;User:ANONYMOUS
+                                transaction.state.log.num.partitions=1
+                                log.dirs=%4$s
+                                """
+                                .formatted(clientPort, brokerPort, controllerPort, root.resolve("data"))))
+                .config();
+        node = new Node(config, new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE,
+                SystemRandomness.INSTANCE, faults, LogLevels.NONE, "1.0", new StopRequest()));
+        node.start();
+        admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + clientPort));
+        clients = linksTo(brokerPort);
+    }
+
+    @AfterAll
+    void stopNode() throws InterruptedException {
+        clients.close();
+        admin.close();
+        node.stop();
+        faults.assertNothingBroken();
+    }
+
+    @Test
+    void eachClientHasTheRightsOfItsUserAndAddressAlthoughLinksAreReused() throws Exception {
+        create("open");
+        create("secret");
+        admin.createAcls(List.of(new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "open", PatternType.LITERAL),
+                new AccessControlEntry("User:ann", OFFICE, AclOperation.DESCRIBE, AclPermissionType.ALLOW))))
+                .all().get();
+
+        for (int round = 0; round < 3; round++) {
+            assertThat(topics(clients, user("admin", OFFICE))).contains("open", "secret");
+            assertThat(topics(clients, user("ann", OFFICE))).containsExactly("open");
+            assertThat(topics(clients, user("ann", "127.0.0.1"))).isEmpty();
+        }
+    }
+
+    @Test
+    void aListenerForClientsRefusesADelegation() throws Exception {
+        UserClients outside = linksTo(clientPort);
+        try {
+            assertThatThrownBy(() -> topics(outside, user("ann", OFFICE)))
+                    .hasRootCauseInstanceOf(LinkRefusal.class)
+                    .hasMessageContaining("on the listener BROKERS");
+        } finally {
+            outside.close();
+        }
+    }
+
+    @Test
+    void aConnectionIsDelegatedOnlyOnce() {
+        NodeStatusRequest again = NodeStatusRequest.newBuilder()
+                .setDelegation(user("ann", OFFICE).encode(settings())).build();
+        try (ClusterClient cluster = clients.connect(user("admin", OFFICE))) {
+            assertThatThrownBy(() -> cluster.nodeStatusClient().ask(List.of(clients.self()), again,
+                    Duration.ofSeconds(30))).hasMessageStartingWith("Only a broker");
+        }
+    }
+
+    @Test
+    void aConsumerReadsWhatAProducerHasCommitted() throws Exception {
+        create("sales");
+        try (ClusterClient cluster = clients.connect(user("admin", OFFICE));
+                Producer<byte[], byte[]> producer = cluster
+                        .producer(Map.of("transactional.id", "till", "compression.type", "lz4"), Map.of())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("sales", new byte[1])).get();
+            producer.abortTransaction();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("sales", new byte[200_000])).get();
+            producer.commitTransaction();
+
+            assertThat(firstValue(cluster, "sales")).hasSize(200_000);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "gzip", "snappy", "lz4", "zstd"})
+    void recordsThatWouldTakeTooMuchHeapAreRefused(String codec) throws Exception {
+        create(codec);
+        try (Producer<byte[], byte[]> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", "127.0.0.1:" + clientPort, "compression.type", codec),
+                new ByteArraySerializer(), new ByteArraySerializer());
+                ClusterClient cluster = clients.connect(user("admin", OFFICE))) {
+            producer.send(new ProducerRecord<>(codec, new byte[MAX_RESPONSE_BYTES + 1])).get();
+
+            assertThatThrownBy(() -> firstValue(cluster, codec)).isInstanceOf(LinkRefusal.class)
+                    .hasMessageContaining("limit");
+        }
+    }
+
+    private static byte[] firstValue(ClusterClient cluster, String topic) throws CommandException {
+        try (Consumer<byte[], byte[]> consumer = cluster.consumer(
+                Map.of("isolation.level", "read_committed", "auto.offset.reset", "earliest"), Map.of())) {
+            consumer.assign(List.of(new TopicPartition(topic, 0)));
+            return Stream.generate(() -> consumer.poll(Duration.ofMillis(100)))
+                    .filter(each -> !each.isEmpty()).findFirst().orElseThrow().iterator().next().value();
+        }
+    }
+
+    private UserClients linksTo(int port) throws Exception {
+        String clusterId = admin.describeCluster().clusterId().get();
+        return new UserClients(new LinkEnvironment(config, this::settings, () -> clusterId,
+                () -> Stream.of(new org.apache.kafka.common.Node(1, "127.0.0.1", port)),
+                Runnable::run, LinkSecurity.NONE, SystemClock.INSTANCE, faults), MAX_RESPONSE_BYTES);
+    }
+
+    private DynamicBrokerConfig settings() {
+        return new DynamicBrokerConfig(config, Map.of(), Map.of());
+    }
+
+    private static DelegatedUser user(String name, String address) {
+        return new DelegatedUser(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, name),
+                InetAddress.ofLiteral(address), "CLIENTS");
+    }
+
+    private static Set<String> topics(UserClients links, DelegatedUser user) throws CommandException {
+        try (ClusterClient cluster = links.connect(user)) {
+            return cluster.topicNames(false);
+        }
+    }
+
+    private void create(String topic) throws Exception {
+        admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
+    }
+}

@@ -1,0 +1,22 @@
+package io.tidemark.cli.balance;
+
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.layout.ObservedLayout;
+import io.tidemark.common.balance.BalancePlan;
+import io.tidemark.common.balance.BalancePlanner;
+import io.tidemark.common.port.Clock;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** Plans a balance of all topics and brokers without carrying it out. */
+public final class BalancePreview {
+    private BalancePreview() {}
+
+    /** Blocks for the seconds in which it measures the load. */
+    public static BalancePlan plan(ClusterClient client, Clock clock) throws CommandException {
+        ObservedLayout observed = ObservedLayout.read(client);
+        LoadSample sample = LoadSample.take(client, clock, _ -> OptionalLong.empty(), observed);
+        return BalancePlanner.plan(BalanceInputs.of(observed, sample, Set.of(), Set.of()));
+    }
+}

@@ -13,6 +13,7 @@ import io.tidemark.common.metadata.record.BrokerFenced;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.RecordCodec;
 import io.tidemark.testing.bench.controller.ManyPartitions;
+import io.tidemark.testing.bench.host.Heap;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;

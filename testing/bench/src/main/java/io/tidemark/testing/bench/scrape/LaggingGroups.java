@@ -17,14 +17,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Creates groups that are behind in some partitions of a topic. */
-final class LaggingGroups {
+public final class LaggingGroups {
     static final int PARTITIONS_OF_GROUP = 10;
     private static final int RECORDS = 200;
     private static final int COMMITS_AT_ONCE = 100;
 
     private LaggingGroups() {}
 
-    static void create(String servers, String topic, int partitions, int groups) throws Exception {
+    public static void create(String servers, String topic, int partitions, int groups) throws Exception {
         Map<String, Object> client = Map.of("bootstrap.servers", servers);
         try (Producer<String, String> producer = new KafkaProducer<>(client, new StringSerializer(),
                 new StringSerializer()); Admin admin = Admin.create(client)) {

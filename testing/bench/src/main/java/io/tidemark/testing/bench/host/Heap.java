@@ -1,4 +1,4 @@
-package io.tidemark.testing.bench;
+package io.tidemark.testing.bench.host;
 
 /** Measures the heap of this JVM. */
 public final class Heap {

@@ -17,6 +17,7 @@
     <footer>
       <strong>${Formats.name(page.user())}</strong>
       <span>Node ${page.nodeId()}@if(page.isReadOnly()) · read-only@endif</span>
+      @if(page.hasSession())<form method="post" action="logout"><button>Log out</button></form>@endif
     </footer>
   </aside>
   <main id="main" tabindex="-1">

@@ -19,6 +19,11 @@
     if (next) sessionStorage.setItem('notice', decodeURIComponent(next));
   });
 
+  // Reloading leads to the login, and from there back to this page.
+  document.addEventListener('htmx:responseError', ({ detail }) => {
+    if (detail.xhr.getResponseHeader('Tidemark-Login') && detail.requestConfig.verb === 'get') location.reload();
+  });
+
   /** Shows a failure in the form that was sent, or else above the content that was to be replaced. */
   function showFailure({ elt, target }, message) {
     let place = elt.querySelector(':scope > .failure') ?? target.querySelector(':scope > .failure');

@@ -1,5 +1,8 @@
 package io.tidemark.broker.console;
 
+import io.tidemark.broker.console.access.AclPages;
+import io.tidemark.broker.console.access.QuotaPages;
+import io.tidemark.broker.console.access.UserPages;
 import io.tidemark.broker.console.mirrors.MirrorPages;
 import io.tidemark.broker.console.moves.ReassignmentPages;
 import io.tidemark.broker.console.schemas.SchemaPages;
@@ -16,6 +19,9 @@ public final class ConsoleSections {
         SchemaPages.addTo(routes);
         MirrorPages.addTo(routes);
         ReassignmentPages.addTo(routes);
+        UserPages.addTo(routes);
+        AclPages.addTo(routes);
+        QuotaPages.addTo(routes);
         return routes;
     }
 }

@@ -1,16 +1,27 @@
 package io.tidemark.broker.console;
 
+import io.tidemark.broker.authentication.ListenerAuthentication;
 import io.tidemark.broker.console.link.LinkEnvironment;
+import io.tidemark.broker.console.login.ConsoleLogins;
+import io.tidemark.broker.console.login.OidcFlow;
+import io.tidemark.broker.console.login.OidcProvider;
 import io.tidemark.broker.console.web.ConsoleApplication;
 import io.tidemark.broker.console.web.ConsoleSetup;
 import io.tidemark.broker.console.web.Replies;
+import io.tidemark.broker.http.AdmittedRequest;
+import io.tidemark.broker.http.BrowserApplication;
 import io.tidemark.broker.http.HttpApplication;
-import io.tidemark.broker.http.HttpCall;
 import io.tidemark.broker.http.HttpEndpoint;
-import io.tidemark.broker.http.HttpReply;
+import io.tidemark.broker.http.RequestHead;
+import io.tidemark.broker.http.RequestLogin;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.sasl.SaslMechanism;
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,51 +34,69 @@ public final class ConsoleService implements BrokerService {
     private final LinkEnvironment node;
     private final long heapBytes;
     /** Set by the event loop of the HTTP listener. */
-    private volatile @Nullable ConsoleApplication console;
+    private volatile @Nullable ConsoleLogins console;
 
     public ConsoleService(LinkEnvironment node, long heapBytes) {
         this.node = node;
         this.heapBytes = heapBytes;
     }
 
-    /** Returns an application that serves the console's paths, and leaves the others to the registry. */
-    public HttpApplication before(HttpApplication registry, HttpEndpoint endpoint) {
+    /** Returns the console's pages, unless it is switched off. */
+    public Optional<BrowserApplication> pages(HttpApplication registry, HttpEndpoint endpoint) {
         if (!node.config().get(ConsoleKeys.CONSOLE_ENABLE))
-            return registry;
+            return Optional.empty();
         LOG.info("Serving the console at {}/{}/", endpoint, PATH);
-        return new HttpApplication() {
+        return Optional.of(new BrowserApplication() {
             @Override
-            public CompletableFuture<HttpReply> handle(HttpCall call) {
-                if (call.path().isEmpty() && call.headers().containsKey("upgrade-insecure-requests"))
+            public boolean serves(RequestHead request) {
+                // Java's own HTTP client accepts text/html too, and expects the registry at the root.
+                return request.path().isEmpty() ? request.headers().getOrDefault("accept", "").contains("application/xhtml+xml")
+                        : request.path().getFirst().equals(PATH);
+            }
+
+            @Override
+            public CompletableFuture<AdmittedRequest> admit(RequestHead request, RequestLogin login) {
+                if (request.path().size() <= 1)
                     return redirect(PATH + "/overview");
-                if (call.path().isEmpty() || !call.path().getFirst().equals(PATH))
-                    return registry.handle(call);
-                if (call.path().size() == 1)
-                    return redirect(PATH + "/overview");
-                // The same relative address, as a browser resolves it after a trailing slash.
-                if (call.path().equals(List.of(PATH, PATH, "overview")))
+                // That relative address, as a browser resolves it after a trailing slash.
+                if (request.path().equals(List.of(PATH, PATH, "overview")))
                     return redirect("../overview");
-                return console(registry, endpoint).handle(call);
+                return console(registry, endpoint).admit(request, login);
             }
-
-            @Override
-            public HttpReply refusal(int status, String message) {
-                return registry.refusal(status, message);
-            }
-        };
+        });
     }
 
-    private static CompletableFuture<HttpReply> redirect(String location) {
-        return CompletableFuture.completedFuture(Replies.redirect(location));
+    private static CompletableFuture<AdmittedRequest> redirect(String location) {
+        return CompletableFuture.completedFuture(AdmittedRequest.answered(Replies.redirect(location)));
     }
 
-    private ConsoleApplication console(HttpApplication registry, HttpEndpoint endpoint) {
-        if (console == null)
-            console = new ConsoleApplication(node, ConsoleSections.routes(),
-                    new ConsoleSetup(node.config().nodeId(), endpoint.securedAs().name(),
-                            node.config().get(ConsoleKeys.CONSOLE_READ_ONLY), heapBytes, registry,
-                            node.clock()));
+    private ConsoleLogins console(HttpApplication registry, HttpEndpoint endpoint) {
+        if (console == null) {
+            ConsoleSetup setup = new ConsoleSetup(node.config().nodeId(), endpoint.securedAs().name(), node.config().get(ConsoleKeys.CONSOLE_READ_ONLY), heapBytes, registry, node.clock());
+            console = new ConsoleLogins(new ConsoleApplication(node, ConsoleSections.routes(), setup), endpoint, node.clusterId().get() + "-" + setup.nodeId(), provider(node.config()).map(OidcFlow::new), node.clock());
+        }
         return console;
+    }
+
+    /**
+     * Checks the console's settings before the node starts.
+     *
+     * @throws IOException if they cannot take effect, with a sentence for the operator
+     */
+    public static void check(NodeConfig config, @Nullable ListenerAuthentication logins) throws IOException {
+        if (Stream.of(ConsoleKeys.OIDC_AUTHORIZATION_URL, ConsoleKeys.OIDC_TOKEN_URL, ConsoleKeys.OIDC_CLIENT_ID).allMatch(key -> config.get(key).isEmpty()))
+            return;
+        if (provider(config).isEmpty())
+            throw new IOException("A login by OIDC needs all of console.oidc.authorization.url, console.oidc.token.url, console.oidc.client.id and console.public.url.");
+        if (logins == null || logins.mechanisms().find(SaslMechanism.OAUTHBEARER.label()).isEmpty())
+            throw new IOException("A login by OIDC needs a listener that checks the tokens: enable OAUTHBEARER on one, and name it in http.security.listener.name.");
+    }
+
+    private static Optional<OidcProvider> provider(NodeConfig config) {
+        if (Stream.of(ConsoleKeys.OIDC_AUTHORIZATION_URL, ConsoleKeys.OIDC_TOKEN_URL, ConsoleKeys.OIDC_CLIENT_ID, ConsoleKeys.PUBLIC_URL).anyMatch(key -> config.get(key).isEmpty()))
+            return Optional.empty();
+        return Optional.of(new OidcProvider(config.get(ConsoleKeys.OIDC_AUTHORIZATION_URL).orElseThrow(), config.get(ConsoleKeys.OIDC_TOKEN_URL).orElseThrow(),
+                config.get(ConsoleKeys.OIDC_CLIENT_ID).orElseThrow(), config.get(ConsoleKeys.OIDC_CLIENT_SECRET), config.get(ConsoleKeys.OIDC_SCOPE), config.get(ConsoleKeys.PUBLIC_URL).orElseThrow()));
     }
 
     @Override

@@ -46,6 +46,16 @@ final class BrowserGuard {
             throw refusal("Origin");
     }
 
+    /** Checks a request for a page more strictly: a page can forge User-Agent, and cookies go to all ports of a host. */
+    void checkPage(RequestHead request) throws HttpRefusal {
+        Map<String, String> headers = request.headers();
+        if (checksHost && !isKnown(hostOf(headers.getOrDefault("host", ""))))
+            throw refusal("Host");
+        if (!request.method().equals("GET")
+                && !headers.getOrDefault("sec-fetch-site", "same-origin").equals("same-origin"))
+            throw refusal("Origin");
+    }
+
     private boolean isKnown(String host) {
         return PRIVATE_HOST.matcher(host).matches() || own.contains(host) || allowed.contains(host);
     }

@@ -54,6 +54,13 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
     /** The fields are those of {@link Objection}. */
     record Denied(String kind, String sentence) implements Result {}
 
+    /** Returns the user for whom a header has a password. */
+    static Optional<String> userOf(String header) {
+        return Optional.of(HEADER.matcher(header)).filter(Matcher::matches)
+                .map(parts -> USER_AND_PASSWORD.matcher(decode(parts.group(2))))
+                .filter(Matcher::matches).map(pair -> pair.group(1));
+    }
+
     Result check(String header) {
         Matcher parts = HEADER.matcher(header);
         if (!parts.matches())

@@ -5,6 +5,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
@@ -17,8 +18,8 @@ import io.tidemark.common.port.OutOfMemory;
 import io.tidemark.common.port.Shard;
 import java.net.InetAddress;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +29,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
 
     /** What the connections of a listener share. */
-    record Shared(Shard loop, HttpApplication application, Authorization authorization, HttpSecurity security,
+    record Shared(Shard loop, HttpApplication application, Optional<BrowserApplication> pages,
+            Authorization authorization, HttpSecurity security,
             BrowserGuard browsers, HttpUsage usage, long timeoutMs) {}
 
     private sealed interface State {
@@ -36,7 +38,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
         record Authenticating() implements State {}
 
-        record Receiving(RequestHead head, HttpCaller caller) implements State {}
+        record Receiving(AdmittedRequest request) implements State {}
 
         record Calling() implements State {}
 
@@ -56,6 +58,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private boolean isHeadRequest;
     /** Whether the current request has arrived to its end. */
     private boolean isReceived;
+    private long receivedBytes;
 
     HttpConnection(Shared shared, SocketChannel channel, InetAddress client, PausableRequestDecoder decoder) {
         this.shared = shared;
@@ -98,20 +101,34 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void onHead(HttpRequest request) throws HttpRefusal {
         isReceived = false;
+        receivedBytes = 0;
         isHeadRequest = request.method().equals(HttpMethod.HEAD);
         keepsAlive = HttpUtil.isKeepAlive(request);
         requireDecoded(request);
         RequestHead head = RequestHead.of(request);
+        Optional<BrowserApplication> pages = shared.pages().filter(each -> each.serves(head));
         shared.browsers().check(head.headers());
+        if (pages.isPresent())
+            shared.browsers().checkPage(head);
+        CompletableFuture<AdmittedRequest> admission = admit(head, pages,
+                new RequestLogin(shared.security(), shared.authorization(), channel, client,
+                        request.headers().get(HttpHeaderNames.AUTHORIZATION)));
         enter(new State.Authenticating());
-        shared.security().authenticate(request, channel, client).whenComplete((principal, failure) -> {
+        admission.whenComplete((admitted, failure) -> {
             if (state instanceof State.Closed)
                 release();
-            else if (failure instanceof HttpRefusal refusal)
-                refuse(refusal);
+            else if (failure != null)
+                refuse(HttpRefusal.of(failure));
             else
-                onAuthenticated(request, head, Objects.requireNonNull(principal));
+                onAdmitted(request, Objects.requireNonNull(admitted));
         });
+    }
+
+    private CompletableFuture<AdmittedRequest> admit(RequestHead head, Optional<BrowserApplication> pages,
+            RequestLogin login) {
+        return pages.isPresent() ? pages.get().admit(head, login)
+                : login.byRequest().thenApply(caller -> AdmittedRequest
+                        .ofUser(text -> shared.application().handle(head.toCall(caller, text))));
     }
 
     private static void requireDecoded(HttpObject message) throws HttpRefusal {
@@ -119,29 +136,32 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             throw HttpRefusal.undecodable(message.decoderResult().cause());
     }
 
-    private void onAuthenticated(HttpRequest request, RequestHead head, KafkaPrincipal principal) {
-        HttpCaller caller = new AuthorizedCaller(principal, client, shared.authorization());
+    private void onAdmitted(HttpRequest request, AdmittedRequest admitted) {
         if (isReceived) {
-            call(head.toCall(caller, ""));
+            call(admitted, "");
             return;
         }
         if (HttpUtil.is100ContinueExpected(request))
             channel.writeAndFlush(
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
-        enter(new State.Receiving(head, caller));
+        enter(new State.Receiving(admitted));
     }
 
     private void onContent(HttpContent content) throws HttpRefusal {
         requireDecoded(content);
+        receivedBytes += content.content().readableBytes();
+        if (state instanceof State.Receiving(AdmittedRequest admitted)
+                && receivedBytes > admitted.maxBodyBytes())
+            throw HttpRefusal.bodyTooLarge(admitted.maxBodyBytes());
         body.append(content.content());
         isReceived = content instanceof LastHttpContent;
-        if (isReceived && state instanceof State.Receiving(RequestHead head, HttpCaller caller))
-            call(head.toCall(caller, body.takeText()));
+        if (isReceived && state instanceof State.Receiving(AdmittedRequest admitted))
+            call(admitted, body.takeText());
     }
 
-    private void call(HttpCall call) {
+    private void call(AdmittedRequest request, String text) {
         enter(new State.Calling());
-        CompletableFuture.completedFuture(call).thenCompose(shared.application()::handle)
+        CompletableFuture.completedFuture(text).thenCompose(request.serve())
                 .exceptionally(this::internalError)
                 .thenAccept(reply -> shared.loop().dispatch(() -> onResult(reply), () -> {}));
     }

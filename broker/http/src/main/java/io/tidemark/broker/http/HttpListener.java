@@ -23,7 +23,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,10 +80,11 @@ public final class HttpListener {
     /**
      * Starts to accept connections.
      *
-     * @param front returns what gets each call first. It may not ask a caller for rights, since a plug-in would deny them
+     * @param pages returns the application for browsers, given the other one as it must be called
      * @throws IOException if that fails, with a sentence for the operator
      */
-    public void serve(HttpApplication application, UnaryOperator<HttpApplication> front,
+    public void serve(HttpApplication application,
+            Function<HttpApplication, Optional<BrowserApplication>> pages,
             Authorization authorization) throws IOException {
         Shard loop = loops.shard(0);
         HttpApplication guarded = authorization.plugin().<HttpApplication>map(
@@ -90,7 +92,7 @@ public final class HttpListener {
                         endpoint.securedAs().name()))
                 .orElse(application);
         ServerBootstrap bootstrap = bootstrap(
-                new HttpConnection.Shared(loop, front.apply(guarded), authorization,
+                new HttpConnection.Shared(loop, guarded, pages.apply(guarded), authorization,
                         new HttpSecurity(node, endpoint, loop, logins),
                         new BrowserGuard(node.config(), endpoint, address.isLoopbackAddress()), usage,
                         limits.timeoutMs()));

@@ -3,6 +3,7 @@ package io.tidemark.broker.http;
 import com.google.protobuf.ByteString;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.util.AttributeKey;
 import io.tidemark.broker.authentication.ListenerAuthentication;
 import io.tidemark.broker.http.CredentialCheck.Denied;
 import io.tidemark.broker.http.CredentialCheck.Verified;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -32,6 +34,8 @@ final class HttpLogins {
     /** The most checks for one address at a time. A failed one counts until its delay has passed. */
     static final int MAX_CHECKS_PER_ADDRESS = 64;
     private static final int MAX_CACHED = 4_096;
+    /** The hash of the credentials with which a connection has last logged in. */
+    private static final AttributeKey<ByteString> PROVEN = AttributeKey.valueOf(HttpLogins.class.getName());
 
     private final HttpEnvironment node;
     private final ListenerAuthentication listener;
@@ -39,6 +43,7 @@ final class HttpLogins {
     private final Shard loop;
     private final Executor pool;
     private final long salt;
+    private final PasswordGuesses guesses;
     /** The least recently used first. */
     private final SequencedMap<ByteString, Verified> cache = new LinkedHashMap<>();
     private final Map<ByteString, CompletableFuture<KafkaPrincipal>> checks = new HashMap<>();
@@ -49,6 +54,7 @@ final class HttpLogins {
         this.loop = loop;
         this.pool = pool;
         this.listener = listener;
+        guesses = new PasswordGuesses(node.clock());
         salt = node.randomness().nextLong();
     }
 
@@ -60,14 +66,37 @@ final class HttpLogins {
                 .distinct().toList();
     }
 
-    /** Returns the user of a header Authorization. Completes on the event loop, or fails with an {@link HttpRefusal}. */
-    CompletableFuture<KafkaPrincipal> authenticate(@Nullable String header, Channel channel,
+    /**
+     * Returns the user of a header Authorization. Completes on the event loop, or fails with an {@link HttpRefusal}.
+     *
+     * @param isProven whether the client has logged in with this header before, so that it is no guess
+     */
+    CompletableFuture<KafkaPrincipal> authenticate(@Nullable String header, boolean isProven, Channel channel,
             InetAddress client) {
         if (header == null) {
             node.logRefusal("no login", client, "it sent neither a password nor a token");
             return CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.UNAUTHORIZED,
                     "A login is required: send the password (Basic) or the token (Bearer) of a user of the cluster."));
         }
+        ByteString guess = TokenSecret.digest((salt + header).getBytes(StandardCharsets.UTF_8));
+        if (isProven || guess.equals(channel.attr(PROVEN).get()))
+            return check(header, channel, client);
+        // Before the cache, whose answer would tell a right guess from a wrong one.
+        Optional<String> user = CredentialCheck.userOf(header);
+        if (user.isPresent() && !guesses.tryAdd(client, user.get(), guess)) {
+            node.logRefusal("too many attempts", client,
+                    "it has sent too many wrong passwords for User:" + user.get());
+            return CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.TOO_MANY_REQUESTS,
+                    "Too many wrong passwords for this user; try again in five minutes."));
+        }
+        return check(header, channel, client).thenApply(principal -> {
+            user.ifPresent(name -> guesses.remove(client, name, guess));
+            channel.attr(PROVEN).set(guess);
+            return principal;
+        });
+    }
+
+    private CompletableFuture<KafkaPrincipal> check(String header, Channel channel, InetAddress client) {
         // A principal builder may also use the address and the certificate.
         String scope = listener.mechanisms().hasPlugin() ? channel.id().asLongText() : "";
         ByteString key = TokenSecret.digest((salt + scope + " " + header).getBytes(StandardCharsets.UTF_8));

@@ -4,9 +4,11 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.tidemark.common.port.OutOfMemory;
+import java.util.concurrent.CompletionException;
+import org.slf4j.LoggerFactory;
 
 /** Thrown if the listener answers a request itself. The message is for the client, and names cause and remedy. */
-final class HttpRefusal extends Exception {
+public final class HttpRefusal extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final int status;
@@ -17,8 +19,23 @@ final class HttpRefusal extends Exception {
     }
 
     static HttpRefusal bodyTooLarge() {
+        return bodyTooLarge(HttpLimits.MAX_BODY_BYTES);
+    }
+
+    static HttpRefusal bodyTooLarge(int maxBytes) {
         return new HttpRefusal(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
-                "The request body is larger than the limit of " + HttpLimits.MAX_BODY_BYTES + " bytes.");
+                "The request body is larger than the limit of " + maxBytes + " bytes.");
+    }
+
+    /** Returns the refusal with which a stage of a login has failed. */
+    public static HttpRefusal of(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof HttpRefusal refusal)
+            return refusal;
+        OutOfMemory.escalate(failure);
+        LoggerFactory.getLogger(HttpRefusal.class).error("Unexpected error in an HTTP login", failure);
+        return new HttpRefusal(HttpResponseStatus.INTERNAL_SERVER_ERROR,
+                "The login has failed; the node's log has the reason.");
     }
 
     static HttpRefusal noMemory() {
@@ -38,6 +55,10 @@ final class HttpRefusal extends Exception {
                                 .formatted(HttpLimits.MAX_HEADERS, HttpLimits.MAX_HEADER_BYTES));
             default -> new HttpRefusal(HttpResponseStatus.BAD_REQUEST, "The request is not valid HTTP/1.1.");
         };
+    }
+
+    public int status() {
+        return status;
     }
 
     HttpReply toReply(HttpApplication application) {

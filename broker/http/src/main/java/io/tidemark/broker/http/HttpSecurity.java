@@ -1,8 +1,6 @@
 package io.tidemark.broker.http;
 
 import io.netty.channel.Channel;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
@@ -70,12 +68,13 @@ final class HttpSecurity {
     }
 
     /** Returns who has sent a request. Completes on the event loop, or fails with an {@link HttpRefusal}. */
-    CompletableFuture<KafkaPrincipal> authenticate(HttpRequest request, Channel channel, InetAddress client) {
+    CompletableFuture<KafkaPrincipal> authenticate(@Nullable String header, boolean isProven, Channel channel,
+            InetAddress client) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls == null && requiresCertificate())
             return forbid(client, "client certificates are required; begin http.listener with https://");
         if (logins != null)
-            return logins.authenticate(request.headers().get(HttpHeaderNames.AUTHORIZATION), channel, client);
+            return logins.authenticate(header, isProven, channel, client);
         Optional<PrincipalPlugin> plugin = node.security().authentication()
                 .principalPlugin(endpoint.securedAs().name());
         if (plugin.isPresent())

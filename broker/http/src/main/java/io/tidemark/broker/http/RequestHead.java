@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Validates and decodes the line and the headers of a request. The fields are those of {@link HttpCall}. */
-record RequestHead(String method, List<String> path, Map<String, List<String>> query,
+public record RequestHead(String method, List<String> path, Map<String, List<String>> query,
         Map<String, String> headers) {
     private static final int MAX_TARGET_PARTS = 100;
     /** A proxy may send the scheme and the authority, too. */
@@ -86,7 +86,7 @@ record RequestHead(String method, List<String> path, Map<String, List<String>> q
         }
     }
 
-    HttpCall toCall(HttpCaller caller, String body) {
+    public HttpCall toCall(HttpCaller caller, String body) {
         return new HttpCall(caller, method, path, query, headers, body);
     }
 }

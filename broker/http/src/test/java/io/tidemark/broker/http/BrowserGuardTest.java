@@ -1,18 +1,33 @@
 package io.tidemark.broker.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tidemark.common.config.NodeConfig;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which headers show that a request may come from a foreign web page. */
 class BrowserGuardTest {
+
+    @Test
+    void theHostOfAPageIsCheckedWhateverTheClientClaimsToBe(@TempDir Path directory) throws Exception {
+        NodeConfig config = TestHttpNode.config(directory, "BROKERS:PLAINTEXT",
+                "http.listener=http://0.0.0.0:8081");
+        RequestHead request = new RequestHead("GET", List.of(), Map.of(),
+                Map.of("host", "other.example", "user-agent", "Java/25"));
+
+        assertThatThrownBy(() -> new BrowserGuard(config, HttpEndpoint.of(config), false).checkPage(request))
+                .hasMessageContaining("Host");
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -165,7 +165,7 @@ class HttpSecurityTest {
         while (clients.size() <= HttpLogins.MAX_CHECKS_PER_ADDRESS)
             clients.add(node.connect());
         for (int i = 0; i < clients.size(); i++)
-            clients.get(i).send("GET / HTTP/1.1\n" + basic("bob:" + i) + "\n\n");
+            clients.get(i).send("GET / HTTP/1.1\n" + basic("user" + i + ":wrong") + "\n\n");
         assertThat(known.get("/user", basic("bob:b")).body()).isEqualTo("bob");
         List<Integer> statuses = new ArrayList<>();
         for (RawHttpClient each : clients)

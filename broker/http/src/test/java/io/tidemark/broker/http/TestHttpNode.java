@@ -36,6 +36,7 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -79,7 +80,8 @@ final class TestHttpNode implements HttpApplication {
                 .quota();
         listener = new HttpListener(endpoint, new HttpEnvironment(config, clock, SystemRandomness.INSTANCE,
                 new FailingFaultHandler(), security, () -> access, quota), limits);
-        listener.serve(this, each -> each, Authorization.of(config, () -> ClusterImage.EMPTY, clock));
+        listener.serve(this, _ -> Optional.empty(),
+                Authorization.of(config, () -> ClusterImage.EMPTY, clock));
     }
 
     /** Loads a file with the listeners of a protocol map, of which BROKERS is the one between brokers. */

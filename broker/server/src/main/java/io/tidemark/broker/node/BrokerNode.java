@@ -2,6 +2,7 @@ package io.tidemark.broker.node;
 
 import io.tidemark.broker.api.ApiRouter;
 import io.tidemark.broker.authentication.NodeAuthentication;
+import io.tidemark.broker.console.ConsoleService;
 import io.tidemark.broker.http.HttpEndpoint;
 import io.tidemark.broker.http.HttpEnvironment;
 import io.tidemark.broker.http.HttpLimits;
@@ -151,8 +152,10 @@ final class BrokerNode {
      */
     void bind() throws IOException {
         network.bind();
-        if (httpEndpoint != null)
-            http = new HttpListener(httpEndpoint,
+        if (httpEndpoint == null)
+            return;
+        ConsoleService.check(config, security.authentication().of(httpEndpoint.securedAs().name()));
+        http = new HttpListener(httpEndpoint,
                     new HttpEnvironment(config, environment.clock(), environment.randomness(),
                             environment.faults(), security, () -> images.get().access(), network.quota()),
                     HttpLimits.forHeap(Runtime.getRuntime().maxMemory()));
@@ -199,7 +202,7 @@ final class BrokerNode {
         if (http == null)
             return;
         HttpEndpoint endpoint = http.endpoint();
-        http.serve(running.registry().application(), registry -> running.console().before(registry, endpoint),
+        http.serve(running.registry().application(), registry -> running.console().pages(registry, endpoint),
                 running.authorization());
     }
 

@@ -16,7 +16,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** ACLs in the order in which commands show them: by principal, then by resource. */
-record AclList(List<AclBinding> acls) {
+public record AclList(List<AclBinding> acls) {
     static final String EVERY_HOST = "*";
 
     private static final Comparator<AclBinding> ORDER = Comparator
@@ -27,7 +27,7 @@ record AclList(List<AclBinding> acls) {
             .thenComparing(each -> each.entry().operation())
             .thenComparing(each -> each.entry().host());
 
-    static AclList of(Collection<AclBinding> acls) {
+    public static AclList of(Collection<AclBinding> acls) {
         return new AclList(acls.stream().sorted(ORDER).toList());
     }
 
@@ -57,12 +57,12 @@ record AclList(List<AclBinding> acls) {
         return ConsoleText.count(acls.size(), "ACL");
     }
 
-    private static String permission(AclBinding acl) {
+    public static String permission(AclBinding acl) {
         return acl.entry().permissionType() == AclPermissionType.DENY ? "deny" : "allow";
     }
 
     /** Returns what an ACL is for, such as "topic orders", "topics that begin with ord" or "all topics". */
-    private static String resource(ResourcePattern pattern) {
+    public static String resource(ResourcePattern pattern) {
         if (pattern.resourceType() == ResourceType.CLUSTER)
             return "the cluster";
         String type = pattern.resourceType().name().toLowerCase(Locale.ROOT).replace('_', ' ');

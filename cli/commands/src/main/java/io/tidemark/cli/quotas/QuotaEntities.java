@@ -12,7 +12,7 @@ import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
 import org.jspecify.annotations.Nullable;
 
 /** Reads quotas, and describes whom they are for. */
-final class QuotaEntities {
+public final class QuotaEntities {
     /**
      * A type of entities.
      *
@@ -31,7 +31,8 @@ final class QuotaEntities {
     private QuotaEntities() {}
 
     /** Returns all quotas. */
-    static Map<ClientQuotaEntity, Map<String, Double>> all(ClusterClient cluster) throws CommandException {
+    public static Map<ClientQuotaEntity, Map<String, Double>> all(ClusterClient cluster)
+            throws CommandException {
         return cluster.await(cluster.admin().describeClientQuotas(ClientQuotaFilter.all()).entities());
     }
 
@@ -47,7 +48,7 @@ final class QuotaEntities {
     }
 
     /** Describes an entity as a part of a sentence, such as "user ann, each client". */
-    static String describe(ClientQuotaEntity entity) {
+    public static String describe(ClientQuotaEntity entity) {
         List<String> parts = new ArrayList<>();
         for (EntityKind kind : KINDS) {
             if (!entity.entries().containsKey(kind.name()))

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.TypeConversionException;
 
 /** Formats and parses the values of quotas, each in its own unit. */
-final class QuotaValue {
+public final class QuotaValue {
     private static final DataSize SIZES = new DataSize();
 
     private QuotaValue() {}
@@ -23,7 +23,7 @@ final class QuotaValue {
      *
      * @throws TypeConversionException if there is no such quota, or it cannot have that value
      */
-    static double parse(String key, String value) {
+    public static double parse(String key, String value) {
         QuotaKind kind = kind(key).orElseThrow(() -> new TypeConversionException(
                 "There is no quota '" + key + "'; there are " + Arrays.stream(QuotaKind.values())
                         .map(QuotaKind::key).sorted().collect(Collectors.joining(", "))));
@@ -41,7 +41,7 @@ final class QuotaValue {
     }
 
     /** Formats a value with its unit; a quota that this release does not know has none. */
-    static String format(String key, double value) {
+    public static String format(String key, double value) {
         return kind(key).map(kind -> switch (kind) {
             case PRODUCED_BYTES, CONSUMED_BYTES -> DataSize.format(Math.round(value)) + "/s";
             case REQUEST_TIME -> number(value) + " %";

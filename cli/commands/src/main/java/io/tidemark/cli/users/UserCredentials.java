@@ -19,19 +19,19 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownServerException;
 
 /** The SCRAM credentials of a cluster's users. */
-record UserCredentials(ClusterClient clusterClient) {
+public record UserCredentials(ClusterClient clusterClient) {
     /** The rounds of the hash: more make guessing slower, and each login. */
     private static final int ITERATIONS = 8_192;
 
     /** Returns all users, sorted by their names. */
-    List<UserScramCredentialsDescription> all() throws CommandException {
+    public List<UserScramCredentialsDescription> all() throws CommandException {
         return clusterClient.await(clusterClient.admin().describeUserScramCredentials().all()).values()
                 .stream()
                 .sorted(Comparator.comparing(UserScramCredentialsDescription::name)).toList();
     }
 
     /** Returns the mechanisms with which a user can log in; empty if there is no such user. */
-    List<ScramMechanism> mechanisms(String user) throws CommandException {
+    public List<ScramMechanism> mechanisms(String user) throws CommandException {
         return clusterClient.awaitUnless(ResourceNotFoundException.class,
                 clusterClient.admin().describeUserScramCredentials(List.of(user)).description(user)).stream()
                 .flatMap(found -> found.credentialInfos().stream()).map(ScramCredentialInfo::mechanism)
@@ -40,7 +40,7 @@ record UserCredentials(ClusterClient clusterClient) {
     }
 
     /** As {@link #mechanisms}, for a user who must exist. */
-    List<ScramMechanism> required(String user) throws CommandException {
+    public List<ScramMechanism> required(String user) throws CommandException {
         List<ScramMechanism> mechanisms = mechanisms(user);
         if (mechanisms.isEmpty())
             throw new CommandException(
@@ -49,7 +49,8 @@ record UserCredentials(ClusterClient clusterClient) {
     }
 
     /** Sets a user's password for these mechanisms. */
-    void set(String user, Collection<ScramMechanism> mechanisms, String password) throws CommandException {
+    public void set(String user, Collection<ScramMechanism> mechanisms, String password)
+            throws CommandException {
         alter(mechanisms.stream().map(each -> new UserScramCredentialUpsertion(user,
                 new ScramCredentialInfo(each, ITERATIONS), password)));
     }
@@ -75,7 +76,7 @@ record UserCredentials(ClusterClient clusterClient) {
     }
 
     /** Removes a user's credentials for these mechanisms. */
-    void remove(String user, Collection<ScramMechanism> mechanisms) throws CommandException {
+    public void remove(String user, Collection<ScramMechanism> mechanisms) throws CommandException {
         alter(mechanisms.stream().map(each -> new UserScramCredentialDeletion(user, each)));
     }
 

@@ -1,7 +1,7 @@
 package io.tidemark.broker.console.web;
 
-import io.tidemark.broker.http.HttpCall;
 import io.tidemark.broker.http.HttpReply;
+import io.tidemark.broker.http.RequestHead;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Serves the style sheets, scripts and images of the console's jar and of its libraries. */
-public final class Assets {
+final class Assets {
     private static final Pattern NAME = Pattern.compile("[a-z-]+\\.(css|js|svg)");
     private static final Map<String, String> TYPES = Map.of("css", "text/css", "js", "text/javascript", "svg",
             "image/svg+xml");
@@ -24,7 +24,7 @@ public final class Assets {
     private Assets() {}
 
     /** Returns the asset that a call names, if it names one. Blocks. */
-    public static Optional<HttpReply> find(HttpCall call) {
+    static Optional<HttpReply> find(RequestHead call) {
         Matcher name = NAME.matcher(call.path().getLast());
         if (call.path().size() != 3 || !call.path().get(1).equals("assets") || !name.matches())
             return Optional.empty();

@@ -3,6 +3,8 @@ package io.tidemark.broker.console.web;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -11,6 +13,13 @@ import java.util.stream.Collectors;
 public record Href(String route, SortedMap<String, String> parameters) {
     public static Href to(String route) {
         return new Href(route, Collections.emptySortedMap());
+    }
+
+    /** Returns the address of a request, with the first value of each parameter. */
+    public static Href of(String route, Map<String, List<String>> query) {
+        SortedMap<String, String> parameters = new TreeMap<>();
+        query.forEach((name, values) -> parameters.put(name, values.getFirst()));
+        return new Href(route, parameters);
     }
 
     public static Href topic(String name) {
@@ -34,12 +43,14 @@ public record Href(String route, SortedMap<String, String> parameters) {
     }
 
     public String url() {
-        return parameters.isEmpty() ? route : parameters.entrySet().stream()
-                .map(each -> encode(each.getKey()) + "=" + encode(each.getValue()))
-                .collect(Collectors.joining("&", route + "?", ""));
+        return parameters.isEmpty() ? route : route + "?" + query();
     }
 
-    static String encode(String text) {
+    public String query() {
+        return parameters.entrySet().stream().map(each -> encode(each.getKey()) + "=" + encode(each.getValue())).collect(Collectors.joining("&"));
+    }
+
+    public static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

@@ -10,12 +10,11 @@ import io.tidemark.cli.registry.RegistryClient;
 import io.tidemark.common.port.Clock;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.apache.kafka.common.Node;
 import org.jspecify.annotations.Nullable;
 
@@ -77,9 +76,7 @@ public final class Visit implements AutoCloseable {
 
     /** Returns the address of this page. */
     public Href here() {
-        SortedMap<String, String> query = new TreeMap<>();
-        call.query().forEach((name, values) -> query.put(name, values.getFirst()));
-        return new Href(call.path().getLast(), query);
+        return Href.of(call.path().getLast(), call.query());
     }
 
     /** Returns the values of a parameter of the URL, or else of a field of the form. */
@@ -115,6 +112,11 @@ public final class Visit implements AutoCloseable {
             // The message below covers this, too.
         }
         throw new CommandException("'%s' must be a whole number from %d to %d".formatted(name, min, max));
+    }
+
+    /** Returns the constant that a parameter names. */
+    public <E extends Enum<E>> E choice(String name, Collection<E> choices) throws CommandException {
+        return choices.stream().filter(each -> each.name().equals(text(name))).findFirst().orElseThrow(() -> new CommandException("'" + name + "' must be one of " + choices));
     }
 
     /** Throws unless the user has typed the name of what the action destroys; see {@code ui/form.jte}. */

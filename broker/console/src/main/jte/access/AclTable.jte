@@ -1,0 +1,26 @@
+@import io.tidemark.broker.console.access.AclPages
+@import io.tidemark.broker.console.web.Formats
+@import io.tidemark.cli.acls.AclList
+@import io.tidemark.common.access.AclNames
+@param AclPages.AclTable view
+@template.ui.heading(title = "ACLs", actions = @`@if(view.hasAuthorizer())<a class="button primary change" href="acl-add">Add ACLs</a>@endif`)
+@if(!view.hasAuthorizer())<p class="note warn">This cluster has no <code>authorizer.class.name</code>, so every client may do everything.</p>@endif
+@template.ui.filter(here = view.acls().here(), label = "Filter by principal or resource")
+<div id="results" class="card table">
+  <table>
+    <thead><tr><th>Principal</th><th>Permission</th><th>Operation</th><th>Resource</th><th>From host</th><th aria-label="Actions"></th></tr></thead>
+    <tbody>
+      @for(var acl : view.acls().rows())
+        <tr>
+          <td class="name">${Formats.name(acl.entry().principal())}</td>
+          <td><span class="badge ${AclList.permission(acl).equals("deny") ? "bad" : "good"}">${AclList.permission(acl)}</span></td>
+          <td>${AclNames.of(acl.entry().operation())}</td>
+          <td class="wrap">${Formats.name(AclList.resource(acl.pattern()))}</td>
+          <td class="mono">${Formats.name(acl.entry().host())}</td>
+          <td class="number"><a class="button small change" href="${AclPages.removal(acl).url()}">Remove</a></td>
+        </tr>
+      @endfor
+    </tbody>
+  </table>
+  @template.ui.pager(view.acls(), "ACL")
+</div>

@@ -1,0 +1,8 @@
+@import io.tidemark.broker.console.access.UserPages.RemoveUserForm
+@import io.tidemark.broker.console.web.Href
+@import io.tidemark.broker.console.web.MenuItem
+@param RemoveUserForm view
+@template.ui.heading(title = "Remove " + view.user(), parent = MenuItem.USERS)
+@template.ui.form(action = Href.to("user-remove").with("name", view.user()), button = "Remove user", cancel = Href.to("users"), confirm = view.user(), content = @`
+  <p class="note bad">The user cannot log in again. Open connections stay, and so do the ACLs, which a new user of this name would get.</p>
+`)

@@ -1,0 +1,61 @@
+package io.tidemark.broker.http;
+
+import io.netty.channel.Channel;
+import io.tidemark.broker.access.Authorization;
+import java.net.InetAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ways to authenticate the client of one request. Credentials have the form of a header Authorization. Used on the
+ * event loop, where each result completes; {@link HttpRefusal#of} tells why one has failed.
+ */
+public final class RequestLogin {
+    private final HttpSecurity security;
+    private final Authorization authorization;
+    private final Channel channel;
+    private final InetAddress client;
+    private final @Nullable String header;
+
+    RequestLogin(HttpSecurity security, Authorization authorization, Channel channel, InetAddress client,
+            @Nullable String header) {
+        this.security = security;
+        this.authorization = authorization;
+        this.channel = channel;
+        this.client = client;
+        this.header = header;
+    }
+
+    /** Whether the listener requires a password or a token, and the request has none. */
+    public boolean lacksCredentials() {
+        return header == null && !security.challenges().isEmpty();
+    }
+
+    public boolean takesPasswords() {
+        return security.challenges().stream().anyMatch(each -> each.startsWith("Basic"));
+    }
+
+    /** Authenticates by the request's own header or certificate. */
+    public CompletableFuture<HttpCaller> byRequest() {
+        return authenticate(header, false);
+    }
+
+    public CompletableFuture<HttpCaller> by(String credentials) {
+        return authenticate(credentials, false);
+    }
+
+    /** Checks that the credentials of a session are still valid. The limit on wrong passwords does not apply. */
+    public CompletableFuture<HttpCaller> again(String credentials) {
+        return authenticate(credentials, true);
+    }
+
+    private CompletableFuture<HttpCaller> authenticate(@Nullable String credentials, boolean isProven) {
+        return security.authenticate(credentials, isProven, channel, client)
+                .thenApply(principal -> new AuthorizedCaller(principal, client, authorization));
+    }
+
+    public Executor loop() {
+        return channel.eventLoop();
+    }
+}

@@ -12,6 +12,7 @@ import io.tidemark.broker.http.AdmittedRequest;
 import io.tidemark.broker.http.BrowserApplication;
 import io.tidemark.broker.http.HttpApplication;
 import io.tidemark.broker.http.HttpEndpoint;
+import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.http.RequestHead;
 import io.tidemark.broker.http.RequestLogin;
 import io.tidemark.broker.service.BrokerService;
@@ -50,7 +51,8 @@ public final class ConsoleService implements BrokerService {
             @Override
             public boolean serves(RequestHead request) {
                 // Java's own HTTP client accepts text/html too, and expects the registry at the root.
-                return request.path().isEmpty() ? request.headers().getOrDefault("accept", "").contains("application/xhtml+xml")
+                return request.path().isEmpty()
+                        ? request.headers().getOrDefault("accept", "").contains("application/xhtml+xml")
                         : request.path().getFirst().equals(PATH);
             }
 
@@ -63,6 +65,11 @@ public final class ConsoleService implements BrokerService {
                     return redirect("../overview");
                 return console(registry, endpoint).admit(request, login);
             }
+
+            @Override
+            public HttpReply refusal(int status, String message) {
+                return Replies.text(status, message);
+            }
         });
     }
 
@@ -72,8 +79,11 @@ public final class ConsoleService implements BrokerService {
 
     private ConsoleLogins console(HttpApplication registry, HttpEndpoint endpoint) {
         if (console == null) {
-            ConsoleSetup setup = new ConsoleSetup(node.config().nodeId(), endpoint.securedAs().name(), node.config().get(ConsoleKeys.CONSOLE_READ_ONLY), heapBytes, registry, node.clock());
-            console = new ConsoleLogins(new ConsoleApplication(node, ConsoleSections.routes(), setup), endpoint, node.clusterId().get() + "-" + setup.nodeId(), provider(node.config()).map(OidcFlow::new), node.clock());
+            ConsoleSetup setup = new ConsoleSetup(node.config().nodeId(), endpoint.securedAs().name(),
+                    node.config().get(ConsoleKeys.CONSOLE_READ_ONLY), heapBytes, registry, node.clock());
+            console = new ConsoleLogins(new ConsoleApplication(node, ConsoleSections.routes(), setup),
+                    endpoint, node.clusterId().get() + "-" + setup.nodeId(),
+                    provider(node.config()).map(OidcFlow::new), node.clock());
         }
         return console;
     }
@@ -84,19 +94,28 @@ public final class ConsoleService implements BrokerService {
      * @throws IOException if they cannot take effect, with a sentence for the operator
      */
     public static void check(NodeConfig config, @Nullable ListenerAuthentication logins) throws IOException {
-        if (Stream.of(ConsoleKeys.OIDC_AUTHORIZATION_URL, ConsoleKeys.OIDC_TOKEN_URL, ConsoleKeys.OIDC_CLIENT_ID).allMatch(key -> config.get(key).isEmpty()))
+        if (Stream.of(ConsoleKeys.OIDC_AUTHORIZATION_URL, ConsoleKeys.OIDC_TOKEN_URL,
+                ConsoleKeys.OIDC_CLIENT_ID).allMatch(key -> config.get(key).isEmpty()))
             return;
         if (provider(config).isEmpty())
-            throw new IOException("A login by OIDC needs all of console.oidc.authorization.url, console.oidc.token.url, console.oidc.client.id and console.public.url.");
+            throw new IOException(
+                    "A login by OIDC needs all of console.oidc.authorization.url, console.oidc.token.url, console.oidc.client.id and console.public.url.");
         if (logins == null || logins.mechanisms().find(SaslMechanism.OAUTHBEARER.label()).isEmpty())
-            throw new IOException("A login by OIDC needs a listener that checks the tokens: enable OAUTHBEARER on one, and name it in http.security.listener.name.");
+            throw new IOException(
+                    "A login by OIDC needs a listener that checks the tokens: enable OAUTHBEARER on one, and name it in http.security.listener.name.");
     }
 
     private static Optional<OidcProvider> provider(NodeConfig config) {
-        if (Stream.of(ConsoleKeys.OIDC_AUTHORIZATION_URL, ConsoleKeys.OIDC_TOKEN_URL, ConsoleKeys.OIDC_CLIENT_ID, ConsoleKeys.PUBLIC_URL).anyMatch(key -> config.get(key).isEmpty()))
+        if (Stream
+                .of(ConsoleKeys.OIDC_AUTHORIZATION_URL, ConsoleKeys.OIDC_TOKEN_URL,
+                        ConsoleKeys.OIDC_CLIENT_ID, ConsoleKeys.PUBLIC_URL)
+                .anyMatch(key -> config.get(key).isEmpty()))
             return Optional.empty();
-        return Optional.of(new OidcProvider(config.get(ConsoleKeys.OIDC_AUTHORIZATION_URL).orElseThrow(), config.get(ConsoleKeys.OIDC_TOKEN_URL).orElseThrow(),
-                config.get(ConsoleKeys.OIDC_CLIENT_ID).orElseThrow(), config.get(ConsoleKeys.OIDC_CLIENT_SECRET), config.get(ConsoleKeys.OIDC_SCOPE), config.get(ConsoleKeys.PUBLIC_URL).orElseThrow()));
+        return Optional.of(new OidcProvider(config.get(ConsoleKeys.OIDC_AUTHORIZATION_URL).orElseThrow(),
+                config.get(ConsoleKeys.OIDC_TOKEN_URL).orElseThrow(),
+                config.get(ConsoleKeys.OIDC_CLIENT_ID).orElseThrow(),
+                config.get(ConsoleKeys.OIDC_CLIENT_SECRET), config.get(ConsoleKeys.OIDC_SCOPE),
+                config.get(ConsoleKeys.PUBLIC_URL).orElseThrow()));
     }
 
     @Override

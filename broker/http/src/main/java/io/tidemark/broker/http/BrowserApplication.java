@@ -8,4 +8,7 @@ public interface BrowserApplication {
 
     /** Decides how a request is served, before its body is read. Must complete on the event loop. */
     CompletableFuture<AdmittedRequest> admit(RequestHead request, RequestLogin login);
+
+    /** Returns the reply to a request that the listener refuses. */
+    HttpReply refusal(int status, String message);
 }

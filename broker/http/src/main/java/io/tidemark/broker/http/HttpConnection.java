@@ -59,6 +59,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** Whether the current request has arrived to its end. */
     private boolean isReceived;
     private long receivedBytes;
+    /** Present if the current request is for a page. */
+    private Optional<BrowserApplication> pages = Optional.empty();
 
     HttpConnection(Shared shared, SocketChannel channel, InetAddress client, PausableRequestDecoder decoder) {
         this.shared = shared;
@@ -106,11 +108,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         keepsAlive = HttpUtil.isKeepAlive(request);
         requireDecoded(request);
         RequestHead head = RequestHead.of(request);
-        Optional<BrowserApplication> pages = shared.pages().filter(each -> each.serves(head));
+        pages = shared.pages().filter(each -> each.serves(head));
         shared.browsers().check(head.headers());
         if (pages.isPresent())
             shared.browsers().checkPage(head);
-        CompletableFuture<AdmittedRequest> admission = admit(head, pages,
+        CompletableFuture<AdmittedRequest> admission = admit(head,
                 new RequestLogin(shared.security(), shared.authorization(), channel, client,
                         request.headers().get(HttpHeaderNames.AUTHORIZATION)));
         enter(new State.Authenticating());
@@ -124,7 +126,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         });
     }
 
-    private CompletableFuture<AdmittedRequest> admit(RequestHead head, Optional<BrowserApplication> pages,
+    private CompletableFuture<AdmittedRequest> admit(RequestHead head,
             RequestLogin login) {
         return pages.isPresent() ? pages.get().admit(head, login)
                 : login.byRequest().thenApply(caller -> AdmittedRequest
@@ -169,7 +171,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private HttpReply internalError(Throwable failure) {
         OutOfMemory.escalate(failure);
         LOG.error("Failed to serve an HTTP request from {}", client.getHostAddress(), failure);
-        return shared.application().refusal(HttpResponseStatus.INTERNAL_SERVER_ERROR.code(),
+        return refusal(HttpResponseStatus.INTERNAL_SERVER_ERROR.code(),
                 "The request has failed; the node's log has the reason.");
     }
 
@@ -187,7 +189,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private void refuse(HttpRefusal refusal) {
         keepsAlive = false;
         body.release();
-        send(refusal.toReply(shared.application()));
+        send(refusal(refusal.status(), String.valueOf(refusal.getMessage())));
+    }
+
+    private HttpReply refusal(int status, String message) {
+        return pages.isPresent() ? pages.get().refusal(status, message)
+                : shared.application().refusal(status, message);
     }
 
     private void send(HttpReply reply) {

@@ -61,7 +61,4 @@ public final class HttpRefusal extends Exception {
         return status;
     }
 
-    HttpReply toReply(HttpApplication application) {
-        return application.refusal(status, String.valueOf(getMessage()));
-    }
 }

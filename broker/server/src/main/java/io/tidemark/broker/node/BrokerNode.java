@@ -156,9 +156,9 @@ final class BrokerNode {
             return;
         ConsoleService.check(config, security.authentication().of(httpEndpoint.securedAs().name()));
         http = new HttpListener(httpEndpoint,
-                    new HttpEnvironment(config, environment.clock(), environment.randomness(),
-                            environment.faults(), security, () -> images.get().access(), network.quota()),
-                    HttpLimits.forHeap(Runtime.getRuntime().maxMemory()));
+                new HttpEnvironment(config, environment.clock(), environment.randomness(),
+                        environment.faults(), security, () -> images.get().access(), network.quota()),
+                HttpLimits.forHeap(Runtime.getRuntime().maxMemory()));
     }
 
     /**

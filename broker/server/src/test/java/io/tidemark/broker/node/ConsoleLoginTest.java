@@ -35,6 +35,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -69,10 +70,14 @@ class ConsoleLoginTest {
     @BeforeAll
     void startNode(@TempDir Path directory) throws Exception {
         root = directory;
-        provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/token", this::redeem);
+        provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/token",
+                this::redeem);
         provider.start();
         int brokerPort;
-        try (ServerSocket brokers = new ServerSocket(0); ServerSocket controller = new ServerSocket(0); ServerSocket clients = new ServerSocket(0); ServerSocket http = new ServerSocket(0)) {
+        try (ServerSocket brokers = new ServerSocket(0);
+                ServerSocket controller = new ServerSocket(0);
+                ServerSocket clients = new ServerSocket(0);
+                ServerSocket http = new ServerSocket(0)) {
             brokerPort = brokers.getLocalPort();
             console = URI.create("http://127.0.0.1:" + http.getLocalPort() + "/console/");
             settings = """
@@ -95,10 +100,15 @@ class ConsoleLoginTest {
                     console.oidc.client.id=console
                     console.oidc.client.secret=s:1
                     log.dirs=%9$s
-                    """.formatted(brokerPort, controller.getLocalPort(), clients.getLocalPort(), console.getPort(), provider.getAddress().getPort(),
-                    issuer.publish(root.resolve("keys")), TokenIssuer.AUDIENCE, TokenIssuer.NAME, root.resolve("data"));
+                    """
+                    .formatted(brokerPort, controller.getLocalPort(), clients.getLocalPort(),
+                            console.getPort(), provider.getAddress().getPort(),
+                            issuer.publish(root.resolve("keys")), TokenIssuer.AUDIENCE, TokenIssuer.NAME,
+                            root.resolve("data"));
         }
-        node = new Node(config(settings), new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE, SystemRandomness.INSTANCE, new FailingFaultHandler(), LogLevels.NONE, "1.0", new StopRequest()));
+        node = new Node(config(settings),
+                new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE, SystemRandomness.INSTANCE,
+                        new FailingFaultHandler(), LogLevels.NONE, "1.0", new StopRequest()));
         node.start();
         admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + brokerPort));
         for (String user : List.of("ann", "bob", "eve"))
@@ -107,7 +117,8 @@ class ConsoleLoginTest {
 
     @BeforeEach
     void openBrowser() {
-        browser = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).cookieHandler(new CookieManager()).build();
+        browser = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
+                .cookieHandler(new CookieManager()).build();
     }
 
     @AfterEach
@@ -139,17 +150,23 @@ class ConsoleLoginTest {
     @Test
     void everyActionIsRefusedFromAnotherSiteAndByTheReadOnlySwitch() throws Exception {
         logIn("ann", "right");
-        for (RouteName action : ConsoleSections.routes().names().stream().filter(each -> each.method().equals("POST")).toList()) {
-            assertThat(post(action.path(), "", "Origin", "http://127.0.0.1:1").body()).contains("names another site");
-            assertThat(post(action.path(), "", "Sec-Fetch-Site", "same-site").body()).contains("names another site");
+        for (RouteName action : ConsoleSections.routes().names().stream()
+                .filter(each -> each.method().equals("POST")).toList()) {
+            assertThat(post(action.path(), "", "Origin", "http://127.0.0.1:1").body())
+                    .contains("names another site");
+            assertThat(post(action.path(), "", "Sec-Fetch-Site", "same-site").body())
+                    .contains("names another site");
             assertThat(post(action.path(), "").body()).contains("This console is read-only");
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"topic?name=a%2Fb, topic?name=a%2Fb", "//other.example, overview", "https://other.example, overview", "\\other.example, overview", "../subjects, overview", "login-oidc, overview"})
+    @CsvSource({"topic?name=a%2Fb, topic?name=a%2Fb", "//other.example, overview",
+        "https://other.example, overview", "\\other.example, overview", "../subjects, overview",
+        "login-oidc, overview"})
     void aLoginLeadsOnlyToPagesOfTheConsole(String wanted, String reached) throws Exception {
-        assertThat(location(post("login?next=" + Href.encode(wanted), "user=ann&password=right"))).isEqualTo(reached);
+        assertThat(location(post("login?next=" + Href.encode(wanted), "user=ann&password=right")))
+                .isEqualTo(reached);
     }
 
     @Test
@@ -180,7 +197,8 @@ class ConsoleLoginTest {
 
         assertThat(get("/subjects", "Authorization", basic("eve:other")).statusCode()).isEqualTo(429);
         try (HttpClient other = HttpClient.newHttpClient()) {
-            HttpRequest right = HttpRequest.newBuilder(console.resolve("topics")).header("Authorization", basic("eve:right")).build();
+            HttpRequest right = HttpRequest.newBuilder(console.resolve("topics"))
+                    .header("Authorization", basic("eve:right")).build();
             assertThat(other.send(right, HttpResponse.BodyHandlers.discarding()).statusCode()).isEqualTo(429);
         }
         assertThat(get("topics").statusCode()).isEqualTo(200);
@@ -205,35 +223,46 @@ class ConsoleLoginTest {
 
     @Test
     void settingsOfOidcThatCannotTakeEffectStopTheNode() {
-        assertThatThrownBy(() -> ConsoleService.check(config(settings.replace("console.public", "#")), null)).hasMessageContaining("console.public.url");
-        assertThatThrownBy(() -> ConsoleService.check(config(settings), null)).hasMessageContaining("OAUTHBEARER");
+        assertThatThrownBy(() -> ConsoleService.check(config(settings.replace("console.public", "#")), null))
+                .hasMessageContaining("console.public.url");
+        assertThatThrownBy(() -> ConsoleService.check(config(settings), null))
+                .hasMessageContaining("OAUTHBEARER");
     }
 
     /** Plays the provider's login page, and returns the address to which it sends the browser. */
     private String authorize(TokenIssuer signer) throws Exception {
-        Map<String, List<String>> request = new QueryStringDecoder(location(get("login-oidc?next=topics"))).parameters();
-        assertThat(request).containsEntry("audience", List.of("tidemark")).containsEntry("code_challenge_method", List.of("S256"));
-        tokens.put(request.get("code_challenge").getFirst(), signer.sign(TokenIssuer.claims("olga")));
-        return request.get("redirect_uri").getFirst() + "?code=c&state=" + request.get("state").getFirst();
+        Map<String, List<String>> request = new QueryStringDecoder(location(get("login-oidc?next=topics")))
+                .parameters();
+        assertThat(request).containsEntry("audience", List.of("tidemark"))
+                .containsEntry("code_challenge_method", List.of("S256"));
+        tokens.put(first(request, "code_challenge"), signer.sign(TokenIssuer.claims("olga")));
+        return first(request, "redirect_uri") + "?code=c&state=" + first(request, "state");
     }
 
     private void redeem(HttpExchange exchange) throws IOException {
         String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-        byte[] verifier = new QueryStringDecoder(form, false).parameters().get("code_verifier").getFirst().getBytes(StandardCharsets.UTF_8);
-        String token = tokens.remove(Base64.getUrlEncoder().withoutPadding().encodeToString(TokenSecret.digest(verifier).toByteArray()));
-        boolean isValid = token != null && basic("console:s%3A1").equals(exchange.getRequestHeaders().getFirst("Authorization"));
+        byte[] verifier = first(new QueryStringDecoder(form, false).parameters(), "code_verifier")
+                .getBytes(StandardCharsets.UTF_8);
+        String token = tokens.remove(Base64.getUrlEncoder().withoutPadding()
+                .encodeToString(TokenSecret.digest(verifier).toByteArray()));
+        boolean isValid = token != null
+                && basic("console:s%3A1").equals(exchange.getRequestHeaders().getFirst("Authorization"));
         try (exchange) {
             exchange.sendResponseHeaders(isValid ? 200 : 400, 0);
-            exchange.getResponseBody().write((isValid ? "{\"access_token\":\"" + token + "\"}" : "{\"error\":\"invalid_grant\"}").getBytes(StandardCharsets.UTF_8));
+            exchange.getResponseBody().write(
+                    (isValid ? "{\"access_token\":\"" + token + "\"}" : "{\"error\":\"invalid_grant\"}")
+                            .getBytes(StandardCharsets.UTF_8));
         }
     }
 
     private NodeConfig config(String text) throws Exception {
-        return new ConfigLoader(OsDisk.INSTANCE, root).load(Files.writeString(root.resolve("server.properties"), text)).config();
+        return new ConfigLoader(OsDisk.INSTANCE, root)
+                .load(Files.writeString(root.resolve("server.properties"), text)).config();
     }
 
     private void setPassword(String user, String password) throws Exception {
-        admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(user, new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4_096), password))).all().get();
+        admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(user,
+                new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4_096), password))).all().get();
     }
 
     private HttpResponse<String> logIn(String user, String password) throws Exception {
@@ -245,15 +274,22 @@ class ConsoleLoginTest {
     }
 
     private HttpResponse<String> post(String page, String form, String... headers) throws Exception {
-        return send(HttpRequest.newBuilder(console.resolve(page)).POST(HttpRequest.BodyPublishers.ofString(form)), headers);
+        return send(
+                HttpRequest.newBuilder(console.resolve(page)).POST(HttpRequest.BodyPublishers.ofString(form)),
+                headers);
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request, String... headers) throws Exception {
-        return browser.send((headers.length == 0 ? request : request.headers(headers)).build(), HttpResponse.BodyHandlers.ofString());
+        return browser.send((headers.length == 0 ? request : request.headers(headers)).build(),
+                HttpResponse.BodyHandlers.ofString());
     }
 
     private static String location(HttpResponse<String> response) {
         return response.headers().firstValue("Location").orElseGet(response::body);
+    }
+
+    private static String first(Map<String, List<String>> parameters, String name) {
+        return Objects.requireNonNull(parameters.get(name)).getFirst();
     }
 
     private static String basic(String pair) {

@@ -32,8 +32,10 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** Lists, adds and removes ACLs. */
 public final class AclPages {
-    public static final List<ResourceType> TYPES = List.copyOf(EnumSet.complementOf(EnumSet.of(ResourceType.UNKNOWN, ResourceType.ANY)));
-    public static final List<AclOperation> OPERATIONS = List.copyOf(EnumSet.complementOf(EnumSet.of(AclOperation.UNKNOWN, AclOperation.ANY)));
+    public static final List<ResourceType> TYPES = List
+            .copyOf(EnumSet.complementOf(EnumSet.of(ResourceType.UNKNOWN, ResourceType.ANY)));
+    public static final List<AclOperation> OPERATIONS = List
+            .copyOf(EnumSet.complementOf(EnumSet.of(AclOperation.UNKNOWN, AclOperation.ANY)));
 
     public record AclTable(Paged<AclBinding> acls, boolean hasAuthorizer) implements View {}
 
@@ -47,20 +49,26 @@ public final class AclPages {
         routes.page("acls", AclPages::list);
         routes.page("acl-add", _ -> new FullPage(MenuItem.ACLS, "Add ACLs", new AddAclForm()));
         routes.action("acl-add", AclPages::add);
-        routes.page("acl-remove", visit -> new FullPage(MenuItem.ACLS, "Remove ACL", new RemoveAclForm(named(visit))));
+        routes.page("acl-remove",
+                visit -> new FullPage(MenuItem.ACLS, "Remove ACL", new RemoveAclForm(named(visit))));
         routes.action("acl-remove", AclPages::remove);
     }
 
     public static Href removal(AclBinding acl) {
-        return Href.to("acl-remove").with("principal", acl.entry().principal()).with("host", acl.entry().host())
+        return Href.to("acl-remove").with("principal", acl.entry().principal())
+                .with("host", acl.entry().host())
                 .with("operation", acl.entry().operation()).with("permission", acl.entry().permissionType())
-                .with("type", acl.pattern().resourceType()).with("name", acl.pattern().name()).with("pattern", acl.pattern().patternType());
+                .with("type", acl.pattern().resourceType()).with("name", acl.pattern().name())
+                .with("pattern", acl.pattern().patternType());
     }
 
     private static PageResult list(Visit visit) throws CommandException {
-        Optional<Collection<AclBinding>> all = visit.cluster().awaitUnless(SecurityDisabledException.class, visit.cluster().admin().describeAcls(AclBindingFilter.ANY).values());
-        return new FullPage(MenuItem.ACLS, "ACLs", new AclTable(Paged.byName(visit, AclList.of(all.orElse(List.of())).acls(),
-                each -> each.entry().principal() + " " + AclList.resource(each.pattern())), all.isPresent()));
+        Optional<Collection<AclBinding>> all = visit.cluster().awaitUnless(SecurityDisabledException.class,
+                visit.cluster().admin().describeAcls(AclBindingFilter.ANY).values());
+        return new FullPage(MenuItem.ACLS, "ACLs",
+                new AclTable(Paged.byName(visit, AclList.of(all.orElse(List.of())).acls(),
+                        each -> each.entry().principal() + " " + AclList.resource(each.pattern())),
+                        all.isPresent()));
     }
 
     private static PageResult add(Visit visit) throws CommandException {
@@ -68,9 +76,11 @@ public final class AclPages {
         String name = type == ResourceType.CLUSTER ? Resource.CLUSTER_NAME : visit.require("name").strip();
         String user = visit.require("principal").strip();
         List<AclBinding> acls = new ArrayList<>();
-        for (AclOperation each : OPERATIONS.stream().filter(each -> visit.all("operation").contains(each.name())).toList()) {
+        for (AclOperation each : OPERATIONS.stream()
+                .filter(each -> visit.all("operation").contains(each.name())).toList()) {
             if (each != AclOperation.ALL && !ResourceOperations.of(type).contains(each))
-                throw new CommandException("The operation " + AclNames.of(each) + " does not apply to the resource " + AclNames.of(type));
+                throw new CommandException("The operation " + AclNames.of(each)
+                        + " does not apply to the resource " + AclNames.of(type));
             acls.add(acl(visit, user.contains(":") ? user : "User:" + user, name, each));
         }
         if (acls.isEmpty() || name.isEmpty())
@@ -82,16 +92,22 @@ public final class AclPages {
     private static PageResult remove(Visit visit) throws CommandException {
         AclBinding acl = named(visit);
         visit.requireConfirmation(acl.entry().principal());
-        int removed = visit.cluster().await(visit.cluster().admin().deleteAcls(List.of(acl.toFilter())).all()).size();
+        int removed = visit.cluster().await(visit.cluster().admin().deleteAcls(List.of(acl.toFilter())).all())
+                .size();
         return new SeeOther(Href.to("acls"), "Removed " + Formats.count(removed, "ACL"));
     }
 
     private static AclBinding named(Visit visit) throws CommandException {
-        return acl(visit, visit.require("principal"), visit.require("name"), visit.choice("operation", OPERATIONS));
+        return acl(visit, visit.require("principal"), visit.require("name"),
+                visit.choice("operation", OPERATIONS));
     }
 
-    private static AclBinding acl(Visit visit, String principal, String name, AclOperation operation) throws CommandException {
-        return new AclBinding(new ResourcePattern(visit.choice("type", TYPES), name, visit.choice("pattern", List.of(PatternType.LITERAL, PatternType.PREFIXED))),
-                new AccessControlEntry(principal, visit.require("host"), operation, visit.choice("permission", List.of(AclPermissionType.ALLOW, AclPermissionType.DENY))));
+    private static AclBinding acl(Visit visit, String principal, String name, AclOperation operation)
+            throws CommandException {
+        return new AclBinding(
+                new ResourcePattern(visit.choice("type", TYPES), name,
+                        visit.choice("pattern", List.of(PatternType.LITERAL, PatternType.PREFIXED))),
+                new AccessControlEntry(principal, visit.require("host"), operation, visit.choice("permission",
+                        List.of(AclPermissionType.ALLOW, AclPermissionType.DENY))));
     }
 }

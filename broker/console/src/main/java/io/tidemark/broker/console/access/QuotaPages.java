@@ -23,13 +23,15 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Lists, sets and removes quotas. For each type of entity a parameter has the name, or {@code each-TYPE} is set. */
 public final class QuotaPages {
-    private static final List<String> TYPES = List.of(ClientQuotaEntity.USER, ClientQuotaEntity.CLIENT_ID, ClientQuotaEntity.IP);
+    private static final List<String> TYPES = List.of(ClientQuotaEntity.USER, ClientQuotaEntity.CLIENT_ID,
+            ClientQuotaEntity.IP);
 
     public record QuotaRow(ClientQuotaEntity entity, String key, double value) {
         public Href removal() {
             Href href = Href.to("quota-remove").with("key", key);
             for (var part : entity.entries().entrySet())
-                href = part.getValue() == null ? href.with("each-" + part.getKey(), "on") : href.with(part.getKey(), part.getValue());
+                href = part.getValue() == null ? href.with("each-" + part.getKey(), "on")
+                        : href.with(part.getKey(), part.getValue());
             return href;
         }
     }
@@ -46,7 +48,9 @@ public final class QuotaPages {
         routes.page("quotas", QuotaPages::list);
         routes.page("quota-set", _ -> new FullPage(MenuItem.QUOTAS, "Set quota", new SetQuotaForm()));
         routes.action("quota-set", QuotaPages::set);
-        routes.page("quota-remove", visit -> new FullPage(MenuItem.QUOTAS, "Remove quota", new RemoveQuotaForm(QuotaEntities.describe(entity(visit)), visit.require("key"), visit.here())));
+        routes.page("quota-remove",
+                visit -> new FullPage(MenuItem.QUOTAS, "Remove quota", new RemoveQuotaForm(
+                        QuotaEntities.describe(entity(visit)), visit.require("key"), visit.here())));
         routes.action("quota-remove", visit -> {
             visit.requireConfirmation(QuotaEntities.describe(entity(visit)));
             return change(visit, null);
@@ -55,8 +59,10 @@ public final class QuotaPages {
 
     private static PageResult list(Visit visit) throws CommandException {
         List<QuotaRow> rows = new ArrayList<>();
-        QuotaEntities.all(visit.cluster()).forEach((entity, values) -> values.forEach((key, value) -> rows.add(new QuotaRow(entity, key, value))));
-        return new FullPage(MenuItem.QUOTAS, "Quotas", new QuotaList(Paged.byName(visit, rows, each -> QuotaEntities.describe(each.entity()) + " " + each.key())));
+        QuotaEntities.all(visit.cluster()).forEach((entity, values) -> values
+                .forEach((key, value) -> rows.add(new QuotaRow(entity, key, value))));
+        return new FullPage(MenuItem.QUOTAS, "Quotas", new QuotaList(
+                Paged.byName(visit, rows, each -> QuotaEntities.describe(each.entity()) + " " + each.key())));
     }
 
     private static PageResult set(Visit visit) throws CommandException {
@@ -69,7 +75,9 @@ public final class QuotaPages {
 
     private static PageResult change(Visit visit, @Nullable Double value) throws CommandException {
         String key = visit.require("key");
-        visit.cluster().await(visit.cluster().admin().alterClientQuotas(List.of(new ClientQuotaAlteration(entity(visit), List.of(new ClientQuotaAlteration.Op(key, value))))).all());
+        visit.cluster().await(visit.cluster().admin().alterClientQuotas(List.of(
+                new ClientQuotaAlteration(entity(visit), List.of(new ClientQuotaAlteration.Op(key, value)))))
+                .all());
         return new SeeOther(Href.to("quotas"), (value == null ? "Removed " : "Set ") + key);
     }
 

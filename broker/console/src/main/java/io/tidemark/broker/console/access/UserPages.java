@@ -28,12 +28,15 @@ public final class UserPages {
     private UserPages() {}
 
     public static void addTo(Routes routes) {
-        routes.page("users", visit -> new FullPage(MenuItem.USERS, "Users", new UserList(Paged.byName(visit, users(visit).all(), UserScramCredentialsDescription::name))));
+        routes.page("users", visit -> new FullPage(MenuItem.USERS, "Users", new UserList(
+                Paged.byName(visit, users(visit).all(), UserScramCredentialsDescription::name))));
         routes.page("user-add", _ -> new FullPage(MenuItem.USERS, "Add user", new AddUserForm()));
         routes.action("user-add", UserPages::add);
-        routes.page("user-password", visit -> new FullPage(MenuItem.USERS, "Set password", new PasswordForm(visit.require("name"))));
+        routes.page("user-password", visit -> new FullPage(MenuItem.USERS, "Set password",
+                new PasswordForm(visit.require("name"))));
         routes.action("user-password", UserPages::setPassword);
-        routes.page("user-remove", visit -> new FullPage(MenuItem.USERS, "Remove user", new RemoveUserForm(visit.require("name"))));
+        routes.page("user-remove", visit -> new FullPage(MenuItem.USERS, "Remove user",
+                new RemoveUserForm(visit.require("name"))));
         routes.action("user-remove", UserPages::remove);
     }
 
@@ -41,7 +44,8 @@ public final class UserPages {
         String name = visit.require("name").strip();
         if (!users(visit).mechanisms(name).isEmpty())
             throw new CommandException("There is a user '" + name + "' already");
-        users(visit).set(name, List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512), password(visit));
+        users(visit).set(name, List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512),
+                password(visit));
         return new SeeOther(Href.to("users"), "Added " + name);
     }
 

@@ -27,7 +27,8 @@ import java.util.regex.Pattern;
 /** Passes the requests of users on to the pages, and leads everybody else to the login. */
 public final class ConsoleLogins {
     /** A page of this console, and never another site. */
-    private static final Pattern OWN_PAGE = Pattern.compile("(?!log(in|out))[a-z-]{1,40}(\\?[\\w%&=.*-]{0,2000})?");
+    private static final Pattern OWN_PAGE = Pattern
+            .compile("(?!log(in|out))[a-z-]{1,40}(\\?[\\w%&=.*-]{0,2000})?");
     private static final Pattern VERIFIER_AND_PAGE = Pattern.compile("(\\p{XDigit}{64}):(.*)");
     private static final String BEARER = "Bearer ";
 
@@ -37,7 +38,8 @@ public final class ConsoleLogins {
     private final LoginCookie sessionCookie;
     private final LoginCookie oidcCookie;
 
-    public ConsoleLogins(ConsoleApplication pages, HttpEndpoint endpoint, String nodeName, Optional<OidcFlow> oidc, Clock clock) {
+    public ConsoleLogins(ConsoleApplication pages, HttpEndpoint endpoint, String nodeName,
+            Optional<OidcFlow> oidc, Clock clock) {
         this.pages = pages;
         this.oidc = oidc;
         sessions = new SessionStore(clock);
@@ -55,13 +57,13 @@ public final class ConsoleLogins {
         String next = ownPage(first(request.query(), "next"));
         return switch (request.method() + " " + request.path().getLast()) {
             case "GET login" -> answer(form(login, next, 200, ""));
-            case "POST login" -> completedFuture(AdmittedRequest.ofStranger(body -> byPassword(request, login, next, body)));
-            case "GET login-oidc" -> answer(oidc.map(flow -> toProvider(flow, request, next)).orElseGet(() -> Replies.redirect("login")));
-            case "GET login-callback" -> completedFuture(AdmittedRequest.ofStranger(_ -> byCode(request, login)));
-            case "POST logout" -> {
-                sessions.close(sessionCookie.read(request));
-                yield answer(sessionCookie.setAndRedirect(request, "", "login"));
-            }
+            case "POST login" ->
+                completedFuture(AdmittedRequest.ofStranger(body -> byPassword(request, login, next, body)));
+            case "GET login-oidc" -> answer(oidc.map(flow -> toProvider(flow, request, next))
+                    .orElseGet(() -> Replies.redirect("login")));
+            case "GET login-callback" ->
+                completedFuture(AdmittedRequest.ofStranger(_ -> byCode(request, login)));
+            case "POST logout" -> answer(logOut(request));
             default -> bySession(request, login);
         };
     }
@@ -75,28 +77,33 @@ public final class ConsoleLogins {
         String credentials = sessions.credentials(token).orElse(null);
         if (credentials == null)
             return answer(toLogin(request, "login"));
-        return login.again(credentials).thenApply(caller -> toPages(request, caller, true)).exceptionallyCompose(failure -> {
-            if (HttpRefusal.of(failure).status() != 401)
-                return CompletableFuture.failedFuture(failure);
-            // An expired token stays, so that the reload after a refused poll goes straight to the provider.
-            if (credentials.startsWith(BEARER))
-                return answer(toLogin(request, "login-oidc"));
-            sessions.close(token);
-            return answer(toLogin(request, "login"));
-        });
+        return login.again(credentials).thenApply(caller -> toPages(request, caller, true))
+                .exceptionallyCompose(failure -> {
+                    if (HttpRefusal.of(failure).status() != 401)
+                        return CompletableFuture.failedFuture(failure);
+                    // An expired token stays, so that the reload after a refused poll goes straight to the provider.
+                    if (credentials.startsWith(BEARER))
+                        return answer(toLogin(request, "login-oidc"));
+                    sessions.close(token);
+                    return answer(toLogin(request, "login"));
+                });
     }
 
     private static HttpReply toLogin(RequestHead request, String route) {
         if (request.method().equals("GET") && !request.headers().containsKey("hx-request"))
-            return Replies.redirect(Href.to(route).with("next", ownPage(Href.of(request.path().getLast(), request.query()).url())).url());
+            return Replies.redirect(Href.to(route)
+                    .with("next", ownPage(Href.of(request.path().getLast(), request.query()).url())).url());
         return Replies.of(403, Map.of("Tidemark-Login", "required", "Content-Type", "text/plain"),
-                StandardCharsets.UTF_8.encode("The session has ended, and nothing was changed. Log in again in another tab to keep what you have typed."));
+                StandardCharsets.UTF_8.encode(
+                        "The session has ended, and nothing was changed. Log in again in another tab to keep what you have typed."));
     }
 
-    private CompletableFuture<HttpReply> byPassword(RequestHead request, RequestLogin login, String next, String body) {
+    private CompletableFuture<HttpReply> byPassword(RequestHead request, RequestLogin login, String next,
+            String body) {
         try {
             Map<String, List<String>> fields = Visit.fields(body);
-            return open(request, login, next, OidcFlow.basic(first(fields, "user"), first(fields, "password")));
+            return open(request, login, next,
+                    OidcFlow.basic(first(fields, "user"), first(fields, "password")));
         } catch (CommandException e) {
             return completedFuture(form(login, next, 400, String.valueOf(e.getMessage())));
         }
@@ -109,26 +116,38 @@ public final class ConsoleLogins {
 
     private CompletableFuture<HttpReply> byCode(RequestHead request, RequestLogin login) {
         Matcher begun = VERIFIER_AND_PAGE.matcher(oidcCookie.read(request));
-        if (oidc.isEmpty() || !begun.matches() || !OidcFlow.challenge(begun.group(1)).equals(first(request.query(), "state")))
-            return completedFuture(form(login, ownPage(""), 403, "This login was begun in another tab, or at another address; try again."));
+        if (oidc.isEmpty() || !begun.matches()
+                || !OidcFlow.challenge(begun.group(1)).equals(first(request.query(), "state")))
+            return completedFuture(form(login, ownPage(""), 403,
+                    "This login was begun in another tab, or at another address; try again."));
         String next = ownPage(begun.group(2));
         if (!request.query().containsKey("code"))
-            return completedFuture(form(login, next, 403, "The identity provider has refused the login: " + first(request.query(), "error")));
+            return completedFuture(form(login, next, 403,
+                    "The identity provider has refused the login: " + first(request.query(), "error")));
         return oidc.get().redeem(first(request.query(), "code"), begun.group(1), login.loop())
                 .thenCompose(token -> open(request, login, next, BEARER + token))
-                .exceptionally(failure -> form(login, next, 502, "Failed to get a token from console.oidc.token.url: " + failure.getCause()));
+                .exceptionally(failure -> form(login, next, 502,
+                        "Failed to get a token from console.oidc.token.url: " + failure.getCause()));
     }
 
-    private CompletableFuture<HttpReply> open(RequestHead request, RequestLogin login, String next, String credentials) {
+    private CompletableFuture<HttpReply> open(RequestHead request, RequestLogin login, String next,
+            String credentials) {
         return login.by(credentials).thenApply(caller -> {
             caller.auditChange("Console", "logs in");
             sessions.close(sessionCookie.read(request));
-            return sessionCookie.setAndRedirect(request, sessions.open(caller.principal().getName(), credentials), next);
+            return sessionCookie.setAndRedirect(request,
+                    sessions.open(caller.principal().getName(), credentials), next);
         }).exceptionally(failure -> {
             HttpRefusal refusal = HttpRefusal.of(failure);
             // With 401 the browser would show its own dialog.
-            return form(login, next, refusal.status() == 401 ? 403 : refusal.status(), String.valueOf(refusal.getMessage()));
+            return form(login, next, refusal.status() == 401 ? 403 : refusal.status(),
+                    String.valueOf(refusal.getMessage()));
         });
+    }
+
+    private HttpReply logOut(RequestHead request) {
+        sessions.close(sessionCookie.read(request));
+        return sessionCookie.setAndRedirect(request, "", "login");
     }
 
     private HttpReply form(RequestLogin login, String next, int status, String failure) {

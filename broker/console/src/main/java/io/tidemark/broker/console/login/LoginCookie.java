@@ -18,7 +18,8 @@ record LoginCookie(String name, boolean isSecure) {
 
     HttpReply setAndRedirect(RequestHead request, String value, String location) {
         boolean isBehindTls = request.headers().getOrDefault("origin", "").startsWith("https:");
-        String cookie = name + "=" + value + "; HttpOnly; SameSite=Lax" + (isSecure || isBehindTls ? "; Secure" : "") + (value.isEmpty() ? "; Max-Age=0" : "");
+        String cookie = name + "=" + value + "; HttpOnly; SameSite=Lax"
+                + (isSecure || isBehindTls ? "; Secure" : "") + (value.isEmpty() ? "; Max-Age=0" : "");
         return Replies.of(303, Map.of("Location", location, "Set-Cookie", cookie), ByteBuffer.allocate(0));
     }
 }

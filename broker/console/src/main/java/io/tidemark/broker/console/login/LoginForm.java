@@ -8,4 +8,5 @@ import io.tidemark.broker.console.web.View;
  * @param next the page that the user wants
  * @param failure empty before the first attempt
  */
-public record LoginForm(String next, boolean takesPasswords, boolean hasProvider, String failure) implements View {}
+public record LoginForm(String next, boolean takesPasswords, boolean hasProvider,
+        String failure) implements View {}

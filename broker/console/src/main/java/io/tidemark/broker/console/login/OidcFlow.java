@@ -36,17 +36,21 @@ public final class OidcFlow {
 
     /** Returns the challenge of a verifier. It is also the state, which ties the provider's answer to the browser. */
     static String challenge(String verifier) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(SessionStore.hash(verifier).toByteArray());
+        return Base64.getUrlEncoder().withoutPadding()
+                .encodeToString(SessionStore.hash(verifier).toByteArray());
     }
 
     String authorizationUrl(String verifier) {
         return provider.authorizationUrl() + (provider.authorizationUrl().contains("?") ? "&" : "?")
-                + parameters().with("response_type", "code").with("scope", provider.scope()).with("state", challenge(verifier))
-                        .with("code_challenge", challenge(verifier)).with("code_challenge_method", "S256").query();
+                + parameters().with("response_type", "code").with("scope", provider.scope())
+                        .with("state", challenge(verifier))
+                        .with("code_challenge", challenge(verifier)).with("code_challenge_method", "S256")
+                        .query();
     }
 
     private Href parameters() {
-        return Href.to("").with("client_id", provider.clientId()).with("redirect_uri", provider.redirectUri());
+        return Href.to("").with("client_id", provider.clientId()).with("redirect_uri",
+                provider.redirectUri());
     }
 
     /** Returns the access token for a code. Called, and completes, on the event loop. */
@@ -55,14 +59,19 @@ public final class OidcFlow {
             return CompletableFuture.failedFuture(new IOException("too many logins are in progress"));
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(provider.tokenUrl()))
                 .headers("Content-Type", "application/x-www-form-urlencoded", "Accept", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(parameters().with("grant_type", "authorization_code").with("code", code).with("code_verifier", verifier).query()));
-        provider.clientSecret().ifPresent(secret -> request.header("Authorization", basic(Href.encode(provider.clientId()), Href.encode(secret.reveal()))));
-        var response = http.sendAsync(request.build(), BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
+                .POST(HttpRequest.BodyPublishers
+                        .ofString(parameters().with("grant_type", "authorization_code").with("code", code)
+                                .with("code_verifier", verifier).query()));
+        provider.clientSecret().ifPresent(secret -> request.header("Authorization",
+                basic(Href.encode(provider.clientId()), Href.encode(secret.reveal()))));
+        var response = http.sendAsync(request.build(),
+                BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
         exchanges++;
-        return response.thenApply(OidcFlow::accessToken).orTimeout(TIMEOUT_S, TimeUnit.SECONDS).whenCompleteAsync((_, _) -> {
-            response.cancel(true);
-            exchanges--;
-        }, loop);
+        return response.thenApply(OidcFlow::accessToken).orTimeout(TIMEOUT_S, TimeUnit.SECONDS)
+                .whenCompleteAsync((_, _) -> {
+                    response.cancel(true);
+                    exchanges--;
+                }, loop);
     }
 
     private static String accessToken(HttpResponse<byte[]> response) {
@@ -73,12 +82,14 @@ public final class OidcFlow {
             body = RestJson.object();
         }
         if (response.statusCode() != 200 || !body.path("access_token").isTextual())
-            throw new CompletionException(new IOException("HTTP status " + response.statusCode() + " " + body.path("error").asText()));
+            throw new CompletionException(new IOException(
+                    "HTTP status " + response.statusCode() + " " + body.path("error").asText()));
         return body.path("access_token").asText();
     }
 
     static String basic(String user, String password) {
-        return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+        return "Basic " + Base64.getEncoder()
+                .encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 
     void close() {

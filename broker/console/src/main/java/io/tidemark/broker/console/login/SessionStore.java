@@ -50,23 +50,27 @@ final class SessionStore {
 
     /** Returns the token of a new session. */
     String open(String user, String credentials) {
-        List<ByteString> own = sessions.entrySet().stream().filter(each -> each.getValue().user().equals(user)).map(Map.Entry::getKey).toList();
+        List<ByteString> own = sessions.entrySet().stream()
+                .filter(each -> each.getValue().user().equals(user)).map(Map.Entry::getKey).toList();
         if (own.size() == MAX_PER_USER)
             sessions.remove(own.getFirst());
         if (sessions.size() == MAX_SESSIONS)
             sessions.pollFirstEntry();
         String token = newToken();
         long nowMs = clock.monotonicMs();
-        sessions.put(hash(token), new BrowserSession(user, crypt(Cipher.ENCRYPT_MODE, token, ByteString.copyFromUtf8(credentials)), nowMs, nowMs));
+        sessions.put(hash(token), new BrowserSession(user,
+                crypt(Cipher.ENCRYPT_MODE, token, ByteString.copyFromUtf8(credentials)), nowMs, nowMs));
         return token;
     }
 
     Optional<String> credentials(String token) {
         BrowserSession session = sessions.remove(hash(token));
         long nowMs = clock.monotonicMs();
-        if (session == null || nowMs - session.usedMs() >= IDLE_MS || nowMs - session.openedMs() >= LIFETIME_MS)
+        if (session == null || nowMs - session.usedMs() >= IDLE_MS
+                || nowMs - session.openedMs() >= LIFETIME_MS)
             return Optional.empty();
-        sessions.put(hash(token), new BrowserSession(session.user(), session.credentials(), session.openedMs(), nowMs));
+        sessions.put(hash(token),
+                new BrowserSession(session.user(), session.credentials(), session.openedMs(), nowMs));
         return Optional.of(crypt(Cipher.DECRYPT_MODE, token, session.credentials()).toStringUtf8());
     }
 

@@ -55,7 +55,7 @@ public final class ConsoleApplication {
     }
 
     private HttpReply serve(HttpCall call, PageRenderer renderer) {
-        
+
         Routes.PageHandler handler = routes.find(call.method(), call.path().getLast());
         if (handler == null)
             return renderer.failure(new PageFailure(404, "There is no such page"));

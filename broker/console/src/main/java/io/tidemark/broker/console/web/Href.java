@@ -47,7 +47,9 @@ public record Href(String route, SortedMap<String, String> parameters) {
     }
 
     public String query() {
-        return parameters.entrySet().stream().map(each -> encode(each.getKey()) + "=" + encode(each.getValue())).collect(Collectors.joining("&"));
+        return parameters.entrySet().stream()
+                .map(each -> encode(each.getKey()) + "=" + encode(each.getValue()))
+                .collect(Collectors.joining("&"));
     }
 
     public static String encode(String text) {

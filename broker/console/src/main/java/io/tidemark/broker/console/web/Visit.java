@@ -116,7 +116,8 @@ public final class Visit implements AutoCloseable {
 
     /** Returns the constant that a parameter names. */
     public <E extends Enum<E>> E choice(String name, Collection<E> choices) throws CommandException {
-        return choices.stream().filter(each -> each.name().equals(text(name))).findFirst().orElseThrow(() -> new CommandException("'" + name + "' must be one of " + choices));
+        return choices.stream().filter(each -> each.name().equals(text(name))).findFirst()
+                .orElseThrow(() -> new CommandException("'" + name + "' must be one of " + choices));
     }
 
     /** Throws unless the user has typed the name of what the action destroys; see {@code ui/form.jte}. */

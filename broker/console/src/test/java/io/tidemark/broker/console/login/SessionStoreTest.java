@@ -29,7 +29,8 @@ class SessionStoreTest {
         String other = sessions.open("bob", "secret");
         List<String> many = Stream.generate(() -> sessions.open("ann", "")).limit(2_000).toList();
 
-        assertThat(many).filteredOn(each -> sessions.credentials(each).isPresent()).hasSize(SessionStore.MAX_PER_USER);
+        assertThat(many).filteredOn(each -> sessions.credentials(each).isPresent())
+                .hasSize(SessionStore.MAX_PER_USER);
         assertThat(sessions.credentials(other)).contains("secret");
     }
 }

@@ -105,6 +105,7 @@
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <testcontainers.version>2.0.5</testcontainers.version>
+    <selenium.version>4.55.0</selenium.version>
     <kerby.version>2.1.0</kerby.version>
     <archunit.version>1.5.0</archunit.version>
     <error-prone.version>2.50.0</error-prone.version>

@@ -1,0 +1,18 @@
+package io.tidemark.testing.system.console;
+
+import org.junit.jupiter.api.ClassOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.TestClassOrder;
+
+/** Uses the console of three nodes in a browser. All cases share them; those that kill nodes are ordered last. */
+@TestClassOrder(ClassOrderer.OrderAnnotation.class)
+class ConsoleIT {
+    @Nested
+    class OfTopics extends TopicPageCases {}
+
+    @Nested
+    class OfOperations extends OperationPageCases {}
+
+    @Nested
+    class OfAccess extends AccessPageCases {}
+}

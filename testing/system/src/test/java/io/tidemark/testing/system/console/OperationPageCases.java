@@ -1,0 +1,85 @@
+package io.tidemark.testing.system.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.ConnectionOptions;
+import io.tidemark.cli.layout.PlannedMove;
+import io.tidemark.cli.reassign.CopyThrottle;
+import io.tidemark.cli.reassign.Reassignments;
+import io.tidemark.cli.registry.RestJson;
+import io.tidemark.testing.cluster.CreatedTopics;
+import io.tidemark.testing.cluster.TidemarkCluster;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class OperationPageCases extends PageCases {
+    @Test
+    void aSchemaIsComparedWithItsEarlierVersions() throws Exception {
+        ObjectNode schema = RestJson.object().put("type", "enum").put("name", "Colour").put("doc", HOSTILE);
+        for (String symbol : List.of("RED", "GREEN", "BLUE")) {
+            schema.withArrayProperty("symbols").insert(0, symbol);
+            cluster.register(HOSTILE, schema.toString());
+        }
+
+        browser.open("schemas").click(HOSTILE).await(HOSTILE, "Changes since version 2", "+ \"BLUE\"")
+                .fill("Compared with", "1").click("Show").await("Changes since version 1", "+ \"GREEN\"");
+    }
+
+    @Test
+    void aMoveShowsItsProgressAndIsCancelled() throws Exception {
+        cluster.admin.createTopics(List.of(
+                new NewTopic("moving", Map.of(0, List.of(1))).configs(Map.of("min.insync.replicas", "1"))))
+                .all().get();
+        cluster.produce("moving", Collections.nCopies(8, "x".repeat(900_000)).toArray(String[]::new));
+        try (ClusterClient client = ConnectionOptions.of(null, null)
+                .connect(cluster.settings(ConsoleCluster.ADMIN).entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().toString())))) {
+            List<PlannedMove> moves = List
+                    .of(new PlannedMove(new TopicPartition("moving", 0), List.of(1), List.of(2), 0));
+            new CopyThrottle(client).set(moves, 1_000);
+            new Reassignments(client).start(moves);
+        }
+
+        browser.open("reassignments").await("1 partition to go").clickInRow("moving", "Cancel")
+                .confirm("moving").click("Cancel moves").await("No moves");
+        browser.open("topic-configs?name=moving").reloadUntil("leader.replication.throttled.replicas Default")
+                .click("Partitions").await("0 1 Leader 0 8 8");
+    }
+
+    @Test
+    void theBalanceIsPlannedAndSwitched() {
+        browser.open("balance").await("The plan copies").click("Balance automatically")
+                .await("The automatic balance is on");
+        browser.click("Balance").reloadUntil("Stop balancing").click("Stop balancing")
+                .await("The automatic balance is off");
+    }
+
+    @Test
+    void aMirrorIsShownPausedAndResumed(@TempDir Path directory) throws Exception {
+        try (TidemarkCluster source = TidemarkCluster.create(directory,
+                Path.of(System.getProperty("tidemark.home"), "bin", "tidemark"), 1,
+                TidemarkCluster.PATIENT)) {
+            source.startAll();
+            CreatedTopics.createUnreplicated(source.bootstrapServers(), "copied");
+            var created = cluster.run(ConsoleCluster.ADMIN, "mirror", "create", "old", "--from",
+                    source.bootstrapServers(), "--topics", "copied");
+            assertThat(created.exitCode()).as("%s", created).isZero();
+
+            browser.open("mirrors").click("old").await("State copying", "copied 0").click("Pause")
+                    .click("Pause mirror").await("State paused")
+                    .click("Resume").click("Resume mirror").await("State copying");
+            var promoted = cluster.run(ConsoleCluster.ADMIN, "mirror", "failover", "old", "--yes");
+            assertThat(promoted.exitCode()).as("%s", promoted).isZero();
+            browser.await("State promoted");
+        }
+    }
+}

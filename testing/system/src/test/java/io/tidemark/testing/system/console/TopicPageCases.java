@@ -1,0 +1,64 @@
+package io.tidemark.testing.system.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.broker.console.web.Href;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+class TopicPageCases extends PageCases {
+    @Test
+    void aTopicIsCreatedConfiguredGrownAndDeleted() throws Exception {
+        browser.open("topics").click("Create topic").fill("Name", HOSTILE).fill("Partitions", "2")
+                .fill("Replicas", "" + ConsoleCluster.NODES)
+                .fill("Settings", "retention.ms=86400000").click("Create").await("may contain only")
+                .fill("Name", "life" + Keys.ENTER).await("Created life").reloadUntil("Partitions 2");
+        cluster.produce("life", "a", "b", "c");
+        browser.await("Offsets 3", "Leader 0 3 3");
+
+        browser.click("Settings").await("retention.ms 86400000 Topic").click("retention.ms")
+                .fill("retention.ms", "9007199254740993").confirm("life").click("Save")
+                .await("Changed retention.ms").reloadUntil("retention.ms 9007199254740993 Topic")
+                .click("retention.ms").click("Use the default").confirm("life").click("Save")
+                .await("Changed retention.ms").reloadUntil("retention.ms 604800000");
+        browser.click("Partitions").click("Add partitions").fill("Partitions in all", "4").confirm("life")
+                .click("Add partitions").await("Partitions 4");
+
+        browser.click("Delete").await("4 partitions with 3 offsets").confirm("lif").click("Delete topic")
+                .await("Nothing was changed")
+                .confirm("life").click("Delete topic").await("Deleted life").open(Href.topic("life"))
+                .reloadUntil("There is no topic");
+    }
+
+    @Test
+    void aTopicThatWasCreatedAgainSinceThePreviewIsNotDeleted() throws Exception {
+        cluster.createTopic("reborn", 1);
+        browser.open("topic-delete?name=reborn").reloadUntil("permanently").confirm("reborn");
+        cluster.admin.deleteTopics(List.of("reborn")).all().get();
+        cluster.createTopic("reborn", 1);
+
+        browser.click("Delete topic").await("created again");
+        assertThat(cluster.admin.listTopics().names().get()).contains("reborn");
+    }
+
+    @Test
+    void theListIsFilteredAndPagedAndHasOnlyWhatTheUserMayDescribe() throws Exception {
+        List<String> names = IntStream.range(100, 152).mapToObj(each -> "many-" + each).toList();
+        cluster.admin.createTopics(names.stream().map(each -> new NewTopic(each, 1, (short) 1)).toList())
+                .all().get();
+        cluster.addUser("tina");
+        cluster.grant("tina", AclOperation.DESCRIBE, ResourceType.TOPIC, "many-120");
+
+        browser.open("topics").fill("Filter by name", "many-").await("52 topics")
+                .until("the filter in the URL",
+                        () -> browser.script("return location.search").equals("?q=many-"))
+                .click("Next").await("many-151", "page 2 of 2");
+        browser.logIn("tina").open("topics").reloadUntil("1 topic").click("many-120").await("Leader 0 0 0");
+        cluster.admin.deleteTopics(names).all().get();
+    }
+}

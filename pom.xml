@@ -34,6 +34,7 @@
     <module>broker/mirror</module>
     <module>broker/http</module>
     <module>broker/registry</module>
+    <module>broker/search</module>
     <module>broker/console</module>
     <module>broker/server</module>
     <module>cli/commands</module>

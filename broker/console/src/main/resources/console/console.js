@@ -3,6 +3,7 @@
 
 (() => {
   const NOTICE_MS = 6000;
+  const MAX_TAIL_POLLS = 50;
   const toast = document.getElementById('toast');
   let isPointerDown = false;
 
@@ -26,7 +27,7 @@
 
   /** Shows a failure in the form that was sent, or else above the content that was to be replaced. */
   function showFailure({ elt, target }, message) {
-    let place = elt.querySelector(':scope > .failure') ?? target.querySelector(':scope > .failure');
+    let place = elt.querySelector('.failure') ?? target.querySelector('.failure');
     if (!place) {
       place = Object.assign(document.createElement('p'), { className: 'note bad failure', role: 'alert' });
       target.prepend(place);
@@ -63,6 +64,11 @@
       next.querySelectorAll('.table').forEach((table, index) => { table.scrollLeft = scrolled[index] ?? 0; });
       [...next.querySelectorAll('a')].find(each => each.href === link)?.focus({ preventScroll: true });
     });
+  });
+
+  // A tail keeps its newest rows.
+  document.addEventListener('htmx:afterSwap', () => {
+    for (const rows of document.querySelectorAll(`.tail > tbody:nth-of-type(n + ${MAX_TAIL_POLLS})`)) rows.remove();
   });
 
   document.addEventListener('keydown', event => {

@@ -18,6 +18,7 @@ import io.tidemark.cli.quotas.QuotasCommand;
 import io.tidemark.cli.reassign.ReassignCommand;
 import io.tidemark.cli.records.RecordsCommand;
 import io.tidemark.cli.schemas.SchemasCommand;
+import io.tidemark.cli.search.SearchCommand;
 import io.tidemark.cli.status.ClusterCommand;
 import io.tidemark.cli.status.ExplainCommand;
 import io.tidemark.cli.topics.TopicsCommand;
@@ -58,6 +59,7 @@ final class Commands {
         commands.put("mirror", MirrorCommand.class);
         commands.put("produce", ProduceCommand.class);
         commands.put("consume", ConsumeCommand.class);
+        commands.put("search", SearchCommand.class);
         commands.put("schemas", SchemasCommand.class);
         commands.put("groups", GroupsCommand.class);
         commands.put("configs", ConfigsCommand.class);

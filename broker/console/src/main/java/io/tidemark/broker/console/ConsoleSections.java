@@ -5,6 +5,8 @@ import io.tidemark.broker.console.access.QuotaPages;
 import io.tidemark.broker.console.access.UserPages;
 import io.tidemark.broker.console.mirrors.MirrorPages;
 import io.tidemark.broker.console.moves.ReassignmentPages;
+import io.tidemark.broker.console.records.RecordListPages;
+import io.tidemark.broker.console.records.RecordPages;
 import io.tidemark.broker.console.schemas.SchemaPages;
 import io.tidemark.broker.console.topics.TopicPages;
 import io.tidemark.broker.console.web.Routes;
@@ -16,6 +18,8 @@ public final class ConsoleSections {
     public static Routes routes() {
         Routes routes = new Routes();
         TopicPages.addTo(routes);
+        RecordListPages.addTo(routes);
+        RecordPages.addTo(routes);
         SchemaPages.addTo(routes);
         MirrorPages.addTo(routes);
         ReassignmentPages.addTo(routes);

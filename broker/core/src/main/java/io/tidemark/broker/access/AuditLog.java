@@ -7,6 +7,8 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.LogLimiter;
 import io.tidemark.common.text.Printable;
 import java.net.InetAddress;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -38,6 +40,9 @@ final class AuditLog {
     private final Consumer<String> refusals;
     private final Consumer<String> changes;
     private final LogLimiter<Refusal> limiter;
+    private final Clock clock;
+    /** The last period in which each line about a read was logged. */
+    private final Map<String, Long> reads = new ConcurrentHashMap<>();
 
     AuditLog(Clock clock) {
         this(clock, LOG::warn, LOG::info);
@@ -46,6 +51,7 @@ final class AuditLog {
     AuditLog(Clock clock, Consumer<String> refusals, Consumer<String> changes) {
         this.refusals = refusals;
         this.changes = changes;
+        this.clock = clock;
         limiter = new LogLimiter<>(clock, TimeUnit.SECONDS.toMillis(REPEAT_S), MAX_APART);
     }
 
@@ -64,6 +70,17 @@ final class AuditLog {
                     repeats == 0 ? "" : ", and " + repeats + " times more since the last line");
             refusals.accept(Printable.of(line, MAX_REFUSAL_CHARS));
         });
+    }
+
+    /** Logs that a client searches a topic, once per period. Many readers cause more lines, never fewer. */
+    void read(ClientAccess client, String topic) {
+        String line = Printable.of(actor(client.principal(), client.host()) + ": Search reads topic " + topic,
+                MAX_REFUSAL_CHARS);
+        Long period = clock.monotonicMs() / TimeUnit.SECONDS.toMillis(REPEAT_S);
+        if (reads.size() >= MAX_APART)
+            reads.clear();
+        if (!period.equals(reads.put(line, period)))
+            changes.accept(line);
     }
 
     /** Logs one line for each change that a client makes. */

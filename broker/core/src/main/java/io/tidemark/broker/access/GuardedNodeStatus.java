@@ -10,6 +10,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.status.Delegation;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.ScanRequest;
 import io.tidemark.common.status.ScrubRequest;
 import io.tidemark.common.wire.NodeStatusBody;
 import java.util.ArrayList;
@@ -75,10 +76,11 @@ final class GuardedNodeStatus implements NodeStatusHandler {
 
     PermittedStatus admit(ClientConnection connection, NodeStatusRequest request) {
         ClientAccess client = access.apply(connection);
+        if (request.hasScan())
+            return admitScan(request.getScan(), client);
         AccessRight missing = missing(request, client);
         if (missing != null)
-            return new PermittedStatus(NodeStatusRequest.getDefaultInstance(),
-                    response -> withoutDetails(response, missing.missingFor(client.principal())));
+            return refusal(missing, client);
         if (request.hasDelegation())
             logDelegation(request.getDelegation(), client);
         if (request.hasScrub())
@@ -90,6 +92,20 @@ final class GuardedNodeStatus implements NodeStatusHandler {
         return new PermittedStatus(permitted(request, quietly),
                 response -> visible(request, mayDescribeCluster ? response : withoutDetails(response, ""),
                         quietly));
+    }
+
+    private PermittedStatus admitScan(ScanRequest scan, ClientAccess client) {
+        AccessRight read = new AccessRight(AclOperation.READ, ResourceType.TOPIC, scan.getTopic());
+        if (!client.has(read))
+            return refusal(read, client);
+        audit.read(client, scan.getTopic());
+        return new PermittedStatus(NodeStatusRequest.newBuilder().setScan(scan).build(),
+                UnaryOperator.identity());
+    }
+
+    private static PermittedStatus refusal(AccessRight missing, ClientAccess client) {
+        return new PermittedStatus(NodeStatusRequest.getDefaultInstance(),
+                response -> withoutDetails(response, missing.missingFor(client.principal())));
     }
 
     private NodeStatusResponse visible(NodeStatusRequest request, NodeStatusResponse complete,

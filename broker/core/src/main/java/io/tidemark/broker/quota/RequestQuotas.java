@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /** The quotas of users and client ids on this broker. Safe on any thread. */
@@ -73,6 +74,15 @@ public final class RequestQuotas {
         Objects.requireNonNull(meters.get(kind))
                 .forgive(clients -> now == null || now.isRelaxedSince(before, clients),
                         clock.monotonicMs());
+    }
+
+    /** Counts bytes that a client reads without a fetch, by the stored quotas; returns whether it has to pause. */
+    public boolean chargeRead(KafkaPrincipal user, String clientId, long bytes) {
+        ClientLimits all = limits.get(QuotaKind.CONSUMED_BYTES);
+        ClientLimit limit = all == null ? null : all.find(user.getName(), clientId);
+        long nowMs = clock.monotonicMs();
+        return limit != null && Objects.requireNonNull(meters.get(QuotaKind.CONSUMED_BYTES))
+                .of(limit.clients(), limit.isByName(), nowMs).charge(bytes, limit.value(), nowMs) > 0;
     }
 
     /** Returns whether nobody has a limit. */

@@ -9,6 +9,7 @@ import io.tidemark.broker.registry.store.SchemaStore;
 import io.tidemark.broker.registry.store.StoreContext;
 import io.tidemark.broker.registry.store.StoreProblems;
 import io.tidemark.broker.registry.validation.RegistryValidation;
+import io.tidemark.broker.registry.validation.ValueSchemas;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.metadata.image.ClusterDelta;
@@ -55,6 +56,11 @@ public final class RegistryService implements BrokerService {
     /** Returns the validation of produced records. Its first batch starts to load the schemas. */
     public SchemaValidation validation() {
         return validation;
+    }
+
+    /** Returns the decoder for searches. Its first value starts to load the schemas. */
+    public ValueSchemas values() {
+        return new ValueSchemas(store, schemas);
     }
 
     /** Returns the REST API, and starts to load the schemas. */

@@ -15,6 +15,7 @@ import io.tidemark.broker.mirror.port.MirrorController;
 import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.broker.registry.RegistryService;
+import io.tidemark.broker.search.SearchService;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.share.api.ShareService;
@@ -42,6 +43,7 @@ final class BrokerServices {
     private final QuotaService quotas;
     private final RegistryService registry;
     private final ConsoleService console;
+    private final SearchService search;
     private final List<BrokerService> services = new ArrayList<>();
 
     /**
@@ -64,6 +66,7 @@ final class BrokerServices {
         long heapBytes = Runtime.getRuntime().maxMemory();
         registry = new RegistryService(broker, context.environment().faults(), heapBytes);
         List<BrokerService> features = features(broker, share, transactions, mirrors, heapBytes);
+        search = new SearchService(broker, registry.values(), context.environment().faults(), heapBytes);
         console = new ConsoleService(context.consoleLinks(), heapBytes);
         quotas = new QuotaService(context, addresses);
         status = new StatusService(context, replicas, new ThrottleStatus(quotas.requests(), addresses),
@@ -78,7 +81,7 @@ final class BrokerServices {
                 new ClusterService(context.config(), context.images(), context.forwarding(), broker.topics(),
                         context.environment().logLevels()),
                 new TlsService(context), new TelemetryService(broker, context.environment().faults()),
-                producerExpiration(), configPublisher(network), context.plugins(), console);
+                producerExpiration(), configPublisher(network), context.plugins(), search, console);
     }
 
     /** Returns the services that add to the node's status. */
@@ -163,7 +166,8 @@ final class BrokerServices {
                 services.stream().flatMap(each -> each.handlers().stream()).toList(),
                 authorization.after(quotas.requests().filter(authorization::isBroker)),
                 authorization.guard(new DelegationHandler(context.config(), context.images(),
-                        (_, request, responder) -> status.handle(request, responder))),
+                        search.before((_, request, responder) -> status.handle(request, responder),
+                                quotas.requests()))),
                 context.images());
     }
 

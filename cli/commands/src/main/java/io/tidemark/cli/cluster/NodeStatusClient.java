@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.utils.Time;
 
 /**
@@ -86,7 +87,8 @@ public final class NodeStatusClient {
 
     private static void requireRight(NodeStatusResult result) throws CommandException {
         if (result instanceof Answered answered && !answered.status().getMissingRight().isEmpty())
-            throw new CommandException(ConsoleText.sanitize(answered.status().getMissingRight()));
+            throw new CommandException(ConsoleText.sanitize(answered.status().getMissingRight()),
+                    new AuthorizationException(answered.status().getMissingRight()));
     }
 
     private NodeStatusResult await(CompletableFuture<NodeStatusResult> pending, long deadlineMs)

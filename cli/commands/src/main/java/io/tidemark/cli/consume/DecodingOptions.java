@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@link ConsumeCommand} for records with schemas. Each of them switches decoding on. */
-final class DecodingOptions {
+public final class DecodingOptions {
 
     @Mixin
     RegistryOption registry;
@@ -30,13 +30,12 @@ final class DecodingOptions {
     private boolean keepsUndecodable;
 
     /** Returns a client of the registry; null if nothing is to be decoded. */
-    @Nullable
-    RegistryClient open(ConnectionOptions cluster) throws CommandException {
+    public @Nullable RegistryClient open(ConnectionOptions cluster) throws CommandException {
         return decode || only != null || keepsUndecodable || registry.isGiven() ? registry.open(cluster)
                 : null;
     }
 
-    DecodingPrinters printers(RegistryClient client, String topic, PrintWriter err) {
+    public DecodingPrinters printers(RegistryClient client, String topic, PrintWriter err) {
         Map<RecordPart, PayloadDecoder> decoders = new EnumMap<>(RecordPart.class);
         for (RecordPart part : only == null ? EnumSet.allOf(RecordPart.class) : EnumSet.of(only))
             decoders.put(part, new PayloadDecoder(client, topic, part));

@@ -19,7 +19,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Creates printers that show keys and values with a schema as JSON, and others as {@link RecordPrinter} does. */
-final class DecodingPrinters {
+public final class DecodingPrinters {
 
     /** As {@link RecordJson}, but a part with the id of a schema is JSON instead of bytes. */
     private record DecodedRecordJson(int partition, long offset, @Nullable Long timestamp,
@@ -37,12 +37,12 @@ final class DecodingPrinters {
         this.err = err;
     }
 
-    RecordPrinter text(PrintWriter out, boolean withKeys) {
+    public RecordPrinter text(PrintWriter out, boolean withKeys) {
         return record -> out.print((withKeys ? textOf(record, RecordPart.KEY) + '\t' : "")
                 + textOf(record, RecordPart.VALUE) + '\n');
     }
 
-    RecordPrinter json(PrintWriter out) {
+    public RecordPrinter json(PrintWriter out) {
         JsonLines lines = new JsonLines(out);
         return record -> {
             RecordJson plain = RecordJson.of(record);

@@ -22,15 +22,16 @@ public final class PayloadDecoder {
     private record WriterSchema(int id, boolean isProtobuf, ParsedSchema parsed) {
 
         /** The serializer of kafkajs writes Protobuf without message indexes, and by default the first message. */
-        String toJson(ByteBuffer payload) {
+        String toJson(ByteBuffer payload, int maxChars) {
             try {
-                return parsed.toJson(payload);
+                return parsed.toJson(payload, maxChars);
             } catch (InvalidPayloadException e) {
                 if (!isProtobuf
                         || (payload.hasRemaining() && Byte.toUnsignedInt(payload.get(0)) < MIN_PROTOBUF_TAG))
                     throw e;
                 return parsed.toJson(
-                        ByteBuffer.allocate(1 + payload.remaining()).put(1, payload, 0, payload.remaining()));
+                        ByteBuffer.allocate(1 + payload.remaining()).put(1, payload, 0, payload.remaining()),
+                        maxChars);
             }
         }
     }
@@ -59,13 +60,18 @@ public final class PayloadDecoder {
      * @throws CommandException if the registry is unavailable or refuses the request
      */
     public DecodedPayload decode(TaggedPayload tagged) throws CommandException {
+        return decode(tagged, Integer.MAX_VALUE);
+    }
+
+    /** The same for a payload of limited size. */
+    public DecodedPayload decode(TaggedPayload tagged, int maxChars) throws CommandException {
         String name = tagged.schemaName();
         try {
             if (!cache.containsKey(name))
                 cache.put(name, load(tagged));
             WriterSchema schema = Objects.requireNonNull(cache.get(name))
                     .orElseThrow(() -> new InvalidSchemaException("the registry has no such schema"));
-            return new DecodedPayload(schema.id(), new RawJson(schema.toJson(tagged.payload())));
+            return new DecodedPayload(schema.id(), new RawJson(schema.toJson(tagged.payload(), maxChars)));
         } catch (InvalidSchemaException | InvalidPayloadException e) {
             throw new InvalidPayloadException(name + ": " + e.getMessage(), e);
         }

@@ -37,11 +37,15 @@ public final class PayloadEncoder {
     }
 
     public byte[] encode(RecordPart part, byte[] json) throws MalformedLine {
+        return encode(part, json, Integer.MAX_VALUE);
+    }
+
+    public byte[] encode(RecordPart part, byte[] json, int maxChars) throws MalformedLine {
         if (!TextEncoding.isUtf8(json))
             throw new MalformedLine(
                     "is not in UTF-8; 'iconv -f WINDOWS-1252 -t UTF-8' changes a text of Windows");
         try {
-            byte[] payload = schema.fromJson(new String(json, StandardCharsets.UTF_8), message);
+            byte[] payload = schema.fromJson(new String(json, StandardCharsets.UTF_8), message, maxChars);
             return ByteBuffer.allocate(SchemaIdFormat.ID_PREFIX_BYTES + payload.length)
                     .put(SchemaIdFormat.ID_MAGIC)
                     .putInt(version.id()).put(payload).array();

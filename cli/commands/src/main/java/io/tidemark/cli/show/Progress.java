@@ -46,11 +46,15 @@ public final class Progress implements AutoCloseable {
     }
 
     /** Removes the line from a terminal, so that the command's result can take its place. */
-    @Override
-    public void close() {
+    public void erase() {
         if (isLineOpen)
             err.print(ERASE_LINE);
         err.flush();
         isLineOpen = false;
+    }
+
+    @Override
+    public void close() {
+        erase();
     }
 }

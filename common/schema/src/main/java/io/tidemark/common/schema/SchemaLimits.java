@@ -14,5 +14,14 @@ public final class SchemaLimits {
     /** The most reasons that a comparison returns. */
     public static final int MAX_INCOMPATIBILITIES = 100;
 
+    /** The size of a value that a node converts to or from JSON. A hostile one takes a hundred times as much heap. */
+    public static final int MAX_VALUE_CHARS_IN_NODE = 128 << 10;
+
     private SchemaLimits() {}
+
+    /** Throws an {@link InvalidPayloadException} if a value is too large. */
+    public static void requireAtMost(long size, int max) {
+        if (size > max)
+            throw new InvalidPayloadException("The value is larger than " + max + " bytes");
+    }
 }

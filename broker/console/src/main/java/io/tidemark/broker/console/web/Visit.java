@@ -15,12 +15,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.Node;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a page: its parameters, and the cluster as its user may see it. Owned by the thread of the handler. */
 public final class Visit implements AutoCloseable {
     private static final int MAX_FIELDS = 20_000;
+    private static final int MAX_PARSED_SCHEMA_BYTES = 256 << 10;
 
     private final HttpCall call;
     private final ConsoleSetup setup;
@@ -57,7 +59,14 @@ public final class Visit implements AutoCloseable {
 
     /** Returns this node's schema registry, as the user. */
     public RegistryClient registry() {
-        return new RegistryClient(new LocalRegistry(setup.registry(), call.caller()));
+        return new RegistryClient(
+                new LocalRegistry(setup.registry(), call.caller(), new AtomicLong(Long.MAX_VALUE)));
+    }
+
+    /** The same for a page that parses schemas, which takes much heap: it gets only so many. */
+    public RegistryClient registryForParsing() {
+        return new RegistryClient(
+                new LocalRegistry(setup.registry(), call.caller(), new AtomicLong(MAX_PARSED_SCHEMA_BYTES)));
     }
 
     /** Returns the broker that serves the page. */

@@ -31,13 +31,18 @@ final class AvroFromJson {
 
     private final RewindableBytes bytes = new RewindableBytes();
     private final Encoder out = EncoderFactory.get().directBinaryEncoder(bytes, null);
-    private final StepBudget budget = new StepBudget(MAX_STEPS, () -> new InvalidPayloadException(
-            "The value is too large or too ambiguous to encode. Name the branches of unions as {\"type\": value}."));
+    private final StepBudget budget;
     /** A default in a schema has neither wrappers nor readable decimals. */
     private boolean inDefault;
 
-    static byte[] encode(Schema schema, JsonNode value) {
-        AvroFromJson encoder = new AvroFromJson();
+    private AvroFromJson(int maxChars) {
+        budget = new StepBudget(Math.min(MAX_STEPS, (long) STEPS_PER_VALUE * maxChars),
+                () -> new InvalidPayloadException(
+                        "The value is too large or too ambiguous to encode. Name the branches of unions as {\"type\": value}."));
+    }
+
+    static byte[] encode(Schema schema, JsonNode value, int maxChars) {
+        AvroFromJson encoder = new AvroFromJson(maxChars);
         try {
             encoder.value(schema, value, 0);
         } catch (IOException e) {

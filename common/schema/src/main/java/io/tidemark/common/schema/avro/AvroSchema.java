@@ -5,6 +5,7 @@ import io.tidemark.common.schema.CompatibilityPolicy;
 import io.tidemark.common.schema.Incompatibility;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.ParsedSchema;
+import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.schema.SchemaSource;
 import io.tidemark.common.schema.SchemaType;
 import io.tidemark.common.schema.bounded.JsonTrees;
@@ -88,12 +89,14 @@ public final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public String toJson(ByteBuffer payload) {
+    public String toJson(ByteBuffer payload, int maxChars) {
+        SchemaLimits.requireAtMost(payload.remaining(), maxChars);
         validate(payload);
         byte[] bytes = new byte[payload.remaining()];
         payload.duplicate().get(bytes);
         try {
-            return (isBareBytes() ? AvroBinaries.toJson(schema, bytes) : AvroToJson.decode(schema, bytes))
+            return (isBareBytes() ? AvroBinaries.toJson(schema, bytes)
+                    : AvroToJson.decode(schema, bytes, maxChars))
                     .toString();
         } catch (AvroMismatch e) {
             throw e.toPayloadException();
@@ -101,10 +104,12 @@ public final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public byte[] fromJson(String json, @Nullable String message) {
+    public byte[] fromJson(String json, @Nullable String message, int maxChars) {
+        SchemaLimits.requireAtMost(json.length(), maxChars);
         JsonNode value = JsonTrees.readValue(json);
         try {
-            return isBareBytes() ? AvroBinaries.fromJson(schema, value) : AvroFromJson.encode(schema, value);
+            return isBareBytes() ? AvroBinaries.fromJson(schema, value)
+                    : AvroFromJson.encode(schema, value, maxChars);
         } catch (AvroMismatch e) {
             throw e.toPayloadException();
         }

@@ -20,17 +20,18 @@ final class AvroToJson {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private final Decoder in;
-    private final StepBudget values = limit(JsonTrees.MAX_TOKENS, "values");
+    private final StepBudget values;
     private final StepBudget chars;
 
-    private AvroToJson(byte[] payload) {
+    private AvroToJson(byte[] payload, int maxChars) {
+        values = limit(Math.min(JsonTrees.MAX_TOKENS, maxChars / 2), "values");
         in = DecoderFactory.get().binaryDecoder(payload, null);
-        chars = limit((long) payload.length + MAX_ADDED_CHARS, "characters");
+        chars = limit(Math.min((long) payload.length + MAX_ADDED_CHARS, maxChars), "characters");
     }
 
-    static JsonNode decode(Schema schema, byte[] payload) {
+    static JsonNode decode(Schema schema, byte[] payload, int maxChars) {
         try {
-            return new AvroToJson(payload).value(schema);
+            return new AvroToJson(payload, maxChars).value(schema);
         } catch (IOException e) {
             throw new InvalidPayloadException("Cannot decode the payload: " + e, e);
         }

@@ -7,6 +7,7 @@ import io.tidemark.common.schema.CompatibilityPolicy;
 import io.tidemark.common.schema.Incompatibility;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.ParsedSchema;
+import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.schema.SchemaSource;
 import io.tidemark.common.schema.bounded.JsonTrees;
 import java.nio.ByteBuffer;
@@ -69,12 +70,14 @@ public final class JsonSchema implements ParsedSchema {
     }
 
     @Override
-    public String toJson(ByteBuffer payload) {
+    public String toJson(ByteBuffer payload, int maxChars) {
+        SchemaLimits.requireAtMost(payload.remaining(), maxChars);
         return validator().read(text(payload)).toString();
     }
 
     @Override
-    public byte[] fromJson(String json, @Nullable String message) {
+    public byte[] fromJson(String json, @Nullable String message, int maxChars) {
+        SchemaLimits.requireAtMost(json.length(), maxChars);
         String compact = validator().read(json).toString();
         if (!UTF_8.newEncoder().canEncode(compact))
             throw new InvalidPayloadException("A string has half of a surrogate pair");

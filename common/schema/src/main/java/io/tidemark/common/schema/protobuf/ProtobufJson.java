@@ -17,6 +17,8 @@ import com.google.protobuf.util.JsonFormat;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.SchemaLimits;
 import java.io.IOException;
+import java.io.StringWriter;
+import java.io.Writer;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -48,11 +50,13 @@ final class ProtobufJson {
         parser = JsonFormat.parser().usingTypeRegistry(types);
     }
 
-    String print(Descriptor type, ByteBuffer body) {
+    String print(Descriptor type, ByteBuffer body, int maxChars) {
         try {
             CodedInputStream in = CodedInputStream.newInstance(body.slice());
             in.setRecursionLimit(SchemaLimits.MAX_DEPTH);
-            JsonNode tree = JSON.readTree(printer.print(DynamicMessage.parseFrom(type, in)));
+            Writer text = limited(maxChars);
+            printer.appendTo(DynamicMessage.parseFrom(type, in), text);
+            JsonNode tree = JSON.readTree(text.toString());
             return mapDecimals(type, tree, ProtobufJson::decimalText).toString();
         } catch (IOException | RuntimeException e) {
             throw new InvalidPayloadException(
@@ -60,6 +64,16 @@ final class ProtobufJson {
         } catch (StackOverflowError e) {
             throw new InvalidPayloadException("The payload's Any values are nested too deeply", e);
         }
+    }
+
+    private static Writer limited(int maxChars) {
+        return new StringWriter() {
+            @Override
+            public void write(String text) {
+                SchemaLimits.requireAtMost((long) getBuffer().length() + text.length(), maxChars);
+                super.write(text);
+            }
+        };
     }
 
     ByteString parse(Descriptor type, String json) {

@@ -8,6 +8,7 @@ import io.tidemark.common.schema.CompatibilityPolicy;
 import io.tidemark.common.schema.Incompatibility;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.ParsedSchema;
+import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.schema.SchemaSource;
 import java.nio.ByteBuffer;
 import java.util.Base64;
@@ -88,15 +89,17 @@ public final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public String toJson(ByteBuffer payload) {
+    public String toJson(ByteBuffer payload, int maxChars) {
+        SchemaLimits.requireAtMost(payload.remaining(), maxChars);
         ByteBuffer body = payload.duplicate();
         Descriptor type = MessageIndexes.read(file, body);
         validator.validate(type, body);
-        return json.print(type, body);
+        return json.print(type, body, maxChars);
     }
 
     @Override
-    public byte[] fromJson(String text, @Nullable String message) {
+    public byte[] fromJson(String text, @Nullable String message, int maxChars) {
+        SchemaLimits.requireAtMost(text.length(), maxChars);
         Descriptor type = MessageIndexes.find(file, message);
         return MessageIndexes.of(type).concat(json.parse(type, text)).toByteArray();
     }

@@ -150,9 +150,9 @@ final class ConsoleCluster implements AutoCloseable {
     void register(String subject, String schema) throws Exception {
         String path = "/subjects/" + Href.encode(subject) + "/versions";
         String body = RestJson.object().put("schema", schema).toString();
-        HttpResponse<String> response;
-        for (Polling polling = new Polling(); (response = call(ADMIN, "POST", path, body))
-                .statusCode() >= 500;)
+        HttpResponse<String> response = call(ADMIN, "POST", path, body);
+        for (Polling polling = new Polling(); response.statusCode() >= 500; response = call(ADMIN, "POST",
+                path, body))
             polling.pause();
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }

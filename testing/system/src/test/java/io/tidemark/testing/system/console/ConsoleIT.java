@@ -11,6 +11,9 @@ class ConsoleIT {
     class OfTopics extends TopicPageCases {}
 
     @Nested
+    class OfRecords extends RecordPageCases {}
+
+    @Nested
     class OfOperations extends OperationPageCases {}
 
     @Nested

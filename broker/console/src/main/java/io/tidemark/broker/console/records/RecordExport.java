@@ -1,0 +1,107 @@
+package io.tidemark.broker.console.records;
+
+import io.tidemark.broker.console.records.RecordTexts.RecordText;
+import io.tidemark.broker.console.web.Formats;
+import io.tidemark.broker.console.web.PageResult.Attachment;
+import io.tidemark.broker.console.web.Visit;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.record.RecordJson;
+import io.tidemark.cli.search.SearchCursor;
+import io.tidemark.cli.search.SearchCursor.Span;
+import io.tidemark.cli.search.TopicSearch;
+import io.tidemark.cli.show.JsonLines;
+import java.io.StringWriter;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/** Writes records to a file of JSON lines or CSV. A file has all that was asked for, or is refused. */
+final class RecordExport {
+    static final int MAX_CHARS = 4 << 20;
+    private static final int TIMEOUT_MS = 40_000;
+    private static final int RECORDS_AT_ONCE = 1_000;
+    /** Where a spreadsheet may begin a formula. Some split cells at semicolons, and then ignore the quotes. */
+    private static final Pattern FORMULA = Pattern
+            .compile("(?:^|(?<=[;\\t\\r\\n]))(?=[ \"]{0,100}[=+@-]|[ \"]{100})");
+
+    private final Visit visit;
+    private final boolean isCsv;
+    private final RecordTexts texts;
+    private final StringWriter file = new StringWriter();
+    private final JsonLines lines = new JsonLines(file);
+
+    RecordExport(Visit visit) {
+        this.visit = visit;
+        isCsv = visit.text("as").equals("csv");
+        texts = new RecordTexts(visit);
+        if (isCsv)
+            file.write("\uFEFFpartition,offset,timestamp,key,value,headers,key format,value format\r\n");
+    }
+
+    /** Searches again what a cursor has covered, oldest first. */
+    Attachment ofCoveredRange() throws CommandException {
+        SearchCursor shown = SearchCursor.decode(visit.require("cursor"));
+        SearchCursor range = shown.map(each -> Span.of(each.partition(), Math.min(each.origin(), each.at()),
+                Math.max(each.origin(), each.at())));
+        TopicSearch search = new RecordQuery(visit).search(range, 0, _ -> {});
+        long deadlineMs = visit.clock().monotonicMs() + TIMEOUT_MS;
+        while (search.cursor().left() > 0) {
+            if (visit.clock().monotonicMs() > deadlineMs)
+                throw tooMuch("takes more than " + Formats.duration(TIMEOUT_MS));
+            for (ConsumerRecord<byte[], byte[]> each : search.next(RECORDS_AT_ONCE, false))
+                add(each);
+        }
+        if (search.cursor().missed() - range.missed() > shown.missed())
+            throw new CommandException("Some of these records have been deleted meanwhile; show them again");
+        return finish();
+    }
+
+    RecordExport add(ConsumerRecord<byte[], byte[]> record) throws CommandException {
+        if (file.getBuffer().length() + size(record) > MAX_CHARS)
+            throw tooMuch("is larger than " + Formats.bytes(MAX_CHARS));
+        if (isCsv)
+            addRow(texts.of(record));
+        else
+            lines.write(RecordJson.of(record));
+        return this;
+    }
+
+    static long size(ConsumerRecord<byte[], byte[]> record) {
+        return (long) record.serializedKeySize() + record.serializedValueSize()
+                + Stream.of(record.headers().toArray()).mapToLong(
+                        each -> each.key().length() + (each.value() == null ? 0 : each.value().length)).sum();
+    }
+
+    private void addRow(RecordText record) {
+        String headers = record.headers().stream()
+                .map(each -> each.name() + (each.value().size() < 0 ? "" : "=" + each.value().text()))
+                .collect(Collectors.joining("\n"));
+        file.write(String.join(",", Integer.toString(record.partition()), Long.toString(record.offset()),
+                quote(Instant.ofEpochMilli(record.timestamp()).toString()),
+                cell(record.key()), cell(record.value()), quote(headers), record.key().format(),
+                record.value().format()) + "\r\n");
+    }
+
+    private static String cell(FieldText field) {
+        return field.size() < 0 ? "" : quote(field.text());
+    }
+
+    static String quote(String text) {
+        return '"' + FORMULA.matcher(text).replaceAll("'").replace("\"", "\"\"") + '"';
+    }
+
+    Attachment finish() {
+        return new Attachment(visit.text("topic") + (isCsv ? ".csv" : ".jsonl"),
+                isCsv ? "text/csv; charset=utf-8" : "application/jsonl",
+                ByteBuffer.wrap(file.toString().getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static CommandException tooMuch(String reason) {
+        return new CommandException("The export " + reason
+                + "; narrow the range, or use 'tidemark search --json' or 'tidemark consume --json'");
+    }
+}

@@ -1,0 +1,129 @@
+package io.tidemark.broker.console.records;
+
+import io.tidemark.broker.console.records.RecordTexts.RecordText;
+import io.tidemark.broker.console.web.Formats;
+import io.tidemark.broker.console.web.Href;
+import io.tidemark.broker.console.web.MenuItem;
+import io.tidemark.broker.console.web.PageResult;
+import io.tidemark.broker.console.web.PageResult.FullPage;
+import io.tidemark.broker.console.web.PageResult.PagePart;
+import io.tidemark.broker.console.web.Paged;
+import io.tidemark.broker.console.web.Routes;
+import io.tidemark.broker.console.web.View;
+import io.tidemark.broker.console.web.Visit;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.Position;
+import io.tidemark.cli.search.SearchCursor;
+import io.tidemark.cli.search.SearchCursor.Span;
+import io.tidemark.cli.search.TopicSearch;
+import io.tidemark.common.status.ScanFilter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.KafkaException;
+
+/** Lists the records that match a query, a step at a time. */
+public final class RecordListPages {
+    private static final int PREVIEW_BYTES = 8 << 10;
+    /** How long a call goes on with further steps. A search shows its progress instead. */
+    private static final int BROWSE_MS = 3_000;
+    private static final int SEARCH_MS = 200;
+
+    public record RecordList(String topic, Href query, View rows) implements View {
+        public String parameter(String name) {
+            return query.parameters().getOrDefault(name, "");
+        }
+    }
+
+    /**
+     * The rows of one call.
+     *
+     * @param shown how many the page has with them
+     */
+    public record RecordRows(List<RecordText> records, List<String> notes, List<String> obstacles,
+            SearchCursor cursor, Href query, int shown, boolean isStopped) implements View {
+        public boolean isRunning() {
+            return !isStopped && cursor.left() > 0 && shown < Paged.ROWS;
+        }
+
+        public Href at(String route) {
+            return new Href(route, query.parameters()).with("cursor", cursor.encode());
+        }
+    }
+
+    public record TailRows(RecordRows rows) implements View {}
+
+    public record QueryFailure(String message) implements View {}
+
+    private RecordListPages() {}
+
+    public static void addTo(Routes routes) {
+        routes.page("records", RecordListPages::page);
+        routes.page("records-more", visit -> new PagePart(rows(visit)));
+        routes.page("records-export", visit -> new RecordExport(visit).ofCoveredRange());
+    }
+
+    /** A mistake in the query leaves the form on the page. */
+    private static PageResult page(Visit visit) throws CommandException {
+        View rows;
+        try {
+            rows = rows(visit);
+        } catch (CommandException e) {
+            if (e.getCause() instanceof KafkaException)
+                throw e;
+            rows = new QueryFailure(String.valueOf(e.getMessage()));
+        }
+        return new FullPage(MenuItem.TOPICS, visit.require("topic"),
+                new RecordList(visit.require("topic"), visit.here(), rows));
+    }
+
+    private static View rows(Visit visit) throws CommandException {
+        List<String> notes = new ArrayList<>();
+        return visit.flag("tail") ? tail(visit)
+                : read(visit, new RecordQuery(visit).cursor(notes::add), notes);
+    }
+
+    /** Reads from the present ends back to those of the last call. */
+    private static View tail(Visit visit) throws CommandException {
+        List<String> problems = new ArrayList<>();
+        SearchCursor ends = new RecordQuery(visit).range(Position.End.LATEST, Position.End.LATEST,
+                problems::add);
+        SearchCursor last = visit.flag("cursor") ? SearchCursor.decode(visit.text("cursor")) : ends;
+        if (!last.topicId().equals(ends.topicId()))
+            throw new CommandException("The topic has been created again; reload the page");
+        Map<Integer, Span> spans = new TreeMap<>();
+        for (Span each : last.spans())
+            spans.put(each.partition(), Span.of(each.partition(), each.origin(), each.origin()));
+        for (Span each : visit.flag("stopped") ? List.<Span>of() : ends.spans())
+            spans.merge(each.partition(), each, (before, now) -> Span.of(now.partition(), now.origin(),
+                    Math.min(before.origin(), now.origin())));
+        RecordRows rows = read(visit, new SearchCursor(ends.topicId(), List.copyOf(spans.values()), 0, 0),
+                new ArrayList<>());
+        rows.obstacles().addAll(problems);
+        if (rows.cursor().left() > 0)
+            rows.notes()
+                    .add("The tail has left out " + Formats.count(rows.cursor().left(), "offset") + " here");
+        return new TailRows(rows);
+    }
+
+    private static RecordRows read(Visit visit, SearchCursor cursor, List<String> notes)
+            throws CommandException {
+        RecordQuery query = new RecordQuery(visit);
+        boolean isBrowsing = query.filter().equals(ScanFilter.getDefaultInstance());
+        boolean isStopped = visit.flag("stopped");
+        int before = visit.number("shown", 0, Paged.ROWS).orElse(0L).intValue();
+        TopicSearch search = query.search(cursor, PREVIEW_BYTES, notes::add);
+        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+        long deadlineMs = visit.clock().monotonicMs() + (isBrowsing ? BROWSE_MS : SEARCH_MS);
+        for (boolean goesOn = !isStopped; goesOn && before + records.size() < Paged.ROWS
+                && search.cursor().left() > 0;) {
+            goesOn = visit.clock().monotonicMs() < deadlineMs;
+            records.addAll(search.next(Paged.ROWS - before - records.size(), isBrowsing && goesOn));
+        }
+        return new RecordRows(records.stream().map(new RecordTexts(visit)::of).toList(), notes,
+                new ArrayList<>(search.obstacles()), search.cursor(),
+                visit.here().without("shown").without("stopped"), before + records.size(), isStopped);
+    }
+}

@@ -1,0 +1,179 @@
+package io.tidemark.broker.console.records;
+
+import io.tidemark.broker.console.records.RecordTexts.RecordText;
+import io.tidemark.broker.console.web.Href;
+import io.tidemark.broker.console.web.MenuItem;
+import io.tidemark.broker.console.web.PageResult;
+import io.tidemark.broker.console.web.PageResult.FullPage;
+import io.tidemark.broker.console.web.PageResult.SeeOther;
+import io.tidemark.broker.console.web.Routes;
+import io.tidemark.broker.console.web.View;
+import io.tidemark.broker.console.web.Visit;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.LogOffsets;
+import io.tidemark.cli.cluster.TopicPartitions;
+import io.tidemark.cli.record.MalformedLine;
+import io.tidemark.cli.record.RecordPart;
+import io.tidemark.cli.registry.PayloadEncoder;
+import io.tidemark.cli.registry.VersionName;
+import io.tidemark.cli.search.SearchCursor;
+import io.tidemark.cli.search.SearchCursor.Span;
+import io.tidemark.cli.search.SearchFilters;
+import io.tidemark.cli.search.TopicSearch;
+import io.tidemark.common.schema.SchemaLimits;
+import io.tidemark.common.status.ScanRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
+
+/** Shows one record, sends it again, and produces a new one. */
+public final class RecordPages {
+    private static final int READ_TIMEOUT_MS = 10_000;
+    private static final int MAX_HEADERS = 1_000;
+
+    public record RecordDetails(RecordText record, Uuid topicId, String format) implements View {}
+
+    public record ProduceForm(String topic) implements View {}
+
+    /** How a key or a value is typed. */
+    public enum InputFormat {
+        TEXT, HEX, SCHEMA, EMPTY, NULL
+    }
+
+    private RecordPages() {}
+
+    public static void addTo(Routes routes) {
+        routes.page("record",
+                visit -> new FullPage(MenuItem.TOPICS, visit.require("topic"), new RecordDetails(
+                        new RecordTexts(visit).of(read(visit)), source(visit), visit.text("format"))));
+        routes.page("record-export", visit -> new RecordExport(visit).add(read(visit)).finish());
+        routes.action("record-resend", RecordPages::resend);
+        routes.page("produce", visit -> new FullPage(MenuItem.TOPICS, "Produce",
+                new ProduceForm(visit.cluster().topic(visit.require("topic"), AclOperation.WRITE).name())));
+        routes.action("produce",
+                visit -> send(visit, new ProducerRecord<>(visit.require("topic"), targetPartition(visit),
+                        input(visit, RecordPart.KEY), input(visit, RecordPart.VALUE), headers(visit))));
+    }
+
+    private static Uuid source(Visit visit) throws CommandException {
+        return visit.cluster().topic(visit.require("topic"), AclOperation.READ).topicId();
+    }
+
+    private static ConsumerRecord<byte[], byte[]> read(Visit visit) throws CommandException {
+        int partition = visit.number("partition", 0, Integer.MAX_VALUE).orElse(0L).intValue();
+        long offset = visit.number("offset", 0, Long.MAX_VALUE - 1)
+                .orElseThrow(() -> new CommandException("The offset is missing"));
+        List<TopicPartition> log = TopicPartitions.read(visit.cluster(), visit.require("topic"),
+                List.of(partition), AclOperation.READ);
+        long end = Collections.max(new LogOffsets(visit.cluster()).latest(log).values());
+        List<String> reasons = new ArrayList<>(
+                List.of("No record was found at offset " + offset + " of partition " + partition));
+        TopicSearch search = new TopicSearch(visit.cluster(),
+                ScanRequest.newBuilder().setTopic(visit.require("topic")).build(),
+                new SearchCursor(source(visit),
+                        List.of(Span.of(partition, offset, offset < end ? offset + 1 : offset)), 0, 0),
+                reasons::add);
+        long deadlineMs = visit.clock().monotonicMs() + READ_TIMEOUT_MS;
+        while (search.cursor().left() > 0 && visit.clock().monotonicMs() < deadlineMs) {
+            List<ConsumerRecord<byte[], byte[]>> found = search.next(1, false);
+            if (!found.isEmpty() && RecordExport.size(found.getFirst()) > RecordExport.MAX_CHARS)
+                throw new CommandException(
+                        "The record is too large for the console; 'tidemark consume' prints it");
+            if (!found.isEmpty())
+                return found.getFirst();
+        }
+        reasons.addAll(search.obstacles());
+        throw new CommandException(String.join(". ", reasons));
+    }
+
+    private static PageResult resend(Visit visit) throws CommandException {
+        ConsumerRecord<byte[], byte[]> original = read(visit);
+        if (!source(visit).toString().equals(visit.require("id")))
+            throw new CommandException(
+                    "Nothing was sent: the topic has been created again since this page was loaded");
+        String target = visit.require("target").strip();
+        Integer chosen = targetPartition(visit);
+        // The producer of the original may have another partitioner.
+        Integer partition = chosen == null && target.equals(original.topic())
+                ? Integer.valueOf(original.partition()) : chosen;
+        return send(visit, new ProducerRecord<>(target, partition, original.key(), original.value(),
+                original.headers()));
+    }
+
+    private static @Nullable Integer targetPartition(Visit visit) throws CommandException {
+        return visit.number("to-partition", 0, Integer.MAX_VALUE).map(Long::intValue).orElse(null);
+    }
+
+    private static byte @Nullable [] input(Visit visit, RecordPart part) throws CommandException {
+        // A form sends each line break as CRLF.
+        String text = visit.text(part.label()).replace("\r\n", "\n");
+        InputFormat format = visit.choice(part.label() + "-format", EnumSet.allOf(InputFormat.class));
+        if (!text.isEmpty() && (format == InputFormat.NULL || format == InputFormat.EMPTY))
+            throw new CommandException("Clear the " + part.label() + ", or choose another format for it");
+        return switch (format) {
+            case TEXT ->
+                text.isEmpty() && part == RecordPart.KEY ? null : text.getBytes(StandardCharsets.UTF_8);
+            case HEX, EMPTY -> SearchFilters.hex(text);
+            case SCHEMA -> encode(visit, part, text);
+            case NULL -> null;
+        };
+    }
+
+    private static byte[] encode(Visit visit, RecordPart part, String json) throws CommandException {
+        String subject = part == RecordPart.VALUE && visit.flag("subject") ? visit.text("subject")
+                : visit.text("topic") + "-" + part.label();
+        try {
+            return new PayloadEncoder(visit.registryForParsing(),
+                    new VersionName(subject, VersionName.LATEST), null).encode(part,
+                            json.getBytes(StandardCharsets.UTF_8), SchemaLimits.MAX_VALUE_CHARS_IN_NODE);
+        } catch (MalformedLine e) {
+            throw new CommandException("The record " + e.getMessage(), e);
+        }
+    }
+
+    private static List<Header> headers(Visit visit) throws CommandException {
+        if (visit.text("headers").lines().count() > MAX_HEADERS)
+            throw new CommandException("The form takes at most " + MAX_HEADERS + " headers");
+        return visit.text("headers").lines().filter(each -> !each.isBlank()).map(each -> each.split("=", 2))
+                .<Header>map(pair -> new RecordHeader(pair[0],
+                        pair.length == 1 ? null : pair[1].getBytes(StandardCharsets.UTF_8)))
+                .toList();
+    }
+
+    private static PageResult send(Visit visit, ProducerRecord<byte[], byte[]> record)
+            throws CommandException {
+        // A producer would create a mistyped topic.
+        TopicPartitions.read(visit.cluster(), record.topic(), Stream.ofNullable(record.partition()).toList(),
+                AclOperation.WRITE);
+        try (Producer<byte[], byte[]> producer = visit.cluster()
+                .producer(Map.of(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, RecordExport.MAX_CHARS), Map.of())) {
+            RecordMetadata written = producer.send(record).get();
+            String place = "offset " + written.offset() + " of " + written.topic() + "-"
+                    + written.partition();
+            visit.audit("produces " + place);
+            return new SeeOther(Href.to("records").with("topic", written.topic()), "Wrote " + place);
+        } catch (ExecutionException e) {
+            visit.audit("tries to produce to " + record.topic() + ", without an acknowledgement");
+            throw visit.cluster().failure(Objects.requireNonNullElse(e.getCause(), e));
+        } catch (InterruptedException e) {
+            throw CommandException.interrupted(e);
+        }
+    }
+}

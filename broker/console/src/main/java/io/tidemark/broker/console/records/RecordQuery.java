@@ -1,0 +1,86 @@
+package io.tidemark.broker.console.records;
+
+import io.tidemark.broker.console.web.Visit;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.cluster.Position;
+import io.tidemark.cli.cluster.TopicPartitions;
+import io.tidemark.cli.search.SearchBounds;
+import io.tidemark.cli.search.SearchCursor;
+import io.tidemark.cli.search.SearchFilters;
+import io.tidemark.cli.search.TopicSearch;
+import io.tidemark.common.status.ScanFilter;
+import io.tidemark.common.status.ScanRequest;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.TypeConversionException;
+
+/** Turns the parameters of a page into a search. */
+record RecordQuery(Visit visit) {
+    /** The cursor of so many fits into a URL. */
+    private static final int MAX_PARTITIONS = 200;
+    private static final Pattern PARTITIONS = Pattern.compile("(\\d{1,9})(?:-(\\d{1,9}))?");
+
+    ScanFilter filter() throws CommandException {
+        return SearchFilters.of(given("key"), visit.flag("hex"), given("text"), given("header"),
+                given("field"));
+    }
+
+    private @Nullable String given(String name) {
+        return visit.text(name).isEmpty() ? null : visit.text(name);
+    }
+
+    TopicSearch search(SearchCursor cursor, int previewBytes, Consumer<String> notes)
+            throws CommandException {
+        return new TopicSearch(visit.cluster(),
+                ScanRequest.newBuilder().setTopic(visit.require("topic")).setFilter(filter())
+                        .setReadCommitted(!visit.flag("uncommitted")).setPreviewBytes(previewBytes).build(),
+                cursor, notes);
+    }
+
+    /** Returns where the URL continues, or else the start of its range. */
+    SearchCursor cursor(Consumer<String> notes) throws CommandException {
+        if (visit.flag("cursor"))
+            return SearchCursor.decode(visit.text("cursor"));
+        return range(position("from", Position.End.EARLIEST), position("until", Position.End.LATEST), notes);
+    }
+
+    SearchCursor range(Position from, Position until, Consumer<String> notes) throws CommandException {
+        TopicDescription topic = visit.cluster().topic(visit.require("topic"), AclOperation.READ);
+        boolean isOldestFirst = visit.text("order").equals("oldest")
+                || (!visit.flag("order") && visit.flag("from"));
+        return new SearchBounds(from, until, !isOldestFirst,
+                visit.flag("uncommitted") ? IsolationLevel.READ_UNCOMMITTED : IsolationLevel.READ_COMMITTED)
+                .resolve(visit.cluster(), topic, partitions(TopicPartitions.of(topic), notes), notes);
+    }
+
+    private List<TopicPartition> partitions(List<TopicPartition> all, Consumer<String> notes)
+            throws CommandException {
+        Matcher range = PARTITIONS
+                .matcher(visit.flag("partition") ? visit.text("partition").strip() : "0-" + (all.size() - 1));
+        int first = range.matches() ? Integer.parseInt(range.group(1)) : all.size();
+        int last = range.matches() && range.group(2) != null ? Integer.parseInt(range.group(2)) : first;
+        if (first > last || last >= all.size())
+            throw new CommandException("Name a partition, or a range within 0-" + (all.size() - 1));
+        int end = Math.min(last + 1, first + MAX_PARTITIONS);
+        if (end <= last)
+            notes.accept("This leaves out the partitions " + end + "-" + last
+                    + ": name them above, or use 'tidemark search'");
+        return all.subList(first, end);
+    }
+
+    private Position position(String name, Position otherwise) throws CommandException {
+        try {
+            return visit.text(name).isBlank() ? otherwise
+                    : new Position.Converter().convert(visit.text(name).strip().replaceFirst(" UTC$", ""));
+        } catch (TypeConversionException e) {
+            throw new CommandException(String.valueOf(e.getMessage()), e);
+        }
+    }
+}

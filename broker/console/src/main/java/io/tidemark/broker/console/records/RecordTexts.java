@@ -1,0 +1,71 @@
+package io.tidemark.broker.console.records;
+
+import io.tidemark.broker.console.web.Href;
+import io.tidemark.broker.console.web.Visit;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.record.RecordPart;
+import io.tidemark.cli.registry.PayloadDecoder;
+import io.tidemark.cli.registry.PayloadDecoder.DecodedPayload;
+import io.tidemark.cli.registry.RegistryClient;
+import io.tidemark.cli.registry.TaggedPayload;
+import io.tidemark.common.schema.InvalidPayloadException;
+import io.tidemark.common.schema.SchemaLimits;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/** Decodes the records of one visit, in the format of its parameter {@code format}. */
+public final class RecordTexts {
+    public record HeaderText(String name, FieldText value) {}
+
+    public record RecordText(String topic, int partition, long offset, long timestamp, FieldText key,
+            FieldText value, List<HeaderText> headers) {
+        public Href at(String route) {
+            return Href.to(route).with("topic", topic).with("partition", partition).with("offset", offset);
+        }
+    }
+
+    private final String format;
+    private final PayloadDecoder keys;
+    private final PayloadDecoder values;
+    /** Once the registry has failed, it is not asked again for each record. */
+    private String registryFailure = "";
+
+    RecordTexts(Visit visit) {
+        RegistryClient registry = visit.registryForParsing();
+        format = visit.text("format");
+        keys = new PayloadDecoder(registry, visit.text("topic"), RecordPart.KEY);
+        values = new PayloadDecoder(registry, visit.text("topic"), RecordPart.VALUE);
+    }
+
+    RecordText of(ConsumerRecord<byte[], byte[]> record) {
+        FieldText value = field(record, RecordPart.VALUE, record.serializedValueSize(), values);
+        return new RecordText(record.topic(), record.partition(), record.offset(), record.timestamp(),
+                field(record, RecordPart.KEY, record.serializedKeySize(), keys), value,
+                Stream.of(
+                        record.headers().toArray()).map(
+                                each -> new HeaderText(each.key(),
+                                        FieldText.of(each.value(),
+                                                each.value() == null ? -1 : each.value().length, format, "")))
+                        .toList());
+    }
+
+    private FieldText field(ConsumerRecord<byte[], byte[]> record, RecordPart part, int size,
+            PayloadDecoder decoder) {
+        byte[] bytes = part.of(record);
+        TaggedPayload tagged = TaggedPayload.of(record, part).orElse(null);
+        if (tagged == null || bytes == null || bytes.length < size || !format.isEmpty())
+            return FieldText.of(bytes, size, format, "");
+        try {
+            if (registryFailure.isEmpty()) {
+                DecodedPayload decoded = decoder.decode(tagged, SchemaLimits.MAX_VALUE_CHARS_IN_NODE);
+                return new FieldText(decoded.json().text(), "schema " + decoded.schemaId(), size, "");
+            }
+        } catch (InvalidPayloadException e) {
+            return FieldText.of(bytes, size, format, String.valueOf(e.getMessage()));
+        } catch (CommandException e) {
+            registryFailure = String.valueOf(e.getMessage());
+        }
+        return FieldText.of(bytes, size, format, registryFailure);
+    }
+}

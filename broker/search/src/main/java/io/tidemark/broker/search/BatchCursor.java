@@ -1,0 +1,134 @@
+package io.tidemark.broker.search;
+
+import io.tidemark.broker.produce.CompressionHeaderCheck;
+import io.tidemark.common.status.ScanHeader;
+import io.tidemark.common.status.ScanMatch;
+import io.tidemark.replication.record.RecordBatch;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
+import org.apache.kafka.common.utils.internals.ByteUtils;
+
+/** Points at one record of a batch after the other, without allocating anything for it. */
+final class BatchCursor {
+    private static final int MAX_HEADERS = 10_000;
+    private static final int MAX_PREVIEW_HEADERS = 20;
+
+    private final int maxBytes;
+    private final BufferSupplier buffers = BufferSupplier.create();
+    private final FieldSlice key = new FieldSlice();
+    private final FieldSlice value = new FieldSlice();
+    /** Name and value in turns. Those beyond {@link #headerCount} are kept for later records. */
+    private final List<FieldSlice> headers = new ArrayList<>();
+    private RecordBatch batch = new RecordBatch();
+    private ByteBuffer records = ByteBuffer.allocate(0);
+    private int left;
+    private long offset;
+    private long timestampDelta;
+    private int headerCount;
+
+    BatchCursor(int maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    /** Begins a batch, which must be on the heap. */
+    void open(RecordBatch next) throws IOException {
+        batch = next;
+        left = next.recordCount();
+        records = next.buffer().slice(next.position() + RecordBatch.HEADER_BYTES,
+                next.sizeInBytes() - RecordBatch.HEADER_BYTES);
+        try {
+            if (left > 0 && next.codec() != CompressionType.NONE.id)
+                decompress(CompressionType.forId(next.codec()));
+        } catch (RuntimeException e) {
+            throw new IOException("the batch cannot be decompressed", e);
+        }
+    }
+
+    private void decompress(CompressionType codec) throws IOException {
+        if (!CompressionHeaderCheck.isPlausible(codec, records))
+            throw new IOException("the batch cannot be decompressed");
+        try (InputStream in = Compression.of(codec).build().wrapForInput(records, RecordBatch.MAGIC,
+                buffers)) {
+            records = ByteBuffer.wrap(in.readNBytes(maxBytes));
+            if (in.read() >= 0)
+                throw new IOException("the batch decompresses to more than " + maxBytes + " bytes");
+        }
+    }
+
+    boolean next() throws IOException {
+        if (left-- <= 0)
+            return false;
+        try {
+            ByteUtils.readVarint(records);
+            records.get();
+            timestampDelta = ByteUtils.readVarlong(records);
+            offset = batch.baseOffset() + ByteUtils.readVarint(records);
+            key.read(records);
+            value.read(records);
+            readHeaders();
+            return true;
+        } catch (BufferUnderflowException | IllegalArgumentException e) {
+            throw new IOException("a record is malformed", e);
+        }
+    }
+
+    private void readHeaders() throws IOException {
+        headerCount = ByteUtils.readVarint(records);
+        if (headerCount < 0 || headerCount > MAX_HEADERS)
+            throw new IOException("a record has more than " + MAX_HEADERS + " headers");
+        for (int i = 0; i < 2 * headerCount; i++) {
+            if (i == headers.size())
+                headers.add(new FieldSlice());
+            headers.get(i).read(records);
+        }
+    }
+
+    long offset() {
+        return offset;
+    }
+
+    FieldSlice key() {
+        return key;
+    }
+
+    FieldSlice value() {
+        return value;
+    }
+
+    int headerCount() {
+        return headerCount;
+    }
+
+    FieldSlice headerName(int index) {
+        return headers.get(2 * index);
+    }
+
+    FieldSlice headerValue(int index) {
+        return headers.get(2 * index + 1);
+    }
+
+    /** Copies the record; all of it unless {@code previewBytes} is positive. */
+    ScanMatch toMatch(int previewBytes) {
+        int most = previewBytes > 0 ? previewBytes : Integer.MAX_VALUE;
+        ScanMatch.Builder match = ScanMatch.newBuilder().setOffset(offset).setKeySize(key.length())
+                .setValueSize(value.length())
+                .setTimestamp(batch.isLogAppendTime() ? batch.maxTimestamp()
+                        : batch.baseTimestamp() + timestampDelta);
+        key.copy(most).ifPresent(match::setKey);
+        value.copy(most).ifPresent(match::setValue);
+        for (int i = 0; i < (previewBytes > 0 ? Math.min(headerCount, MAX_PREVIEW_HEADERS)
+                : headerCount); i++) {
+            ScanHeader.Builder header = match.addHeadersBuilder();
+            headerName(i).copy(most / MAX_PREVIEW_HEADERS).ifPresent(header::setName);
+            headerValue(i).copy(most / MAX_PREVIEW_HEADERS).ifPresent(header::setValue);
+        }
+        return match.build();
+    }
+}

@@ -1,0 +1,55 @@
+package io.tidemark.broker.search;
+
+import com.google.protobuf.ByteString;
+import io.netty.buffer.search.SearchProcessor;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+import org.apache.kafka.common.utils.internals.ByteUtils;
+
+/** A key, a value, or one half of a header, in the array of its batch. It is reused for the next record. */
+final class FieldSlice {
+    private byte[] array = {};
+    private int start;
+    private int length;
+
+    @SuppressWarnings("ByteBufferBackingArray") // With its offset.
+    void read(ByteBuffer record) {
+        length = Math.max(-1, ByteUtils.readVarint(record));
+        array = record.array();
+        start = record.arrayOffset() + record.position();
+        record.position(record.position() + Math.max(0, length));
+    }
+
+    /** Returns its size, or -1 for null. */
+    int length() {
+        return length;
+    }
+
+    boolean is(byte[] wanted) {
+        return length == wanted.length && Arrays.equals(array, start, start + length, wanted, 0, length);
+    }
+
+    boolean contains(SearchProcessor text) {
+        text.reset();
+        try {
+            for (int at = start; at < start + length; at++) {
+                if (!text.process(array[at]))
+                    return true;
+            }
+            return false;
+        } catch (Exception e) {
+            throw new IllegalStateException("a search for bytes cannot fail", e);
+        }
+    }
+
+    /** Returns a view, which is empty for null. */
+    ByteBuffer buffer() {
+        return ByteBuffer.wrap(array, start, Math.max(0, length)).slice();
+    }
+
+    Optional<ByteString> copy(int maxBytes) {
+        return length < 0 ? Optional.empty()
+                : Optional.of(ByteString.copyFrom(array, start, Math.min(length, maxBytes)));
+    }
+}

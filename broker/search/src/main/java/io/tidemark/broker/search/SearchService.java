@@ -1,0 +1,98 @@
+package io.tidemark.broker.search;
+
+import io.tidemark.broker.api.NodeStatusHandler;
+import io.tidemark.broker.quota.RequestQuotas;
+import io.tidemark.broker.registry.validation.ValueSchemas;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.port.FaultHandler;
+import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.ScanRequest;
+import io.tidemark.common.status.ScanResponse;
+import io.tidemark.common.wire.NodeStatusBody;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves the steps of searches. It has a pool of its own, so that no fsync waits behind one. Safe on any thread. */
+public final class SearchService implements BrokerService {
+    /** The client id by which quotas apply. */
+    private static final String CLIENT_ID = "tidemark-search";
+    private static final int MAX_WAITING_STEPS = 8;
+    private static final int SHARDS_PER_THREAD = 2;
+    private static final long HEAP_BYTES_PER_THREAD = 512L << 20;
+    private static final int BATCH_ONE_IN = 32;
+    private static final int MIN_BATCH_BYTES = 4 << 20;
+    private static final int MAX_BATCH_BYTES = 24 << 20;
+    private static final int CLOSE_TIMEOUT_MS = 2_000;
+    private static final Logger LOG = LoggerFactory.getLogger(SearchService.class);
+
+    private final BrokerContext broker;
+    private final ValueSchemas schemas;
+    private final BoundedPool pool;
+    private final int maxBatchBytes;
+
+    public SearchService(BrokerContext broker, ValueSchemas schemas, FaultHandler faults, long heapBytes) {
+        this.broker = broker;
+        this.schemas = schemas;
+        int threads = (int) Math.max(1, Math.min(broker.replicas().shards().size() / SHARDS_PER_THREAD,
+                heapBytes / HEAP_BYTES_PER_THREAD));
+        pool = new BoundedPool("search", threads, MAX_WAITING_STEPS * threads, faults);
+        maxBatchBytes = Math.clamp(heapBytes / BATCH_ONE_IN / threads, MIN_BATCH_BYTES, MAX_BATCH_BYTES);
+    }
+
+    /** Returns a handler that serves scans, and passes on the other requests. */
+    public NodeStatusHandler before(NodeStatusHandler next, RequestQuotas quotas) {
+        return (connection, request, responder) -> {
+            if (!request.hasScan()) {
+                next.handle(connection, request, responder);
+                return;
+            }
+            // One step of a connection at a time, which bounds the responses that it does not read.
+            Consumer<ScanResponse> respond = connection.hold(responder, scan -> responder
+                    .respond(new NodeStatusBody(NodeStatusResponse.newBuilder().setScan(scan).build())));
+            try {
+                pool.execute(() -> {
+                    ScanResponse response = step(request.getScan(), connection.principal(), quotas);
+                    connection.shard().dispatch(() -> respond.accept(response), () -> {});
+                });
+            } catch (RejectedExecutionException _) {
+                connection.shard()
+                        .execute(() -> respond.accept(delayed("its leader is busy with other searches")));
+            }
+        };
+    }
+
+    private ScanResponse step(ScanRequest request, KafkaPrincipal user, RequestQuotas quotas) {
+        // The right was checked for the name, so the id must not select another topic.
+        TopicImage topic = broker.images().get().topics().topic(request.getTopic());
+        if (topic == null || !topic.id().toString().equals(request.getTopicId()))
+            return delayed("its leader does not know the topic");
+        if (quotas.chargeRead(user, CLIENT_ID, 0))
+            return delayed("the user's consumer_byte_rate is used up");
+        try {
+            ScanResponse response = new ScanStep(request,
+                    new LeaderReads(broker.replicas(), topic, request.getReadCommitted(), maxBatchBytes),
+                    new RecordMatcher(request.getFilter(), schemas.decoder()), broker.clock(), maxBatchBytes)
+                    .run();
+            quotas.chargeRead(user, CLIENT_ID, response.getSerializedSize());
+            return response;
+        } catch (RuntimeException e) {
+            LOG.error("Unexpected error searching {}", topic.name(), e);
+            return delayed("the search has failed; its leader's log has the reason");
+        }
+    }
+
+    private static ScanResponse delayed(String reason) {
+        return ScanResponse.newBuilder().setDelay(reason).build();
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        pool.close(CLOSE_TIMEOUT_MS);
+    }
+}

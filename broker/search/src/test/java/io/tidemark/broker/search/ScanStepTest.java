@@ -1,0 +1,181 @@
+package io.tidemark.broker.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.tidemark.common.port.Randomness;
+import io.tidemark.common.status.ScanFilter;
+import io.tidemark.common.status.ScanGap;
+import io.tidemark.common.status.ScanHeader;
+import io.tidemark.common.status.ScanRequest;
+import io.tidemark.common.status.ScannedRange;
+import io.tidemark.replication.producer.AbortedTransaction;
+import io.tidemark.sim.SeededRandomness;
+import io.tidemark.sim.SimulatedClock;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Compares the steps of a search with a plain filter over the same log. */
+class ScanStepTest {
+    private static final int MAX_BATCH_BYTES = 1 << 20;
+    private static final ScanFilter BY_KEY = ScanFilter.newBuilder().setKey(ByteString.copyFromUtf8("k0"))
+            .build();
+
+    private final SimulatedClock clock = new SimulatedClock();
+    /** By their last offsets. */
+    private final NavigableMap<Long, ByteBuffer> log = new TreeMap<>();
+    private final List<AbortedTransaction> aborted = new ArrayList<>();
+    private final List<Long> found = new ArrayList<>();
+    private final List<ScanGap> gaps = new ArrayList<>();
+    private long end;
+
+    static IntStream seeds() {
+        return IntStream.range(0, 60);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void eachMatchIsFoundOnceWhereverTheStepsEnd(int seed) {
+        Randomness random = new SeededRandomness(seed);
+        List<Long> expected = new ArrayList<>();
+        for (int batch = 0; batch < 60; batch++) {
+            end += random.nextInt(10) == 0 ? random.nextInt(100_000) : 0;
+            long first = end;
+            List<Integer> keys = IntStream.generate(() -> random.nextInt(3)).limit(1 + random.nextInt(9))
+                    .boxed().toList();
+            append(CompressionType.forId(random.nextInt(5)),
+                    keys.stream().map(
+                            key -> new SimpleRecord(bytes("k" + key), new byte[seed % 10 == 0 ? 50_000 : 5]))
+                            .toArray(SimpleRecord[]::new));
+            if (random.nextInt(5) == 0)
+                aborted.add(new AbortedTransaction(7, first, end, end));
+            else
+                IntStream.range(0, keys.size()).filter(i -> keys.get(i) == 0)
+                        .forEach(i -> expected.add(first + i));
+            log.put(end, MemoryRecords.withEndTransactionMarker(end++, 0, 0, 7, (short) 0,
+                    new EndTransactionMarker(ControlRecordType.COMMIT, 0)).buffer());
+        }
+        long from = expected.get(3);
+        long to = expected.get(expected.size() - 3);
+        List<Long> within = expected.subList(3, expected.size() - 3);
+        BatchSource unsteady = (partition, offset) -> {
+            clock.advanceMs(seed % 3 == 0 ? 0 : random.nextInt(30));
+            return random.nextInt(30) == 0 ? new BatchSource.Obstacle("away") : read(partition, offset);
+        };
+        ScanRequest.Builder request = ScanRequest.newBuilder().setFilter(BY_KEY)
+                .setMaxMatchesPerRange(1 + random.nextInt(60));
+
+        assertThat(search(request, unsteady, from, to)).isEqualTo(within);
+        assertThat(search(request.setNewestFirst(true), unsteady, from, to)).isEqualTo(within.reversed());
+        assertThat(gaps).isEmpty();
+    }
+
+    @Test
+    void aBatchThatDecompressesBeyondTheLimitIsAGap() {
+        append(CompressionType.ZSTD, new SimpleRecord(bytes("k0"), new byte[MAX_BATCH_BYTES]));
+        append(CompressionType.ZSTD, new SimpleRecord(bytes("k0"), null));
+
+        assertThat(search(ScanRequest.newBuilder().setFilter(BY_KEY), this::read, 0, end))
+                .containsExactly(1L);
+        assertThat(gaps).singleElement().returns(0L, ScanGap::getFrom).returns(1L, ScanGap::getTo);
+    }
+
+    @Test
+    void aDamagedBatchIsNotCountedAsSearched() {
+        append(CompressionType.NONE, new SimpleRecord(bytes("a")));
+        append(CompressionType.NONE, new SimpleRecord(bytes("b")));
+        log.lastEntry().getValue().put(65, (byte) 9);
+
+        assertThat(step(ScanRequest.newBuilder().setFilter(BY_KEY), this::read, 0, end))
+                .returns(1L, ScannedRange::getReached).returns("CORRUPT_MESSAGE", ScannedRange::getObstacle);
+    }
+
+    @Test
+    void nullDiffersFromEmptyAndTextDoesNotSpanFields() {
+        append(CompressionType.NONE,
+                new SimpleRecord(0, null, bytes("aaab"), new Header[] {new RecordHeader("h", null)}),
+                new SimpleRecord(0, bytes(""), null,
+                        new Header[] {new RecordHeader("h", bytes("")), new RecordHeader("h", bytes("aab"))}),
+                new SimpleRecord(bytes("aa"), bytes("b")));
+        ScanHeader.Builder header = ScanHeader.newBuilder().setName(ByteString.copyFromUtf8("h"));
+
+        assertThat(matches(ScanFilter.newBuilder().setKey(ByteString.EMPTY))).containsExactly(1L);
+        assertThat(matches(ScanFilter.newBuilder().setHeader(header))).containsExactly(0L, 1L);
+        assertThat(matches(ScanFilter.newBuilder().setHeader(header.setValue(ByteString.EMPTY))))
+                .containsExactly(1L);
+        assertThat(matches(ScanFilter.newBuilder().setText(ByteString.copyFromUtf8("aab"))))
+                .containsExactly(0L, 1L);
+    }
+
+    @Test
+    void aFieldIsFoundOnlyAtItsPath() {
+        append(CompressionType.NONE, Stream
+                .of("{'a':{'b':42}}", "{'x':{'b':1},'a':[{'b':1},{'b':[42.0]}]}", "{'a':{'b':'42'}}",
+                        "{'b':42}", "{'a':42}", "{'a':{'b':{'b':42}}}", "{'x':{'a':{'b':42}}}", "", "{'a':",
+                        "[".repeat(100_000))
+                .map(each -> new SimpleRecord(bytes(each.replace('\'', '"')))).toArray(SimpleRecord[]::new));
+
+        assertThat(matches(ScanFilter.newBuilder().addFieldPath("a").addFieldPath("b").setFieldValue("42")))
+                .containsExactly(0L, 1L, 2L);
+        assertThat(gaps).singleElement().returns(8L, ScanGap::getFrom).returns(10L, ScanGap::getTo);
+    }
+
+    private List<Long> matches(ScanFilter.Builder filter) {
+        return search(ScanRequest.newBuilder().setFilter(filter), this::read, 0, end);
+    }
+
+    private List<Long> search(ScanRequest.Builder request, BatchSource source, long from, long to) {
+        found.clear();
+        while (from < to) {
+            ScannedRange range = step(request, source, from, to);
+            range.getMatchesList().forEach(each -> found.add(each.getOffset()));
+            gaps.addAll(range.getGapsList());
+            from = request.getNewestFirst() ? from : range.getReached();
+            to = request.getNewestFirst() ? range.getReached() : to;
+        }
+        return found;
+    }
+
+    private ScannedRange step(ScanRequest.Builder request, BatchSource source, long from, long to) {
+        request.clearRanges().addRangesBuilder().setFrom(from).setTo(to);
+        return new ScanStep(request.build(), source,
+                new RecordMatcher(request.getFilter(), (_, value) -> value), clock, MAX_BATCH_BYTES).run()
+                .getRanges(0);
+    }
+
+    /** Returns two batches, and a third without its last byte. */
+    private BatchSource.Piece read(int partition, long offset) {
+        List<ByteBuffer> batches = log.tailMap(offset).values().stream().limit(3).toList();
+        ByteBuffer bytes = ByteBuffer.allocate(batches.stream().mapToInt(ByteBuffer::remaining).sum());
+        batches.forEach(each -> bytes.put(each.duplicate()));
+        return new BatchSource.ReadBatches(bytes.slice(0, bytes.limit() - batches.size() / 3), aborted);
+    }
+
+    private void append(CompressionType codec, SimpleRecord... records) {
+        log.put(end + records.length - 1, MemoryRecords
+                .withTransactionalRecords(end, Compression.of(codec).build(), 7, (short) 0, 0, 0, records)
+                .buffer());
+        end += records.length;
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,158 @@
+package io.tidemark.cli.search;
+
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.GracefulShutdown;
+import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.ConnectingCommand;
+import io.tidemark.cli.cluster.Durations;
+import io.tidemark.cli.cluster.Position;
+import io.tidemark.cli.cluster.TopicPartitions;
+import io.tidemark.cli.cluster.TopicSynonym;
+import io.tidemark.cli.consume.DecodingOptions;
+import io.tidemark.cli.consume.DecodingPrinters;
+import io.tidemark.cli.consume.RecordPrinter;
+import io.tidemark.cli.registry.RegistryClient;
+import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.cli.show.Progress;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.SystemClock;
+import io.tidemark.common.status.ScanFilter;
+import io.tidemark.common.status.ScanRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.acl.AclOperation;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Prints the records that match a filter, and which offsets were searched. */
+@Command(name = "search", description = "Finds the records that meet all conditions. The brokers search, and send only the matches. "
+        + "The exit code is 1 if a part of the range was not searched.", footer = {"", "Examples:",
+            "  tidemark search orders --key order-17",
+            "  tidemark search orders --field customer.id=42 --from 2h --json"})
+public final class SearchCommand extends ConnectingCommand {
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(12);
+    private static final int RECORDS_AT_ONCE = 5_000;
+
+    @Mixin
+    TopicSynonym topicSynonym;
+
+    @Mixin
+    DecodingOptions decoding;
+
+    @Parameters(paramLabel = "TOPIC")
+    private String topic;
+
+    @Option(names = "--key", paramLabel = "KEY", description = "The whole key.")
+    private @Nullable String key;
+
+    @Option(names = "--hex", description = "The key is given in hex.")
+    private boolean isKeyHex;
+
+    @Option(names = "--text", paramLabel = "TEXT", description = "A part of the key, the value or a header's value. Case matters.")
+    private @Nullable String text;
+
+    @Option(names = "--header", paramLabel = "NAME[=VALUE]", description = "A header.")
+    private @Nullable String header;
+
+    @Option(names = "--field", paramLabel = "PATH=VALUE", description = "A field of a value that is JSON, or has a schema in this cluster's registry.")
+    private @Nullable String field;
+
+    @Option(names = "--from", paramLabel = "POSITION", defaultValue = "earliest", converter = Position.Converter.class, description = "Where the range begins: "
+            + Position.FORMS + " (default: earliest).")
+    private Position from;
+
+    @Option(names = "--until", paramLabel = "POSITION", defaultValue = "latest", converter = Position.Converter.class, description = "Before which position it ends (default: latest).")
+    private Position until;
+
+    @Option(names = "--partition", split = ",", paramLabel = "N", description = "Search only these partitions.")
+    private List<Integer> partitions = List.of();
+
+    @Option(names = "--newest-first", description = "Search each partition from its end.")
+    private boolean isNewestFirst;
+
+    @Option(names = "--max", paramLabel = "N", description = "Stop after N matches.")
+    private long max = Long.MAX_VALUE;
+
+    @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "30s", converter = Durations.class, description = "Give up after this long without progress (default: 30s).")
+    private Duration timeout;
+
+    @Option(names = "--isolation", paramLabel = "LEVEL", defaultValue = "READ_COMMITTED", description = "read_uncommitted includes open and aborted transactions (default: read_committed).")
+    private IsolationLevel isolation;
+
+    @Option(names = "--json", description = "One JSON object per line, as of consume. Otherwise partition, offset, key and value, with tabs between them.")
+    private boolean json;
+
+    private volatile boolean isStopped;
+    private long matches;
+
+    @Override
+    public Integer call() throws CommandException {
+        ScanFilter filter = SearchFilters.of(key, isKeyHex, text, header, field);
+        if (filter.equals(ScanFilter.getDefaultInstance()))
+            throw usageError(
+                    "Name what to find with --key, --text, --header or --field; 'tidemark consume' prints all records");
+        if (max < 1)
+            throw usageError("--max must be at least 1");
+        try (ClusterClient cluster = options.connect();
+                RegistryClient registry = decoding.open(options);
+                GracefulShutdown _ = new GracefulShutdown(() -> isStopped = true, STOP_TIMEOUT)) {
+            List<String> notes = new ArrayList<>();
+            SearchCursor start = new SearchBounds(from, until, isNewestFirst, isolation).resolve(cluster,
+                    cluster.topic(topic, AclOperation.READ),
+                    TopicPartitions.read(cluster, topic, partitions, AclOperation.READ), notes::add);
+            TopicSearch search = new TopicSearch(cluster,
+                    ScanRequest.newBuilder().setTopic(topic).setFilter(filter)
+                            .setReadCommitted(isolation == IsolationLevel.READ_COMMITTED).build(),
+                    start, notes::add);
+            run(search, printer(registry));
+            notes.addAll(search.obstacles());
+            report(search.cursor(), notes);
+            return search.cursor().isComplete() || matches == max ? 0 : 1;
+        }
+    }
+
+    private void run(TopicSearch search, RecordPrinter printer) throws CommandException {
+        Clock clock = SystemClock.INSTANCE;
+        long advancedMs = clock.monotonicMs();
+        try (Progress progress = new Progress(err(), clock)) {
+            for (long left = search.cursor().left(); left > 0 && matches < max && !isStopped
+                    && !out().checkError(); left = search.cursor().left()) {
+                for (ConsumerRecord<byte[], byte[]> each : search
+                        .next((int) Math.min(RECORDS_AT_ONCE, max - matches), false)) {
+                    progress.erase();
+                    out().print(json ? "" : each.partition() + "\t" + each.offset() + "\t");
+                    printer.print(each);
+                    matches++;
+                }
+                out().flush();
+                if (search.cursor().left() < left)
+                    advancedMs = clock.monotonicMs();
+                else if (clock.monotonicMs() - advancedMs > timeout.toMillis())
+                    return;
+                if (search.cursor().left() > 0)
+                    progress.update(search.cursor().summary());
+            }
+        }
+    }
+
+    private RecordPrinter printer(@Nullable RegistryClient registry) {
+        if (registry == null)
+            return json ? RecordPrinter.json(out()) : RecordPrinter.text(out(), true);
+        DecodingPrinters printers = decoding.printers(registry, topic, err());
+        return json ? printers.json(out()) : printers.text(out(), true);
+    }
+
+    private void report(SearchCursor cursor, List<String> notes) {
+        notes.forEach(each -> err().println(ConsoleText.sanitize(each)));
+        err().println("Found " + ConsoleText.count(matches, "record") + ". " + cursor.summary());
+        if (!cursor.isComplete() || from != Position.End.EARLIEST || until != Position.End.LATEST)
+            cursor.spans().forEach(each -> err().println("  " + each.text()));
+        err().flush();
+    }
+}

@@ -3,8 +3,9 @@
 @param String id
 @param Href source
 @param int everyMs = 2000
+@param boolean loadsAtOnce = false
 @param Content content
 <%-- Replaces itself by the element with the same id in the source. console.js pauses that while nobody looks. --%>
-<div id="${id}" class="live" hx-get="${source.url()}" hx-trigger="every ${everyMs}ms" hx-select="#${id}" hx-swap="outerHTML" hx-sync="this:drop">
+<div id="${id}" class="live" hx-get="${source.url()}" hx-trigger="${loadsAtOnce ? "load, " : ""}every ${everyMs}ms" hx-select="#${id}" hx-swap="outerHTML" hx-sync="this:drop">
 ${content}
 </div>

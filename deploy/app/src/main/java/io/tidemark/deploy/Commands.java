@@ -3,6 +3,7 @@ package io.tidemark.deploy;
 import io.tidemark.cli.acls.AclsCommand;
 import io.tidemark.cli.balance.BalanceCommand;
 import io.tidemark.cli.brokers.BrokersCommand;
+import io.tidemark.cli.clients.ClientsCommand;
 import io.tidemark.cli.completion.CompletionCommand;
 import io.tidemark.cli.completion.NamesCommand;
 import io.tidemark.cli.configs.ConfigsCommand;
@@ -62,6 +63,7 @@ final class Commands {
         commands.put("search", SearchCommand.class);
         commands.put("schemas", SchemasCommand.class);
         commands.put("groups", GroupsCommand.class);
+        commands.put("clients", ClientsCommand.class);
         commands.put("configs", ConfigsCommand.class);
         commands.put("quotas", QuotasCommand.class);
         commands.put("acls", AclsCommand.class);

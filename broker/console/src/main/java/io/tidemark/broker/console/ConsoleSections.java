@@ -3,6 +3,9 @@ package io.tidemark.broker.console;
 import io.tidemark.broker.console.access.AclPages;
 import io.tidemark.broker.console.access.QuotaPages;
 import io.tidemark.broker.console.access.UserPages;
+import io.tidemark.broker.console.clients.ClientPages;
+import io.tidemark.broker.console.cluster.OverviewPages;
+import io.tidemark.broker.console.groups.GroupPages;
 import io.tidemark.broker.console.mirrors.MirrorPages;
 import io.tidemark.broker.console.moves.ReassignmentPages;
 import io.tidemark.broker.console.records.RecordListPages;
@@ -17,9 +20,12 @@ public final class ConsoleSections {
 
     public static Routes routes() {
         Routes routes = new Routes();
+        OverviewPages.addTo(routes);
+        ClientPages.addTo(routes);
         TopicPages.addTo(routes);
         RecordListPages.addTo(routes);
         RecordPages.addTo(routes);
+        GroupPages.addTo(routes);
         SchemaPages.addTo(routes);
         MirrorPages.addTo(routes);
         ReassignmentPages.addTo(routes);

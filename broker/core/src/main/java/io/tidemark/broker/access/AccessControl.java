@@ -150,7 +150,13 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
     private ClientAccess access(ClientConnection connection, String request) {
         ClientAccess client = access(connection, _ -> {});
         return new ClientAccess(client.principal(), client.host(), client.authorizer(), newest,
-                missing -> audit.refused(client, request, missing));
+                missing -> refused(connection, client, request, missing));
+    }
+
+    private void refused(ClientConnection connection, ClientAccess client, String request,
+            AccessRight missing) {
+        connection.activity().onRefused(request, missing);
+        audit.refused(client, request, missing);
     }
 
     private ClientAccess access(ClientConnection connection, Consumer<AccessRight> onDenied) {
@@ -176,7 +182,7 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
             ClientAccess access = access(request.connection(), missing);
             AccessDecision<Q, R> decision = rule.admit(request, access);
             if (!(decision instanceof AccessDecision.Granted))
-                missing.rights.forEach(each -> audit.refused(access, name, each));
+                missing.rights.forEach(each -> refused(request.connection(), access, name, each));
             return new DecidedRequest<>(request, access, decision,
                     changes == null || changes.isRoutine(request, access) ? null : changes);
         }

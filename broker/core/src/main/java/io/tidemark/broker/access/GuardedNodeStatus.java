@@ -76,6 +76,8 @@ final class GuardedNodeStatus implements NodeStatusHandler {
 
     PermittedStatus admit(ClientConnection connection, NodeStatusRequest request) {
         ClientAccess client = access.apply(connection);
+        if (request.hasGroups())
+            return new GroupsAccess(client.quietly()).admit(request.getGroups());
         if (request.hasScan())
             return admitScan(request.getScan(), client);
         AccessRight missing = missing(request, client);
@@ -128,9 +130,13 @@ final class GuardedNodeStatus implements NodeStatusHandler {
         if (MirrorAccess.needsAlter(request))
             needed.add(AccessRight.onCluster(AclOperation.ALTER));
         if (request.getIncludeCluster() || request.getIncludeThrottled() || request.getIncludeTiers()
-                || request.hasScrub() || request.hasMirror() || request.getIncludePlacements())
+                || request.hasScrub() || request.hasMirror() || request.getIncludePlacements()
+                || request.hasClients() || request.getIncludeTraffic() || request.getIncludeEvents())
             needed.add(AccessRight.onCluster(AclOperation.DESCRIBE));
-        if (request.getIncludeThrottled())
+        if (!request.getClients().getTopic().isEmpty())
+            needed.add(new AccessRight(AclOperation.DESCRIBE, ResourceType.TOPIC,
+                    request.getClients().getTopic()));
+        if (request.getIncludeThrottled() || request.hasClients())
             needed.add(AccessRight.onCluster(AclOperation.DESCRIBE_CONFIGS));
         if (!client.quietly().mayOnCluster(AclOperation.DESCRIBE))
             request.getShareGroupsList().forEach(each -> needed.add(describeGroup(each)));

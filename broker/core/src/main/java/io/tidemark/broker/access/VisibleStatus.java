@@ -4,7 +4,10 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.common.metadata.image.TopicsImage;
+import io.tidemark.common.status.ClientsResponse;
+import io.tidemark.common.status.ConnectionStatus;
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.RefusedRequest;
 import io.tidemark.common.status.ShareGroupStatus;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +29,7 @@ record VisibleStatus(ClientAccess client, TopicsImage topics) {
 
     /** The fields of text that never name a topic. */
     private static final Set<String> WITHOUT_TOPICS = Set.of("not_ready_because", "version", "missing_right",
-            "directory", "group", "user", "client_id", "address", "quota", "listener", "subject");
+            "directory", "group", "user", "client_id", "address", "quota", "listener", "subject", "event");
 
     /** The places where a name can begin or end in a text, such as in {@code prefix/orders_eu-0}. */
     private static final Pattern WORD = Pattern.compile("[a-zA-Z0-9]+|[._-]");
@@ -60,11 +63,24 @@ record VisibleStatus(ClientAccess client, TopicsImage topics) {
 
     private Object filter(FieldDescriptor field, Object value) {
         return switch (value) {
+            case ClientsResponse clients -> withoutHiddenResources(clients);
             case Message message when topicOf(message) == null -> filter(message);
             case String text when !WITHOUT_TOPICS.contains(field.getName()) && namesHiddenTopic(text) ->
                 WITHHELD;
             default -> value;
         };
+    }
+
+    /** Clients choose their other texts, and could probe for topics if those were withheld. */
+    private ClientsResponse withoutHiddenResources(ClientsResponse clients) {
+        ClientsResponse.Builder visible = clients.toBuilder();
+        for (ConnectionStatus.Builder each : visible.getConnectionsBuilderList()) {
+            RefusedRequest refusal = each.getRefusal();
+            if (each.hasRefusal() && !client.may(AclOperation.DESCRIBE,
+                    ResourceType.fromCode((byte) refusal.getResourceType()), refusal.getResource()))
+                each.getRefusalBuilder().setResource("(withheld)");
+        }
+        return visible.build();
     }
 
     private boolean isVisible(Object value) {

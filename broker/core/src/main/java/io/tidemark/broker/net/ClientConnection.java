@@ -7,6 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
 import io.tidemark.broker.net.NetCounters.CloseReason;
+import io.tidemark.broker.net.activity.ConnectionActivity;
 import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.broker.net.frame.NoMemoryForFrame;
 import io.tidemark.broker.net.security.TlsFailure;
@@ -34,7 +35,9 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed close closes the channel, which is handled.
-public final class ClientConnection extends ChannelInboundHandlerAdapter {
+public final class ClientConnection extends ChannelInboundHandlerAdapter
+        implements
+            ConnectionActivity.ClientFacts {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
 
     private final Channel channel;
@@ -47,6 +50,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final RequestDispatch requests;
     private final ConnectionMute mute;
     private final ConnectionTimeouts timeouts;
+    private final ConnectionActivity activity;
     private volatile KafkaPrincipal principal = KafkaPrincipal.ANONYMOUS;
     private volatile ClientSoftware software = ClientSoftware.UNKNOWN;
     private volatile @Nullable DelegatedUser delegate;
@@ -72,11 +76,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         unsent = new UnsentResponses(this, channel, context);
         mute = new ConnectionMute(shard, context.clock(), this::onUnmuted);
         timeouts = new ConnectionTimeouts(this, context, receiver, memory);
+        activity = new ConnectionActivity(this, context.clock());
         responses = new ResponseOrder(this, context, memory, unsent, timeouts);
         requests = new RequestDispatch(this, context, memory, responses);
     }
 
     /** Returns the name of the listener that accepted the connection, in capitals. */
+    @Override
     public String listenerName() {
         return context.listenerName();
     }
@@ -92,6 +98,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Returns the client's address, or the loopback address after the connection has closed. */
+    @Override
     public InetAddress remoteAddress() {
         DelegatedUser user = delegate;
         if (user != null)
@@ -101,11 +108,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Returns the client's port, or 0 after the connection has closed. */
+    @Override
     public int remotePort() {
         return socketAddress() instanceof InetSocketAddress remote ? remote.getPort() : 0;
     }
 
     /** Returns the principal that the client is authenticated as; the anonymous one without authentication. */
+    @Override
     public KafkaPrincipal principal() {
         return principal;
     }
@@ -132,6 +141,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Whether a broker's console uses the connection. Then principal and address are those of its user. */
+    @Override
     public boolean isDelegated() {
         return delegate != null;
     }
@@ -144,6 +154,15 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     public ClientSoftware software() {
         return software;
+    }
+
+    @Override
+    public String library() {
+        return software.equals(ClientSoftware.UNKNOWN) ? "" : software.name() + " " + software.version();
+    }
+
+    public ConnectionActivity activity() {
+        return activity;
     }
 
     /** Sets the software that the client names in ApiVersions. */
@@ -160,6 +179,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelActive(ChannelHandlerContext unused) {
+        activity.onOpened(context.counters().clientsOf(shard));
         requests.start(receiver);
         timeouts.start(() -> responses.size() > 0 || mute.isActive());
     }
@@ -272,6 +292,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (isClosed)
             return;
         mute.extendTo(ms, isLifted);
+        activity.onThrottled();
         regulate();
     }
 
@@ -337,6 +358,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         timeouts.cancel();
         requests.end();
         responses.end();
+        activity.onClosed();
         context.listener().onClosed(this);
     }
 

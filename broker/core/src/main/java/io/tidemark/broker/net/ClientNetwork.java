@@ -5,6 +5,7 @@ import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.broker.net.admission.ConnectionQuota;
 import io.tidemark.broker.net.security.ConnectionSecurity;
+import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
@@ -137,6 +138,10 @@ public final class ClientNetwork implements AutoCloseable {
     /** Returns the bound listeners, in the order of the configuration. */
     public List<ClientListener> listeners() {
         return List.copyOf(ports);
+    }
+
+    public RefusalLog refusals() {
+        return security.refusals();
     }
 
     public NetCounters counters() {

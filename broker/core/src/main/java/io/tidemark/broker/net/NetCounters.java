@@ -1,6 +1,7 @@
 package io.tidemark.broker.net;
 
 import io.tidemark.broker.metrics.request.RequestMeters;
+import io.tidemark.broker.net.activity.ShardClients;
 import io.tidemark.common.port.Shard;
 import java.util.EnumMap;
 import java.util.Map;
@@ -39,6 +40,7 @@ public final class NetCounters {
     private final AtomicLong open = new AtomicLong();
     private final LongAdder accepted = new LongAdder();
     private final Map<Shard, RequestMeters> requests = new ConcurrentHashMap<>();
+    private final Map<Shard, ShardClients> clients = new ConcurrentHashMap<>();
 
     public NetCounters() {
         for (CloseReason each : CloseReason.values())
@@ -76,5 +78,10 @@ public final class NetCounters {
     /** Returns the requests of the shard's connections. Owned by the shard. */
     public RequestMeters requestsOf(Shard shard) {
         return requests.computeIfAbsent(shard, _ -> new RequestMeters());
+    }
+
+    /** Returns the clients of the shard's connections. Owned by the shard. */
+    public ShardClients clientsOf(Shard shard) {
+        return clients.computeIfAbsent(shard, _ -> new ShardClients());
     }
 }

@@ -64,6 +64,7 @@ final class RequestDispatch {
      */
     void receive(ByteBuf frame, long nowNanos) {
         memory.take(frame);
+        connection.activity().onRequest(frame.readableBytes(), nowNanos);
         boolean isKept = false;
         try {
             isKept = (login == null || login.admits(frame)) ? dispatch(frame, nowNanos)
@@ -77,8 +78,11 @@ final class RequestDispatch {
     /** Returns whether the frame is kept until the response is written. */
     private boolean dispatch(ByteBuf frame, long nowNanos) {
         switch (context.decoder().decode(frame)) {
-            case DecodedRequest.Request request -> context.listener().onRequest(connection, request,
-                    responses.add(UnansweredRequest.OfKafka.of(frame, request, nowNanos)));
+            case DecodedRequest.Request request -> {
+                connection.activity().setClientId(request.header().clientId());
+                context.listener().onRequest(connection, request,
+                        responses.add(UnansweredRequest.OfKafka.of(frame, request, nowNanos)));
+            }
             case DecodedRequest.NodeStatus request ->
                 context.listener().onNodeStatus(connection, request.body(),
                         responses.add(new UnansweredRequest.OfNodeStatus(frame, request.correlationId())));

@@ -110,6 +110,8 @@ final class ResponseOrder {
     private void write(UnansweredRequest request, @Nullable ApiMessage response) {
         long nowNanos = timeouts.markActive();
         request.addTo(context.counters().requestsOf(connection.shard()), nowNanos, response);
+        if (request instanceof UnansweredRequest.OfKafka kafka && !kafka.isOfFollower())
+            connection.activity().onServed(response == null ? kafka.body() : response, nowNanos);
         try {
             if (response != null)
                 unsent.add(encode(request, response));
@@ -127,7 +129,9 @@ final class ResponseOrder {
     /** Returns a frame that owns the response's file regions; releases them if it fails. */
     private OutgoingFrame encode(UnansweredRequest request, ApiMessage response) {
         try {
-            return request.encode(response, context.encoder());
+            OutgoingFrame frame = request.encode(response, context.encoder());
+            connection.activity().onResponse(frame.sizeInBytes());
+            return frame;
         } catch (RuntimeException e) {
             SegmentRegion.releaseAll(response);
             throw e;

@@ -38,11 +38,11 @@ sealed interface UnansweredRequest {
      * @param isOfFollower whether it is a fetch of a follower
      */
     record OfKafka(ByteBuf frame, ApiKeys apiKey, short version, int correlationId, long sinceNanos,
-            boolean isOfFollower) implements UnansweredRequest {
+            boolean isOfFollower, @Nullable ApiMessage body) implements UnansweredRequest {
         static final long NOT_MEASURED = Long.MIN_VALUE;
 
         OfKafka(ByteBuf frame, ApiKeys apiKey, short version, int correlationId) {
-            this(frame, apiKey, version, correlationId, NOT_MEASURED, false);
+            this(frame, apiKey, version, correlationId, NOT_MEASURED, false, null);
         }
 
         /** @param nowNanos when the request arrived */
@@ -50,7 +50,7 @@ sealed interface UnansweredRequest {
             boolean isOfFollower = request.body() instanceof FetchRequestData fetch
                     && Math.max(fetch.replicaId(), fetch.replicaState().replicaId()) >= 0;
             return new OfKafka(frame, request.apiKey(), request.version(), request.correlationId(), nowNanos,
-                    isOfFollower);
+                    isOfFollower, request.body());
         }
 
         @Override

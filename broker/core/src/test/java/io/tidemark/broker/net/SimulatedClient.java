@@ -2,13 +2,11 @@ package io.tidemark.broker.net;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.tidemark.broker.authentication.NodeAuthentication;
-import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.SystemClock;
-import io.tidemark.common.quota.RateWindows;
 import io.tidemark.common.tls.NodeTls;
 import java.io.IOException;
 
@@ -23,11 +21,6 @@ public final class SimulatedClient {
                 new NetLimits(1, 1, 0, 1, 30_000),
                 new RequestMemory(1), new ClientMemoryLimit(1, 1), null, null, null, null, null, plaintext());
         return new ClientConnection(new EmbeddedChannel(), null, context, null);
-    }
-
-    /** Returns quotas of addresses without a limit. */
-    public static AddressQuotas addressQuotas() {
-        return new AddressQuotas(new RateWindows(11, 1_000), SystemClock.INSTANCE);
     }
 
     @SuppressWarnings("NullAway")

@@ -183,8 +183,7 @@ final class BrokerNode {
                                 () -> images.settings().broker(), this::validate, io),
                         tls, security.authentication(), LinkSecurity.of(config.listeners(), security),
                         budgets, plugins, controllerStart),
-                new MirrorForwarding(shard(), started::forward, images), network::limit,
-                network.addressQuotas(), () -> isStopping);
+                new MirrorForwarding(shard(), started::forward, images), network, () -> isStopping);
         services = created;
         created.begin();
         shard().execute(() -> start(started, opened, io, created.replicas()));

@@ -12,15 +12,18 @@ import io.tidemark.broker.coordinator.CoordinatorService;
 import io.tidemark.broker.group.api.GroupService;
 import io.tidemark.broker.mirror.MirrorService;
 import io.tidemark.broker.mirror.port.MirrorController;
-import io.tidemark.broker.net.admission.AddressQuotas;
+import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.broker.registry.RegistryService;
 import io.tidemark.broker.search.SearchService;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.share.api.ShareService;
+import io.tidemark.broker.status.ClientsService;
 import io.tidemark.broker.status.HostedLogService;
+import io.tidemark.broker.status.MetadataHistory;
 import io.tidemark.broker.status.ThrottleStatus;
+import io.tidemark.broker.status.TrafficHistory;
 import io.tidemark.broker.transaction.api.TransactionService;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.config.DynamicBrokerConfig;
@@ -36,6 +39,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** The list of the broker's services. Created and closed by the thread that runs the node. */
 final class BrokerServices {
     private final NodeContext context;
+    private final long heapBytes = Runtime.getRuntime().maxMemory();
     private final ReplicaService replicas;
     private final StatusService status;
     private final Authorization authorization;
@@ -49,12 +53,10 @@ final class BrokerServices {
     /**
      * Creates the services of a broker that is starting.
      *
-     * @param network applies new limits of connections
-     * @param addresses the quotas on new connections
      * @param isStopping whether the node is being stopped
      */
-    BrokerServices(NodeContext context, MirrorController mirrors, Consumer<ConnectionLimits> network,
-            AddressQuotas addresses, BooleanSupplier isStopping) {
+    BrokerServices(NodeContext context, MirrorController mirrors, ClientNetwork network,
+            BooleanSupplier isStopping) {
         this.context = context;
         replicas = new ReplicaService(context);
         authorization = Authorization.of(context.config(), context.plugins().authorizer(), context.images(),
@@ -63,13 +65,13 @@ final class BrokerServices {
         ShareService share = new ShareService(broker);
         TransactionService transactions = new TransactionService(broker, this::endOffsetsTransaction);
         groups = new GroupService(broker, share.states(), transactions.verifier());
-        long heapBytes = Runtime.getRuntime().maxMemory();
         registry = new RegistryService(broker, context.environment().faults(), heapBytes);
-        List<BrokerService> features = features(broker, share, transactions, mirrors, heapBytes);
+        List<BrokerService> features = features(broker, share, transactions, mirrors, network);
         search = new SearchService(broker, registry.values(), context.environment().faults(), heapBytes);
         console = new ConsoleService(context.consoleLinks(), heapBytes);
-        quotas = new QuotaService(context, addresses);
-        status = new StatusService(context, replicas, new ThrottleStatus(quotas.requests(), addresses),
+        quotas = new QuotaService(context, network.addressQuotas());
+        status = new StatusService(context, replicas,
+                new ThrottleStatus(quotas.requests(), network.addressQuotas()),
                 features, isStopping);
         // Deltas are applied in this order, and services are closed in the reverse one. The replicas must be first:
         // they publish the new image, which the others read; and until the others are closed, these may still use logs.
@@ -81,15 +83,18 @@ final class BrokerServices {
                 new ClusterService(context.config(), context.images(), context.forwarding(), broker.topics(),
                         context.environment().logLevels()),
                 new TlsService(context), new TelemetryService(broker, context.environment().faults()),
-                producerExpiration(), configPublisher(network), context.plugins(), search, console);
+                producerExpiration(), configPublisher(network::limit), context.plugins(), search, console);
     }
 
     /** Returns the services that add to the node's status. */
     private List<BrokerService> features(BrokerContext broker, ShareService share,
-            TransactionService transactions, MirrorController mirrors, long heapBytes) {
+            TransactionService transactions, MirrorController mirrors, ClientNetwork network) {
         return List.of(new CoordinatorService(broker), share, groups, transactions,
                 new MirrorService(broker, groups.coordinators(), mirrors, context.environment().faults()),
-                registry, new HostedLogService(replicas.host()), memory(broker, heapBytes));
+                registry, new HostedLogService(replicas.host()),
+                new TrafficHistory(broker, network.counters()), new MetadataHistory(broker),
+                new ClientsService(broker, network, context.environment().faults()),
+                memory(broker, heapBytes));
     }
 
     private static BrokerService memory(BrokerContext broker, long heapBytes) {

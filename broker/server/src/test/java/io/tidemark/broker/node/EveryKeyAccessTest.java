@@ -8,9 +8,12 @@ import io.tidemark.broker.api.AccessDecision;
 import io.tidemark.broker.api.ApiRouter;
 import io.tidemark.broker.api.cluster.LogLevels;
 import io.tidemark.broker.authentication.NodeAuthentication;
+import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.net.SimulatedClient;
 import io.tidemark.broker.net.link.LinkSecurity;
+import io.tidemark.broker.net.security.ConnectionSecurity;
+import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.config.ConfigLoader;
@@ -20,6 +23,7 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.ShardGroup;
+import io.tidemark.common.port.StateKind;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.wire.DecodedRequest;
@@ -84,15 +88,20 @@ class EveryKeyAccessTest {
         store = BrokerLogs.open(config, environment, 1, MemoryBudgets.unlimited(), "cluster");
         MetadataCache images = new MetadataCache(config, null);
         images.set(ClusterImage.EMPTY.replay(Events.topic(TOPIC, "secret")));
+        ConnectionSecurity security = new ConnectionSecurity(BrokerTls.load(config, null).listeners(),
+                NodeAuthentication.load(config, () -> images.get().access(), environment.clock()),
+                Runnable::run, new RefusalLog(shards.shard(0), environment.clock()));
         router = new BrokerServices(
                 new NodeContext(config, environment, shards, shards.shard(0), store, Runnable::run,
                         Runnable::run,
                         images, (key, _, _, _, _, _) -> {
                             throw new AssertionError(key + " was forwarded");
                         }, BrokerTls.load(config, null),
-                        NodeAuthentication.load(config, () -> images.get().access(), environment.clock()),
+                        security.authentication(),
                         LinkSecurity.NONE, MemoryBudgets.unlimited(), BrokerPlugins.NONE, Optional::empty),
-                (_, _, _) -> {}, _ -> {}, SimulatedClient.addressQuotas(), () -> false).router();
+                (_, _, _) -> {}, new ClientNetwork(config, shards, environment.clock(), security,
+                        MemoryBudgets.unlimited().of(StateKind.CONNECTIONS)),
+                () -> false).router();
     }
 
     @AfterEach

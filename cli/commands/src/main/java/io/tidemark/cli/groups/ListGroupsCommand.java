@@ -4,15 +4,21 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.MetadataFreshness;
+import io.tidemark.cli.groups.progress.ProgressReader;
+import io.tidemark.cli.groups.progress.TotalLag;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
+import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Table;
+import io.tidemark.common.port.SystemClock;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -27,6 +33,11 @@ final class ListGroupsCommand extends ConnectingCommand {
     @Option(names = "--json", description = "One JSON object per line for each group.")
     private boolean json;
 
+    @Option(names = "--lag", description = "Add each group's lag, and the age of its oldest unread record.")
+    private boolean withLag;
+
+    private Map<String, TotalLag> progress = Map.of();
+
     /** The types of groups that can be chosen, with the names that the cluster has for them. */
     enum Type {
         CLASSIC, CONSUMER, SHARE, STREAMS
@@ -40,6 +51,8 @@ final class ListGroupsCommand extends ConnectingCommand {
             freshness = clusterClient.checkFreshness();
             groups = clusterClient.await(clusterClient.admin().listGroups().all()).stream()
                     .filter(this::isChosen).sorted(Comparator.comparing(GroupListing::groupId)).toList();
+            if (withLag)
+                progress = new ProgressReader(clusterClient, SystemClock.INSTANCE).totals(groups);
         }
         if (json)
             printJson(groups, new JsonLines(out()));
@@ -53,17 +66,23 @@ final class ListGroupsCommand extends ConnectingCommand {
         return types.isEmpty() || types.stream().anyMatch(each -> each.name().equalsIgnoreCase(type(group)));
     }
 
-    private static void print(List<GroupListing> groups, PrintWriter out) {
-        Table table = new Table("GROUP", "STATE", "TYPE");
-        groups.forEach(group -> table.row(group.groupId(), state(group), type(group)));
+    private void print(List<GroupListing> groups, PrintWriter out) {
+        Table table = new Table("GROUP", "STATE", "TYPE", "LAG", "BEHIND");
+        for (GroupListing group : groups) {
+            TotalLag lag = progress.get(group.groupId());
+            table.row(group.groupId(), state(group), type(group), lag == null ? null : lag.text(),
+                    lag == null ? null : lag.behindMs().map(TimeLag::text).orElse(null));
+        }
         table.print(out, "");
         out.println(groups.isEmpty() ? "No groups" : ConsoleText.count(groups.size(), "group"));
     }
 
-    private static void printJson(List<GroupListing> groups, JsonLines lines) {
-        record Line(String group, String state, String type, String protocol) {}
+    private void printJson(List<GroupListing> groups, JsonLines lines) {
+        record Line(String group, String state, String type, String protocol,
+                @Inline @Nullable TotalLag lag) {}
         groups.forEach(
-                each -> lines.write(new Line(each.groupId(), state(each), type(each), each.protocol())));
+                each -> lines.write(new Line(each.groupId(), state(each), type(each), each.protocol(),
+                        progress.get(each.groupId()))));
     }
 
     /** Unknown if an old broker does not report it. */

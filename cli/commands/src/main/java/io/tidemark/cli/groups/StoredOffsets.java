@@ -19,10 +19,10 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param members the number of the group's members; 0 also for a group that does not exist
  */
-record StoredOffsets(ClusterClient clusterClient, String group, boolean exists, boolean isShareGroup,
+public record StoredOffsets(ClusterClient clusterClient, String group, boolean exists, boolean isShareGroup,
         int members) {
     /** Finds out what kind of group it is; one that does not exist becomes a group of consumers with its first offset. */
-    static StoredOffsets of(ClusterClient clusterClient, String group) throws CommandException {
+    public static StoredOffsets of(ClusterClient clusterClient, String group) throws CommandException {
         Optional<KnownGroup> known = KnownGroup.find(clusterClient, group, null);
         return new StoredOffsets(clusterClient, group, known.isPresent(),
                 known.orElse(null) instanceof KnownGroup.Share,
@@ -30,18 +30,18 @@ record StoredOffsets(ClusterClient clusterClient, String group, boolean exists, 
     }
 
     /** Fails if the group has members, since only they may change its offsets. */
-    void requireNoMembers() throws CommandException {
+    public void requireNoMembers() throws CommandException {
         if (members > 0)
             throw new CommandException("The group has active members; stop them first");
     }
 
     /** Returns the offsets; none for a group that does not exist. */
-    Map<TopicPartition, OffsetAndMetadata> read() throws CommandException {
+    public Map<TopicPartition, OffsetAndMetadata> read() throws CommandException {
         return isShareGroup ? ShareGroupOffsets.starts(clusterClient, group)
                 : GroupOffsets.committed(clusterClient, group);
     }
 
-    void write(Map<TopicPartition, OffsetAndMetadata> offsets) throws CommandException {
+    public void write(Map<TopicPartition, OffsetAndMetadata> offsets) throws CommandException {
         if (isShareGroup)
             ShareGroupOffsets.set(clusterClient, group, offsets);
         else

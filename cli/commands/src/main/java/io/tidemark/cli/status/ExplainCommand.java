@@ -2,7 +2,6 @@ package io.tidemark.cli.status;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ConnectingCommand;
-import io.tidemark.cli.health.HealthFinding;
 import io.tidemark.cli.health.Subject;
 import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
@@ -53,16 +52,5 @@ public final class ExplainCommand extends ConnectingCommand {
         if (explanation.isWell())
             out.println(ConsoleText.sanitize(explanation.facts()));
         FindingOutput.print(explanation.findings(), out);
-    }
-
-    /**
-     * The findings about a subject.
-     *
-     * @param facts the facts that show that it is healthy, if it is
-     */
-    record Explanation(List<HealthFinding> findings, String facts) {
-        boolean isWell() {
-            return HealthFinding.isWell(findings);
-        }
     }
 }

@@ -22,7 +22,6 @@ import io.tidemark.cli.health.read.ClusterReader;
 import io.tidemark.cli.health.read.GroupReader;
 import io.tidemark.cli.health.read.ShareGroupReader;
 import io.tidemark.cli.show.Progress;
-import io.tidemark.cli.status.ExplainCommand.Explanation;
 import io.tidemark.common.port.SystemClock;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -32,19 +31,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads what an explanation needs, and selects the findings about its subject. */
-final class Explainer {
+public final class Explainer {
     private static final Pattern PARTITION = Pattern.compile("(.+)-(\\d{1,9})");
     private static final Pattern BROKER = Pattern.compile("\\d{1,9}");
 
     private final ClusterClient clusterClient;
     private final PrintWriter err;
 
-    Explainer(ClusterClient clusterClient, PrintWriter err) {
+    public Explainer(ClusterClient clusterClient, PrintWriter err) {
         this.clusterClient = clusterClient;
         this.err = err;
     }
 
-    Explanation explain(Subject.Kind kind, String name) throws CommandException {
+    public Explanation explain(Subject.Kind kind, String name) throws CommandException {
         return switch (kind) {
             case CLUSTER -> cluster();
             case BROKER -> broker(name);

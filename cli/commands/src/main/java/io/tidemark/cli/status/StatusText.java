@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the cluster's status for people: the nodes, the controllers, the partitions, then what is wrong. */
-record StatusText(ObservedCluster cluster, ClusterDiagnosis diagnosis, List<HealthFinding> findings) {
+public record StatusText(ObservedCluster cluster, ClusterDiagnosis diagnosis, List<HealthFinding> findings) {
     void print(PrintWriter out) {
         out.println("Cluster " + ConsoleText.sanitize(cluster.clusterId())
                 + (cluster.quorum() instanceof Lost(Long silentMs, _) ? ", as it was "
@@ -90,7 +90,7 @@ record StatusText(ObservedCluster cluster, ClusterDiagnosis diagnosis, List<Heal
                 .stream().mapToObj(Wording::bytes).findFirst().orElse(null);
     }
 
-    private String controllers() {
+    public String controllers() {
         return switch (cluster.quorum()) {
             case Led led -> "%d is active, %d of %d are in contact, %s%s".formatted(led.leaderId(),
                     diagnosis.controllersInContact(led), led.voters().size(),
@@ -110,7 +110,7 @@ record StatusText(ObservedCluster cluster, ClusterDiagnosis diagnosis, List<Heal
         return behind.isEmpty() ? "" : "; behind: " + behind;
     }
 
-    private String partitions() {
+    public String partitions() {
         String troubled = diagnosis.partitionCounts().entrySet().stream()
                 .map(each -> ConsoleText.number(each.getValue()) + " " + each.getKey().words())
                 .collect(Collectors.joining(", "));

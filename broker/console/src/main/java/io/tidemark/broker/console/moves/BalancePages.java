@@ -11,14 +11,10 @@ import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.balance.BalancePreview;
-import io.tidemark.cli.cluster.NodeStatusResult.Answered;
 import io.tidemark.cli.cluster.ResourceSettings;
 import io.tidemark.common.balance.BalanceMove;
 import io.tidemark.common.balance.BalancePlan;
 import io.tidemark.common.config.key.BalanceKeys;
-import io.tidemark.common.status.NodeStatusRequest;
-import java.time.Duration;
-import java.util.List;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
@@ -26,7 +22,6 @@ import org.apache.kafka.common.config.ConfigResource;
 /** Shows what a balance would move, and switches the automatic one on and off. */
 public final class BalancePages {
     private static final String SWITCH = BalanceKeys.AUTO_REPLICA_REBALANCE_ENABLE.name();
-    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(5);
 
     /** The plan, and the settings of the automatic balance. */
     public record BalanceDetails(BalancePlan plan, Paged<BalanceMove> moves, boolean isAutomatic,
@@ -38,14 +33,6 @@ public final class BalancePages {
         routes.page("balance", BalancePages::preview);
         routes.action("balance-start", visit -> setAutomatic(visit, true));
         routes.action("balance-stop", visit -> setAutomatic(visit, false));
-    }
-
-    /** Returns what the automatic balance is doing; empty if it is off. */
-    static String status(Visit visit) throws CommandException {
-        NodeStatusRequest request = NodeStatusRequest.newBuilder().setIncludeCluster(true).build();
-        return visit.cluster().nodeStatusClient().ask(List.of(visit.node()), request, STATUS_TIMEOUT)
-                .get(visit.node()) instanceof Answered answered
-                        ? answered.status().getAutomaticBalance() : "unknown";
     }
 
     private static PageResult preview(Visit visit) throws CommandException {

@@ -15,6 +15,7 @@ import io.tidemark.cli.layout.PlannedMove;
 import io.tidemark.cli.reassign.CopyStatus;
 import io.tidemark.cli.reassign.OngoingReassignments;
 import io.tidemark.cli.reassign.Reassignments;
+import io.tidemark.common.status.NodeStatusRequest;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 
@@ -38,7 +39,9 @@ public final class ReassignmentPages {
     private static PageResult list(Visit visit) throws CommandException {
         OngoingReassignments ongoing = new OngoingReassignments(visit.cluster(), visit.clock());
         return new FullPage(MenuItem.REASSIGNMENTS, "Reassignments", new ReassignmentList(
-                Paged.of(visit, ongoing.read()), ongoing.status(), BalancePages.status(visit)));
+                Paged.of(visit, ongoing.read()), ongoing.status(),
+                visit.ownStatus(NodeStatusRequest.newBuilder().setIncludeCluster(true))
+                        .getAutomaticBalance()));
     }
 
     private static List<TopicPartition> moving(Visit visit) throws CommandException {

@@ -19,7 +19,6 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.TypeConversionException;
 
 /** Turns the parameters of a page into a search. */
 record RecordQuery(Visit visit) {
@@ -48,7 +47,8 @@ record RecordQuery(Visit visit) {
     SearchCursor cursor(Consumer<String> notes) throws CommandException {
         if (visit.flag("cursor"))
             return SearchCursor.decode(visit.text("cursor"));
-        return range(position("from", Position.End.EARLIEST), position("until", Position.End.LATEST), notes);
+        return range(visit.position("from").orElse(Position.End.EARLIEST),
+                visit.position("until").orElse(Position.End.LATEST), notes);
     }
 
     SearchCursor range(Position from, Position until, Consumer<String> notes) throws CommandException {
@@ -75,12 +75,4 @@ record RecordQuery(Visit visit) {
         return all.subList(first, end);
     }
 
-    private Position position(String name, Position otherwise) throws CommandException {
-        try {
-            return visit.text(name).isBlank() ? otherwise
-                    : new Position.Converter().convert(visit.text(name).strip().replaceFirst(" UTC$", ""));
-        } catch (TypeConversionException e) {
-            throw new CommandException(String.valueOf(e.getMessage()), e);
-        }
-    }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +29,13 @@ record LocalRegistry(HttpApplication registry, HttpCaller caller,
         HttpReply reply = registry.handle(new HttpCall(caller, method, segments, target.parameters(),
                 Map.of("content-type", "application/json", "confluent-accept-unknown-properties", "true"),
                 body == null ? "" : body.toString())).join();
+        RegistryResponse response = RegistryResponse.of("this node", reply.status(),
+                Utils.toArray(reply.body()), reply.headers().containsKey(RegistryResponse.STALE_HEADER));
+        String message = response.body().path("message").asText();
+        if (reply.status() == 403)
+            throw new CommandException(message, new AuthorizationException(message));
         if (leftBytes.addAndGet(-reply.body().remaining()) < 0)
             throw new CommandException("The schemas are too large for the console; use the command line");
-        return RegistryResponse.of("this node", reply.status(), Utils.toArray(reply.body()),
-                reply.headers().containsKey(RegistryResponse.STALE_HEADER));
+        return response;
     }
 }

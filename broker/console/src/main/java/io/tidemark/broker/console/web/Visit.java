@@ -6,8 +6,12 @@ import io.tidemark.broker.http.HttpCall;
 import io.tidemark.broker.net.DelegatedUser;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.NodeStatusResult;
+import io.tidemark.cli.cluster.Position;
 import io.tidemark.cli.registry.RegistryClient;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
@@ -18,10 +22,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.Node;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.TypeConversionException;
 
 /** One call of a page: its parameters, and the cluster as its user may see it. Owned by the thread of the handler. */
 public final class Visit implements AutoCloseable {
     private static final int MAX_FIELDS = 20_000;
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_PARSED_SCHEMA_BYTES = 256 << 10;
 
     private final HttpCall call;
@@ -74,6 +80,16 @@ public final class Visit implements AutoCloseable {
         return clients.self();
     }
 
+    /** Asks that broker for its status. */
+    public NodeStatusResponse ownStatus(NodeStatusRequest.Builder request) throws CommandException {
+        if (cluster().nodeStatusClient().ask(List.of(node()), request.build(), STATUS_TIMEOUT)
+                .get(node()) instanceof NodeStatusResult.Answered answered)
+            return answered.status();
+        // Kafka's client knows the cause, if the link was refused.
+        cluster().brokers();
+        throw new CommandException("This node did not answer in time");
+    }
+
     public Clock clock() {
         return setup.clock();
     }
@@ -121,6 +137,16 @@ public final class Visit implements AutoCloseable {
             // The message below covers this, too.
         }
         throw new CommandException("'%s' must be a whole number from %d to %d".formatted(name, min, max));
+    }
+
+    /** Returns a position in a log, as the commands or the pages write it. */
+    public Optional<Position> position(String name) throws CommandException {
+        try {
+            return Optional.of(text(name).strip().replaceFirst(" UTC$", "")).filter(each -> !each.isEmpty())
+                    .map(new Position.Converter()::convert);
+        } catch (TypeConversionException e) {
+            throw new CommandException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     /** Returns the constant that a parameter names. */

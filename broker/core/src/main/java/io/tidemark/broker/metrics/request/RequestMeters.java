@@ -61,6 +61,12 @@ public final class RequestMeters {
         return created;
     }
 
+    /** Returns a copy of the durations of one kind. */
+    public LatencyHistogram times(ApiKeys key) {
+        Meter meter = byKey[key.id];
+        return meter == null ? new LatencyHistogram() : meter.times.copy();
+    }
+
     /** Returns a copy of the state of all kinds that there were, for other threads. */
     public List<Requests> copy() {
         List<Requests> all = new ArrayList<>();

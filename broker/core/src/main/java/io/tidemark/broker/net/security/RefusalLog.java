@@ -3,9 +3,14 @@ package io.tidemark.broker.net.security;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.LogLimiter;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.status.FailedConnection;
 import io.tidemark.common.text.Printable;
 import java.net.InetAddress;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +32,10 @@ public final class RefusalLog {
     /** What is logged apart. */
     private record Key(String cause, InetAddress address) {}
 
+    private record LastRefusal(String sentence, long atMs) {}
+
+    private final Clock clock;
+    private final Map<Key, LastRefusal> recent = new ConcurrentHashMap<>();
     private final Consumer<String> warnings;
     private final LogLimiter<Key>.Timed limiter;
 
@@ -36,6 +45,7 @@ public final class RefusalLog {
     }
 
     public RefusalLog(Shard shard, Clock clock, Consumer<String> warnings) {
+        this.clock = clock;
         this.warnings = warnings;
         limiter = new LogLimiter<Key>(clock, EVERY_MS, MAX_APART).withTimer(shard::schedule, count -> warnings
                 .accept("Refused %d connections from other addresses in %d s".formatted(count,
@@ -49,13 +59,26 @@ public final class RefusalLog {
      * @param sentence names the cause and the remedy; may quote the client's input, but no secrets
      */
     public void add(String cause, InetAddress address, String sentence) {
+        while (recent.size() > MAX_APART)
+            recent.entrySet().stream().min(Comparator.comparingLong(each -> each.getValue().atMs()))
+                    .ifPresent(oldest -> recent.remove(oldest.getKey()));
+        String why = Printable.of(sentence, MAX_CHARS);
+        recent.put(new Key(cause, address), new LastRefusal(why, clock.monotonicMs()));
         limiter.log(new Key(cause, address), suppressed -> {
             String from = address.getHostAddress();
-            String why = Printable.of(sentence, MAX_CHARS);
             warnings.accept(suppressed == 0 ? "Refused a connection from %s: %s".formatted(from, why)
                     : "Refused %d more connections from %s in %d s, the last one: %s".formatted(
                             suppressed + 1,
                             from, EVERY_MS / 1_000, why));
         });
+    }
+
+    /** Returns the last refusal of each cause and address, for the latest of these. */
+    public Stream<FailedConnection> recent() {
+        return recent.entrySet().stream()
+                .map(each -> FailedConnection.newBuilder()
+                        .setAddress(each.getKey().address().getHostAddress())
+                        .setReason(each.getValue().sentence())
+                        .setAgoMs(clock.monotonicMs() - each.getValue().atMs()).build());
     }
 }

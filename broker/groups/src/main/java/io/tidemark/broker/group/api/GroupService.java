@@ -7,6 +7,7 @@ import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.lag.EndOffsets;
 import io.tidemark.broker.group.lag.GroupLag;
+import io.tidemark.broker.group.lag.GroupsStatus;
 import io.tidemark.broker.group.lag.RemotePartitions;
 import io.tidemark.broker.group.state.GroupKeys;
 import io.tidemark.broker.peer.Peers;
@@ -17,6 +18,8 @@ import io.tidemark.broker.share.ShareStateStore;
 import io.tidemark.broker.transactional.TransactionVerification;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
 import java.util.List;
 import org.apache.kafka.common.internals.Topic;
 
@@ -30,6 +33,7 @@ public final class GroupService implements BrokerService {
     /** The connections for the lag of groups; a response may have a large batch. */
     private final Peers leaders;
     private final GroupLag lag;
+    private final GroupsStatus status;
 
     /**
      * Creates coordinators that start when this broker begins to lead their partitions.
@@ -51,6 +55,7 @@ public final class GroupService implements BrokerService {
         lag = new GroupLag(groups, context.images(), context.replicas(), context.readings(),
                 new RemotePartitions(context.metadataShard(), leaders, context.images(), context.clock()),
                 context.clock());
+        status = new GroupsStatus(groups, context);
     }
 
     public GroupCoordinators coordinators() {
@@ -77,6 +82,14 @@ public final class GroupService implements BrokerService {
                         new EndOffsets(context.metadataShard(), leaders, images)), images),
                 new IfShareGroupsEnabled<>(new AlterShareGroupOffsetsApi(groups), images),
                 new IfShareGroupsEnabled<>(new DeleteShareGroupOffsetsApi(groups), images));
+    }
+
+    @Override
+    public void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
+        if (request.hasGroups())
+            status.addTo(response, request.getGroups(), done);
+        else
+            done.run();
     }
 
     @Override

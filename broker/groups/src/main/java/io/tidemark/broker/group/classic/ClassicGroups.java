@@ -45,6 +45,7 @@ public final class ClassicGroups implements GroupMembers {
     private final EmptyGroups empty = new EmptyGroups(groups);
     private final Descriptions descriptions = new Descriptions(groups);
     private final Rebalances rebalances;
+    private final RebalanceHistory history = new RebalanceHistory();
     private final JoinGroups joins;
     private final SyncGroups syncs;
     private final LeaveGroups leaveGroups;
@@ -54,10 +55,15 @@ public final class ClassicGroups implements GroupMembers {
         this.settings = settings;
         this.unstored = new MemoryAccount(budgets.groups());
         this.pending = new PendingMembers(unstored);
-        this.rebalances = new Rebalances(settings, pending, empty);
+        this.rebalances = new Rebalances(settings, pending, empty, history);
         this.joins = new JoinGroups(settings, randomness, groups, pending, rebalances, budgets, unstored);
         this.syncs = new SyncGroups(rebalances);
         this.leaveGroups = new LeaveGroups(pending, rebalances);
+    }
+
+    /** Returns the history that the groups of all protocols share, since a group can change its protocol. */
+    public RebalanceHistory history() {
+        return history;
     }
 
     /** Restores the stored groups. The sessions of their members begin now. */

@@ -18,8 +18,10 @@ final class Rebalances {
     private final GroupSettings settings;
     private final PendingMembers pending;
     private final EmptyGroups empty;
+    private final RebalanceHistory history;
 
-    Rebalances(GroupSettings settings, PendingMembers pending, EmptyGroups empty) {
+    Rebalances(GroupSettings settings, PendingMembers pending, EmptyGroups empty, RebalanceHistory history) {
+        this.history = history;
         this.settings = settings;
         this.pending = pending;
         this.empty = empty;
@@ -29,7 +31,7 @@ final class Rebalances {
     void join(ClassicGroup group, Member member, RebalanceReason why,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         switch (group.state()) {
-            case ClassicGroupState.Empty _ -> beginInitialDelay(group, step);
+            case ClassicGroupState.Empty _ -> beginInitialDelay(group, why, step);
             case ClassicGroupState.Forming forming -> group.transitionTo(forming.grown());
             case ClassicGroupState.PreparingRebalance preparing -> {
                 preparing.missing().remove(member.id());
@@ -48,6 +50,7 @@ final class Rebalances {
             CoordinatorStep<GroupsState, GroupRecord> step) {
         drop(group, member, pendingError, step);
         if (group.members().isEmpty()) {
+            history.add(group.id(), why, step.wallMs());
             end(group, step);
             return;
         }
@@ -67,13 +70,16 @@ final class Rebalances {
         member.failPending(pendingError, "");
     }
 
-    private void beginInitialDelay(ClassicGroup group, CoordinatorStep<GroupsState, GroupRecord> step) {
+    private void beginInitialDelay(ClassicGroup group, RebalanceReason why,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        history.add(group.id(), why, step.wallMs());
         group.transitionTo(new ClassicGroupState.Forming(step.nowMs(), false));
         step.setTimer(joinDeadline(group), settings.initialRebalanceDelayMs());
     }
 
     /** Begins a rebalance: all members that do not wait for the next generation already must join again. */
     void prepare(ClassicGroup group, RebalanceReason why, CoordinatorStep<GroupsState, GroupRecord> step) {
+        history.add(group.id(), why, step.wallMs());
         LOG.info("Rebalancing group {} from generation {}: {}", new RebalanceReason(group.id()),
                 group.generation(),
                 why);

@@ -23,7 +23,7 @@ final class ConsumerSessions extends MemberSessions<StoredConsumerGroup> {
     private final Map<String, LiveGroup> groups = new HashMap<>();
 
     ConsumerSessions(GroupConfigs configs, ClassicGroups classic) {
-        super(GroupKind.CONSUMER, GroupsState::consumerGroup, configs);
+        super(GroupKind.CONSUMER, GroupsState::consumerGroup, configs, classic.history());
         this.classic = classic;
     }
 

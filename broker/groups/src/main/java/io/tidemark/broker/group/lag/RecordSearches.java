@@ -29,7 +29,7 @@ final class RecordSearches {
      */
     record Search(TopicIdPartition partition, long from, long upTo) {}
 
-    private record Found(TopicPartition partition, NextRecordTime time) {}
+    record Found(TopicPartition partition, NextRecordTime time) {}
 
     /** The number of searches in one task of a shard; each takes 4 to 9 microseconds. */
     private static final int SEARCH_SLICE = 64;
@@ -62,7 +62,7 @@ final class RecordSearches {
         return times;
     }
 
-    private static Optional<Found> search(Search search, Partition partition) {
+    static Optional<Found> search(Search search, Partition partition) {
         if (partition.isOffline() || partition.log().isOffline())
             return Optional.empty();
         try {

@@ -75,6 +75,6 @@ public abstract class Departures<G extends AssignedGroup> {
             return;
         }
         LOG.info("Group {}: {}", new RebalanceReason(groupId), new RebalanceReason(why, memberId, null));
-        sessions.append(removal(groupId, group, memberId, step), step, then);
+        sessions.append(removal(groupId, group, memberId, step), why, step, then);
     }
 }

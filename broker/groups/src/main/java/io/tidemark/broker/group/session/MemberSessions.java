@@ -3,6 +3,7 @@ package io.tidemark.broker.group.session;
 import io.tidemark.broker.coordinator.AppendCallback;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.coordinator.config.GroupConfigs;
+import io.tidemark.broker.group.classic.RebalanceHistory;
 import io.tidemark.broker.group.member.MemberRequest;
 import io.tidemark.broker.group.session.MemberTimer.Revocation;
 import io.tidemark.broker.group.session.MemberTimer.Session;
@@ -31,11 +32,13 @@ public class MemberSessions<G extends AssignedGroup> {
     private final GroupKind kind;
     private final BiFunction<GroupsState, String, @Nullable G> stored;
     private final GroupConfigs configs;
+    private final RebalanceHistory history;
     private final Map<String, Map<String, Long>> untilMs = new HashMap<>();
 
     /** @param stored finds a group of this kind by its id */
     public MemberSessions(GroupKind kind, BiFunction<GroupsState, String, @Nullable G> stored,
-            GroupConfigs configs) {
+            GroupConfigs configs, RebalanceHistory history) {
+        this.history = history;
         this.kind = kind;
         this.stored = stored;
         this.configs = configs;
@@ -107,7 +110,18 @@ public class MemberSessions<G extends AssignedGroup> {
      */
     public final void append(PreparedChange<G, ?> change, CoordinatorStep<GroupsState, GroupRecord> step,
             AppendCallback<GroupsState, GroupRecord> then) {
+        append(change, "a member left", step, then);
+    }
+
+    /** The same with the reason for a member's removal, if the change has one. */
+    final void append(PreparedChange<G, ?> change, String departure,
+            CoordinatorStep<GroupsState, GroupRecord> step, AppendCallback<GroupsState, GroupRecord> then) {
         String groupId = change.groupId();
+        G before = stored.apply(step.newest(), groupId);
+        if (change.group().epoch() > (before == null ? 0 : before.epoch()))
+            history.add(groupId,
+                    RebalanceCause.of(before == null ? Map.of() : before.members(), change, departure),
+                    step.wallMs());
         step.appendInParts(change.records(), (error, later) -> {
             G group = stored.apply(later.newest(), groupId);
             if (error != Errors.NONE && group != null)

@@ -54,7 +54,7 @@ public final class ShareGroups {
         this.classic = classic;
         GroupConfigs configs = new GroupConfigs(metadata, ShareKeys.SHARE_SESSION_TIMEOUT_MS,
                 ShareKeys.SHARE_HEARTBEAT_INTERVAL_MS, ShareKeys.SHARE_ASSIGNMENT_INTERVAL_MS);
-        sessions = new MemberSessions<>(GroupKind.SHARE, GroupsState::shareGroup, configs);
+        sessions = new MemberSessions<>(GroupKind.SHARE, GroupsState::shareGroup, configs, classic.history());
         jobs = new StateJobs(store);
         states = new PartitionStates(metadata, jobs);
         ShareRebalance rebalance = new ShareRebalance(metadata, configs);

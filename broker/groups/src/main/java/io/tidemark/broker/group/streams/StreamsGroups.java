@@ -34,7 +34,7 @@ public final class StreamsGroups implements GroupMembers {
     public StreamsGroups(MetadataCache metadata, ClassicGroups classic, GroupBudgets budgets) {
         this.classic = classic;
         StreamsConfigs configs = new StreamsConfigs(metadata);
-        sessions = new StreamsSessions(configs);
+        sessions = new StreamsSessions(configs, classic.history());
         TaskRebalance rebalance = new TaskRebalance(configs);
         heartbeats = new StreamsMemberHeartbeats(metadata, configs, sessions, rebalance, budgets);
         departures = new StreamsDepartures(metadata, sessions, rebalance);

@@ -1,6 +1,7 @@
 package io.tidemark.broker.group.streams;
 
 import io.tidemark.broker.coordinator.CoordinatorStep;
+import io.tidemark.broker.group.classic.RebalanceHistory;
 import io.tidemark.broker.group.session.MemberSessions;
 import io.tidemark.broker.group.session.MemberSessions.Revoking;
 import io.tidemark.broker.group.state.GroupKind;
@@ -17,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class StreamsSessions extends MemberSessions<StoredStreamsGroup> {
     private final Map<String, LiveApplication> groups = new HashMap<>();
 
-    StreamsSessions(StreamsConfigs configs) {
-        super(GroupKind.STREAMS, GroupsState::streamsGroup, configs.common());
+    StreamsSessions(StreamsConfigs configs, RebalanceHistory history) {
+        super(GroupKind.STREAMS, GroupsState::streamsGroup, configs.common(), history);
     }
 
     /** What is known of a group. It is forgotten when the group has no sessions. */

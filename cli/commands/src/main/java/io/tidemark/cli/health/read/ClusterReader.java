@@ -39,7 +39,7 @@ public final class ClusterReader {
     static final int RESPONSE_TIMEOUT_MS = 10_000;
 
     /** The timeout of requests that need the active controller, which may be gone. */
-    private static final int CONTROLLER_TIMEOUT_MS = 4_000;
+    static final int CONTROLLER_TIMEOUT_MS = 4_000;
 
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(3);
 

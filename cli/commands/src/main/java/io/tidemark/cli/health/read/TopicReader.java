@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Gatherers;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class TopicReader {
     /** The maximum number of topics whose configs are read; a response has dozens of entries for each. */
     static final int MAX_CONFIGS = 2_000;
+    private static final int CONFIGS_PER_REQUEST = 250;
 
     private final ClusterClient clusterClient;
     private final List<String> unread;
@@ -60,7 +62,7 @@ final class TopicReader {
         Map<TopicPartition, PartitionReassignment> reassignments;
         try {
             reassignments = clusterClient.await(clusterClient.admin().listPartitionReassignments(
-                    new ListPartitionReassignmentsOptions().timeoutMs(ClusterReader.RESPONSE_TIMEOUT_MS))
+                    new ListPartitionReassignmentsOptions().timeoutMs(ClusterReader.CONTROLLER_TIMEOUT_MS))
                     .reassignments());
         } catch (CommandException e) {
             unread.add("Which partitions are being reassigned is unknown: " + e.getMessage() + ".");
@@ -96,9 +98,11 @@ final class TopicReader {
         if (resources.isEmpty())
             return required;
         try {
-            clusterClient.await(clusterClient.admin().describeConfigs(resources,
-                    new DescribeConfigsOptions().timeoutMs(ClusterReader.RESPONSE_TIMEOUT_MS)).all())
-                    .forEach((resource, config) -> put(required, resource.name(), config));
+            for (List<ConfigResource> part : resources.stream()
+                    .gather(Gatherers.windowFixed(CONFIGS_PER_REQUEST)).toList())
+                clusterClient.await(clusterClient.admin().describeConfigs(part,
+                        new DescribeConfigsOptions().timeoutMs(ClusterReader.RESPONSE_TIMEOUT_MS)).all())
+                        .forEach((resource, config) -> put(required, resource.name(), config));
         } catch (CommandException e) {
             unread.add("min.insync.replicas is unknown: " + e.getMessage() + ".");
         }

@@ -69,6 +69,18 @@ public final class ClusterDelta {
         return Collections.unmodifiableSet(changed.acls);
     }
 
+    public Set<ScramKey> credentials() {
+        return Collections.unmodifiableSet(changed.scram);
+    }
+
+    public Set<String> features() {
+        return Collections.unmodifiableSet(changed.features);
+    }
+
+    public boolean quotasChanged() {
+        return !changed.quotas.isEmpty();
+    }
+
     /** Whether the active controller or the voters changed. */
     public boolean quorumChanged() {
         return changed.quorum;

@@ -26,6 +26,8 @@ public final class KeySearchPart implements Part {
     private static final int RECORDS = (int) (Integer.getInteger("megabytes", 2_000) * 1_000_000L
             / RECORD_BYTES);
     private static final String KEY = "key-" + RECORDS / 2;
+    /** With its defaults, librdkafka pauses for a second whenever its queue is full. */
+    private static final String KCAT_OPTIONS = "-X queued.min.messages=10000000 -X queued.max.messages.kbytes=2000000 -X fetch.wait.max.ms=10";
     private static final int NODES = 3;
     private static final int PARTITIONS = 6;
     private static final int ROUNDS = 5;
@@ -44,7 +46,8 @@ public final class KeySearchPart implements Part {
             Command search = Command.in(directory, Clusters.launcher().toString(), "search", "haystack",
                     "--key", KEY, "-b", servers);
             Command kcat = Command.in(directory, "sh", "-c",
-                    "kcat -b %s -C -t haystack -e -q -K : | grep '^%s:'".formatted(servers, KEY));
+                    "kcat -b %s -C -t haystack -e -q -K : %s | grep '^%s:'".formatted(servers, KCAT_OPTIONS,
+                            KEY));
             writeBeside(search, servers);
             while (rounds.size() < ROUNDS)
                 rounds.add(new SearchRound(seconds(search), seconds(kcat), write(servers),

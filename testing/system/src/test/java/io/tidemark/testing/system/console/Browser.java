@@ -34,7 +34,7 @@ final class Browser implements AutoCloseable {
             const all = [...document.querySelectorAll(selector)].filter(each => each.checkVisibility()
                 && (!row || each.closest('tr')?.textContent.includes(row))).sort((a, b) => !a.closest('main') - !b.closest('main'));
             return all.find(each => label(each) === text)
-                ?? all.find(each => each.labels?.length && label(each).startsWith(text)) ?? null;
+                ?? all.find(each => !each.matches('a, button') && label(each).startsWith(text)) ?? null;
             """;
 
     private final ChromeDriver driver;

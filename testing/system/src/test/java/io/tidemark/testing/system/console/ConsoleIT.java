@@ -2,6 +2,7 @@ package io.tidemark.testing.system.console;
 
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.TestClassOrder;
 
 /** Uses the console of three nodes in a browser. All cases share them; those that kill nodes are ordered last. */
@@ -14,8 +15,21 @@ class ConsoleIT {
     class OfRecords extends RecordPageCases {}
 
     @Nested
+    class OfClients extends ClientPageCases {}
+
+    @Nested
+    class OfGroups extends GroupPageCases {}
+
+    @Nested
+    class OfAllRoutes extends EveryRouteCases {}
+
+    @Nested
     class OfOperations extends OperationPageCases {}
 
     @Nested
     class OfAccess extends AccessPageCases {}
+
+    @Nested
+    @Order(Integer.MAX_VALUE)
+    class OfCluster extends ClusterPageCases {}
 }

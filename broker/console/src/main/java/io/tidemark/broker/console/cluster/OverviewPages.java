@@ -1,0 +1,106 @@
+package io.tidemark.broker.console.cluster;
+
+import io.tidemark.broker.console.web.MenuItem;
+import io.tidemark.broker.console.web.PageResult;
+import io.tidemark.broker.console.web.PageResult.FullPage;
+import io.tidemark.broker.console.web.PageResult.PagePart;
+import io.tidemark.broker.console.web.Paged;
+import io.tidemark.broker.console.web.Routes;
+import io.tidemark.broker.console.web.View;
+import io.tidemark.broker.console.web.Visit;
+import io.tidemark.cli.CommandException;
+import io.tidemark.cli.health.ClusterDiagnosis;
+import io.tidemark.cli.health.ObservedCluster;
+import io.tidemark.cli.health.ObservedQuorum;
+import io.tidemark.cli.health.Subject;
+import io.tidemark.cli.health.read.ClusterReader;
+import io.tidemark.cli.status.Explainer;
+import io.tidemark.cli.status.Explanation;
+import io.tidemark.cli.status.StatusText;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.TopicEvent;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The cluster's health, its nodes, and its recent changes. */
+public final class OverviewPages {
+    private static final int MIN_DIAGNOSIS_INTERVAL_MS = 3_000;
+    private static final int MAX_DIAGNOSIS_INTERVAL_MS = 30_000;
+    /** An open page rests so many times as long as its diagnosis took, to spare a large cluster. */
+    private static final int REST_FACTOR = 20;
+
+    public record Overview(OwnView own, boolean hasChanged) implements View {}
+
+    public record HealthVerdict(StatusText status, int againInMs) implements View {}
+
+    public record NodeList(ObservedCluster cluster, ClusterDiagnosis diagnosis) implements View {}
+
+    public record ExplainedSubject(String title, Explanation explanation) implements View {}
+
+    /** Events of the cluster have no topic here. */
+    public record EventList(Paged<TopicEvent> events, long uptimeMs) implements View {}
+
+    private OverviewPages() {}
+
+    public static void addTo(Routes routes) {
+        routes.page("overview", OverviewPages::overview);
+        routes.page("overview-health", OverviewPages::health);
+        routes.page("overview-traffic", visit -> new PagePart(TrafficCharts.read(visit)));
+        routes.page("partitions",
+                visit -> new FullPage(MenuItem.PARTITIONS, "Partitions", PartitionMap.read(visit)));
+        routes.page("nodes", OverviewPages::nodes);
+        routes.page("explain", OverviewPages::explain);
+        routes.page("changes", OverviewPages::changes);
+    }
+
+    private static PageResult overview(Visit visit) throws CommandException {
+        OwnView own = OwnView.read(visit);
+        return new FullPage(MenuItem.OVERVIEW, "Overview",
+                new Overview(own, visit.flag("seen") && !visit.text("seen").equals(own.fingerprint())));
+    }
+
+    private static PageResult health(Visit visit) throws CommandException {
+        long startMs = visit.clock().monotonicMs();
+        ObservedCluster cluster = new ClusterReader(visit.cluster()).readAll();
+        ClusterDiagnosis diagnosis = ClusterDiagnosis.of(cluster);
+        // Without a quorum, the time has gone into waiting.
+        long workMs = cluster.quorum() instanceof ObservedQuorum.Led ? visit.clock().monotonicMs() - startMs : 0;
+        return new PagePart(new HealthVerdict(new StatusText(cluster, diagnosis, diagnosis.findings()),
+                Math.clamp(REST_FACTOR * workMs, MIN_DIAGNOSIS_INTERVAL_MS,
+                        MAX_DIAGNOSIS_INTERVAL_MS)));
+    }
+
+    private static PageResult nodes(Visit visit) throws CommandException {
+        ObservedCluster cluster = new ClusterReader(visit.cluster()).read(Set.of());
+        return new FullPage(MenuItem.NODES, "Nodes", new NodeList(cluster, ClusterDiagnosis.of(cluster)));
+    }
+
+    private static PageResult explain(Visit visit) throws CommandException {
+        Subject.Kind kind = Stream.of(Subject.Kind.values())
+                .filter(each -> !visit.all(each.toString()).isEmpty()).findFirst()
+                .orElse(Subject.Kind.CLUSTER);
+        String name = visit.text(kind.toString());
+        String title = "Explain " + kind + " " + name;
+        return new FullPage(MenuItem.OVERVIEW, title, new ExplainedSubject(title,
+                new Explainer(visit.cluster(), new PrintWriter(Writer.nullWriter())).explain(kind, name)));
+    }
+
+    private static PageResult changes(Visit visit) throws CommandException {
+        NodeStatusResponse status = visit.ownStatus(NodeStatusRequest.newBuilder().setIncludeEvents(true));
+        String wanted = visit.text("q").strip().toLowerCase(Locale.ROOT);
+        Stream<TopicEvent> ofCluster = status.getEvents().getOfClusterList().stream().map(
+                each -> TopicEvent.newBuilder().setAtMs(each.getAtMs()).setEvent(each.getEvent()).build());
+        List<TopicEvent> events = Stream.concat(ofCluster, status.getEvents().getOfTopicsList().stream())
+                .filter(each -> (each.getTopic() + " " + each.getEvent()).toLowerCase(Locale.ROOT)
+                        .contains(wanted))
+                .sorted(Comparator.comparingLong(TopicEvent::getAtMs)).toList();
+        return new FullPage(MenuItem.CHANGES, "Changes",
+                new EventList(Paged.of(visit, events.reversed()), status.getUptimeMs()));
+    }
+}

@@ -1,0 +1,207 @@
+package io.tidemark.broker.net.activity;
+
+import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.status.ClientName;
+import io.tidemark.common.status.ConnectionStatus;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.jspecify.annotations.Nullable;
+
+/** The recent traffic and the last troubles of one connection. */
+public final class ConnectionActivity {
+    private static final int MAX_NAME_CHARS = 250;
+    private static final long RATE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long NEVER = Long.MIN_VALUE;
+
+    /** Who is at the other end. */
+    public interface ClientFacts {
+        KafkaPrincipal principal();
+
+        InetAddress remoteAddress();
+
+        int remotePort();
+
+        String listenerName();
+
+        String library();
+
+        boolean isDelegated();
+    }
+
+    private record DeniedRight(String request, AccessRight missing, long atNanos) {}
+
+    private final ClientFacts client;
+    private final Clock clock;
+    private final long openedNanos;
+    private @Nullable ShardClients shard;
+    private TopicUses.@Nullable OfClient uses;
+    private String clientId = "";
+    /** The traffic since {@link #countedNanos}. */
+    private long requests;
+    private long bytesIn;
+    private long bytesOut;
+    private long countedNanos;
+    private long throttledNanos = NEVER;
+    private Errors produceError = Errors.NONE;
+    private long produceErrorNanos;
+    private volatile @Nullable DeniedRight denied;
+
+    public ConnectionActivity(ClientFacts client, Clock clock) {
+        this.client = client;
+        this.clock = clock;
+        openedNanos = clock.monotonicNanos();
+        countedNanos = openedNanos;
+    }
+
+    public void onOpened(ShardClients all) {
+        shard = all;
+        all.add(this);
+    }
+
+    public void onClosed() {
+        if (shard != null)
+            shard.remove(this, clock.monotonicNanos());
+    }
+
+    /** Keeps the first id that the client names. */
+    public void setClientId(@Nullable String id) {
+        if (clientId.isEmpty() && id != null)
+            clientId = shorten(id);
+    }
+
+    public void onRequest(int bytes, long nowNanos) {
+        age(nowNanos);
+        requests++;
+        bytesIn += bytes;
+    }
+
+    public void onResponse(long bytes) {
+        bytesOut += bytes;
+    }
+
+    /** Halves the counts with each half of the period, so that a steady rate stays and an old one fades. */
+    private void age(long nowNanos) {
+        if (nowNanos - countedNanos < RATE_NANOS)
+            return;
+        long halves = (nowNanos - countedNanos) / (RATE_NANOS / 2) - 1;
+        int shift = (int) Math.min(halves, Long.SIZE - 1);
+        requests >>= shift;
+        bytesIn >>= shift;
+        bytesOut >>= shift;
+        countedNanos += halves * (RATE_NANOS / 2);
+    }
+
+    public void onThrottled() {
+        throttledNanos = clock.monotonicNanos();
+    }
+
+    /** Notes a missing right. Safe on any thread. */
+    public void onRefused(String request, AccessRight missing) {
+        denied = new DeniedRight(request,
+                new AccessRight(missing.operation(), missing.type(), shorten(missing.name())),
+                clock.monotonicNanos());
+    }
+
+    /** Notes the topics whose records were written or read, by a response, or by a request that gets none. */
+    public void onServed(@Nullable ApiMessage message, long nowNanos) {
+        if (message instanceof ProduceResponseData produce) {
+            for (var topic : produce.responses())
+                onProduced(topic, nowNanos);
+        } else if (message instanceof FetchResponseData fetch) {
+            for (var topic : fetch.responses()) {
+                if (hasRecords(topic.partitions()))
+                    use(topic.topicId(), topic.topic()).read(nowNanos);
+            }
+        } else if (message instanceof ShareFetchResponseData fetch) {
+            for (var topic : fetch.responses()) {
+                if (topic.partitions().stream().anyMatch(each -> !each.acquiredRecords().isEmpty()))
+                    use(topic.topicId(), "").read(nowNanos);
+            }
+        } else if (message instanceof ProduceRequestData unacknowledged) {
+            for (var topic : unacknowledged.topicData())
+                use(topic.topicId(), shorten(topic.name())).wrote(nowNanos);
+        }
+    }
+
+    private void onProduced(ProduceResponseData.TopicProduceResponse topic, long nowNanos) {
+        boolean isWritten = false;
+        for (int i = 0; i < topic.partitionResponses().size(); i++) {
+            short code = topic.partitionResponses().get(i).errorCode();
+            isWritten |= code == Errors.NONE.code();
+            if (code != Errors.NONE.code() && code != Errors.NOT_LEADER_OR_FOLLOWER.code()) {
+                produceError = Errors.forCode(code);
+                produceErrorNanos = nowNanos;
+            }
+        }
+        if (isWritten)
+            use(topic.topicId(), topic.name()).wrote(nowNanos);
+    }
+
+    private static boolean hasRecords(List<FetchResponseData.PartitionData> partitions) {
+        for (int i = 0; i < partitions.size(); i++) {
+            if (FetchResponse.recordsSize(partitions.get(i)) > 0)
+                return true;
+        }
+        return false;
+    }
+
+    private TopicUses.LastUse use(Uuid id, String name) {
+        if (uses == null || uses.isForgotten())
+            uses = Objects.requireNonNull(shard).uses().of(name());
+        return uses.of(id.equals(Uuid.ZERO_UUID) ? name : id);
+    }
+
+    private ClientName name() {
+        return ClientName.newBuilder().setUser(shorten(client.principal().getName()))
+                .setAddress(client.remoteAddress().getHostAddress())
+                .setClientId(clientId).setSoftware(shorten(client.library())).build();
+    }
+
+    boolean hasFailed() {
+        return denied != null || produceError != Errors.NONE;
+    }
+
+    public boolean isDelegated() {
+        return client.isDelegated();
+    }
+
+    public ConnectionStatus describe() {
+        DeniedRight last = denied;
+        long nowNanos = clock.monotonicNanos();
+        age(nowNanos);
+        double seconds = Math.max(1, (nowNanos - countedNanos) / 1e9);
+        ConnectionStatus.Builder status = ConnectionStatus.newBuilder().setClient(name())
+                .setPort(client.remotePort()).setListener(client.listenerName())
+                .setAgeMs(TimeUnit.NANOSECONDS.toMillis(nowNanos - openedNanos))
+                .setRequestsPerSecond((float) (requests / seconds))
+                .setBytesInPerSecond((long) (bytesIn / seconds))
+                .setBytesOutPerSecond((long) (bytesOut / seconds));
+        if (throttledNanos != NEVER)
+            status.setThrottledAgoMs(TimeUnit.NANOSECONDS.toMillis(nowNanos - throttledNanos));
+        if (produceError != Errors.NONE)
+            status.setProduceError(produceError.name())
+                    .setProduceErrorAgoMs(TimeUnit.NANOSECONDS.toMillis(nowNanos - produceErrorNanos));
+        if (last != null)
+            status.getRefusalBuilder().setRequest(last.request())
+                    .setAgoMs(TimeUnit.NANOSECONDS.toMillis(nowNanos - last.atNanos()))
+                    .setOperation(last.missing().operation().code())
+                    .setResourceType(last.missing().type().code()).setResource(last.missing().name());
+        return status.build();
+    }
+
+    private static String shorten(String name) {
+        return name.length() <= MAX_NAME_CHARS ? name : name.substring(0, MAX_NAME_CHARS);
+    }
+}

@@ -1,0 +1,108 @@
+package io.tidemark.broker.group.lag;
+
+import io.tidemark.broker.api.FanOut;
+import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.group.state.GroupsState;
+import io.tidemark.broker.group.state.StoredShareGroup;
+import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.status.GroupsRequest;
+import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.UnreadRange;
+import io.tidemark.replication.partition.Partition;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Answers the questions about groups in NodeStatus. An answer that could be incomplete is left out. Safe on any thread. */
+public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
+    private static final int RANGES_PER_TASK = 64;
+
+    public void addTo(NodeStatusResponse.Builder response, GroupsRequest request, Runnable done) {
+        switch (request.getQuestionCase()) {
+            case REBALANCES_OF -> groups.queryAll(
+                    (machine, _) -> machine.classic().history().of(request.getRebalancesOf()), (all, _) -> {
+                        all.forEach(response.getGroupsBuilder()::addAllRebalances);
+                        done.run();
+                    });
+            case READERS_OF -> addReaders(response, request.getReadersOf(), done);
+            case UNREAD -> addUnread(response, request.getUnread().getRangesList(), done);
+            case QUESTION_NOT_SET -> done.run();
+        }
+    }
+
+    private void addReaders(NodeStatusResponse.Builder response, String topic, Runnable done) {
+        groups.committedStates((states, error) -> {
+            try {
+                broker.io().execute(() -> {
+                    if (error == Errors.NONE)
+                        response.getGroupsBuilder().addAllReaders(
+                                states.stream().flatMap(each -> readers(each.state(), topic)).toList());
+                    done.run();
+                });
+            } catch (RejectedExecutionException _) {
+                done.run();
+            }
+        });
+    }
+
+    private static Stream<String> readers(GroupsState state, String topic) {
+        return state.groupIds().stream().filter(id -> {
+            StoredShareGroup share = state.shareGroup(id);
+            return share == null ? state.offsets(id).ofTopics(topic::equals).iterator().hasNext()
+                    : share.states().names().containsValue(topic);
+        });
+    }
+
+    private void addUnread(NodeStatusResponse.Builder response, List<UnreadRange> ranges, Runnable done) {
+        Map<ShardReplicas, List<UnreadRange>> byShard = ranges.stream()
+                .filter(each -> each.getPartition() >= 0)
+                .collect(Collectors.groupingBy(each -> broker.replicas()
+                        .of(new TopicPartition(each.getTopic(), each.getPartition()))));
+        FanOut.<ShardReplicas, List<UnreadRange>>run(broker.replicas().shards(),
+                (shard, found) -> shard.shard()
+                        .dispatch(() -> search(shard, byShard.getOrDefault(shard, List.of()).iterator(),
+                                new ArrayList<>(), found), () -> found.accept(List.of())),
+                all -> {
+                    all.forEach(response.getGroupsBuilder()::addAllUnread);
+                    done.run();
+                });
+    }
+
+    private void search(ShardReplicas shard, Iterator<UnreadRange> left, List<UnreadRange> found,
+            Consumer<List<UnreadRange>> done) {
+        for (int i = 0; i < RANGES_PER_TASK && left.hasNext(); i++)
+            search(shard, left.next()).ifPresent(found::add);
+        if (left.hasNext())
+            shard.shard().schedule(0, () -> search(shard, left, found, done));
+        else
+            done.accept(found);
+    }
+
+    private Optional<UnreadRange> search(ShardReplicas shard, UnreadRange range) {
+        TopicImage topic = broker.images().get().topics().topic(range.getTopic());
+        if (topic == null
+                || !(shard.find(new TopicIdPartition(topic.id(), range.getPartition(),
+                        topic.name())) instanceof PartitionLookup.Hosted(Partition partition))
+                || range.getFrom() < partition.log().logStartOffset() || range.getFrom() >= range.getTo()
+                || range.getTo() > partition.log().highWatermark())
+            return Optional.empty();
+        return RecordSearches
+                .search(new RecordSearches.Search(partition.id(), range.getFrom(), range.getTo()), partition)
+                .map(RecordSearches.Found::time)
+                .filter(time -> time.hasRecord() ? time.timestampMs() >= 0 : time.to() >= range.getTo())
+                .map(time -> (time.hasRecord() ? range.toBuilder().setNextRecordMs(time.timestampMs())
+                        : range.toBuilder().setWithoutRecords(true)).build());
+    }
+}

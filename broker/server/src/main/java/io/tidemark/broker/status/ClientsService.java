@@ -1,0 +1,146 @@
+package io.tidemark.broker.status;
+
+import io.tidemark.broker.net.ClientNetwork;
+import io.tidemark.broker.net.activity.ShardClients;
+import io.tidemark.broker.net.activity.TopicUses;
+import io.tidemark.broker.net.link.BrokerLink;
+import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metrics.ShardSlices;
+import io.tidemark.common.metrics.ValuesUnavailableException;
+import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.port.FaultHandler;
+import io.tidemark.common.status.ClientName;
+import io.tidemark.common.status.ClientOrder;
+import io.tidemark.common.status.ClientsRequest;
+import io.tidemark.common.status.ClientsResponse;
+import io.tidemark.common.status.ConnectionStatus;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.TopicClient;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
+
+/** Adds this broker's connections, or the clients of a topic, to its status. Reads the shards from a thread of its own. */
+public final class ClientsService implements BrokerService {
+    private static final int MAX_CLIENTS = 500;
+    private static final int MAX_WAITING_REQUESTS = 16;
+    private static final int SLICE = 64;
+
+    /** Keeps the first of many. Filled by one shard after the other. */
+    private static final class FirstClients<T> {
+        private final Queue<T> lastFirst;
+        private int count;
+
+        FirstClients(Comparator<T> order) {
+            lastFirst = new PriorityQueue<>(order.reversed());
+        }
+
+        void add(T client) {
+            lastFirst.add(client);
+            if (++count > MAX_CLIENTS)
+                lastFirst.remove();
+        }
+    }
+
+    private final BrokerContext broker;
+    private final ClientNetwork network;
+    private final BoundedPool pool;
+
+    public ClientsService(BrokerContext broker, ClientNetwork network, FaultHandler faults) {
+        this.broker = broker;
+        this.network = network;
+        pool = new BoundedPool("clients", 1, MAX_WAITING_REQUESTS, faults);
+    }
+
+    @Override
+    public void addStatus(NodeStatusRequest request, NodeStatusResponse.Builder response, Runnable done) {
+        try {
+            if (request.hasClients())
+                pool.execute(() -> add(request.getClients(), response, done));
+            else
+                done.run();
+        } catch (RejectedExecutionException _) {
+            done.run();
+        }
+    }
+
+    private void add(ClientsRequest request, NodeStatusResponse.Builder response, Runnable done) {
+        String filter = request.getFilter().toLowerCase(Locale.ROOT);
+        try {
+            response.setClients(request.getTopic().isEmpty() ? connections(request, filter)
+                    : ofTopic(request.getTopic(), filter, response.getUptimeMs()));
+        } catch (InterruptedException | ValuesUnavailableException | RejectedExecutionException _) {
+            // The requester reports that this broker's part is missing.
+        }
+        done.run();
+    }
+
+    private ClientsResponse connections(ClientsRequest request, String filter) throws InterruptedException {
+        FirstClients<ConnectionStatus> first = new FirstClients<>(ClientOrder.TROUBLED_THEN_BUSIEST);
+        for (ShardReplicas each : broker.replicas().shards()) {
+            ShardClients clients = network.counters().clientsOf(each.shard());
+            ShardSlices.read(each.shard(), SLICE, clients::open, (connection, _) -> {
+                ConnectionStatus status = connection.describe();
+                boolean isInternal = connection.isDelegated()
+                        || (isBroker(status) && !ClientOrder.isTroubled(status));
+                if ((request.getIncludeInternal() || !isInternal)
+                        && (!request.getOnlyTroubled() || ClientOrder.isTroubled(status))
+                        && matches(status.getClient(), filter))
+                    first.add(status);
+            });
+            ShardSlices.read(each.shard(), () -> clients.closed(broker.clock().monotonicNanos()),
+                    (status, _) -> {
+                        if (matches(status.getClient(), filter))
+                            first.add(status);
+                    });
+        }
+        return ClientsResponse.newBuilder().addAllConnections(first.lastFirst).setCount(first.count)
+                .addAllFailed(network.refusals().recent()
+                        .filter(each -> hasPart(filter, each.getAddress(), each.getReason())).toList())
+                .build();
+    }
+
+    private ClientsResponse ofTopic(String name, String filter, long uptimeMs) throws InterruptedException {
+        TopicImage topic = broker.images().get().topics().topic(name);
+        if (topic == null)
+            return ClientsResponse.getDefaultInstance();
+        FirstClients<TopicClient> first = new FirstClients<>(ClientOrder.LATEST);
+        long rememberedMs = uptimeMs;
+        for (ShardReplicas each : broker.replicas().shards()) {
+            TopicUses uses = network.counters().clientsOf(each.shard()).uses();
+            ShardSlices.read(each.shard(), uses::clients,
+                    (client, _) -> client.describe(topic, broker.clock().monotonicNanos())
+                            .filter(use -> matches(use.getClient(), filter)).forEach(first::add));
+            rememberedMs = Math.min(rememberedMs, uses.rememberedMs(broker.clock().monotonicNanos()));
+        }
+        return ClientsResponse.newBuilder().addAllTopicClients(first.lastFirst).setCount(first.count)
+                .setRememberedMs(rememberedMs).build();
+    }
+
+    private boolean isBroker(ConnectionStatus connection) {
+        return connection.getListener().equals(broker.config().listeners().interBroker())
+                && connection.getClient().getClientId().equals(BrokerLink.CLIENT_ID);
+    }
+
+    private static boolean matches(ClientName client, String filter) {
+        return hasPart(filter, client.getUser(), client.getAddress(), client.getClientId(),
+                client.getSoftware());
+    }
+
+    private static boolean hasPart(String part, String... texts) {
+        return part.isEmpty()
+                || Stream.of(texts).anyMatch(each -> each.toLowerCase(Locale.ROOT).contains(part));
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        pool.close(0);
+    }
+}

@@ -4,7 +4,6 @@ import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.show.ConsoleText;
 import java.io.PrintWriter;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine;
@@ -71,8 +70,9 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
         String hint = hints(error.getCommandLine().getCommandSpec()).get(option);
         if (hint != null)
             return " (" + hint + ")";
-        List<String> nearest = error.getSuggestions();
-        return nearest.isEmpty() ? "" : " (did you mean '" + nearest.getFirst() + "'?)";
+        return error.getSuggestions().stream()
+                .filter(each -> HarmlessWords.contains(error.getCommandLine(), each)).findFirst()
+                .map(each -> " (did you mean '" + each + "'?)").orElse("");
     }
 
     private static Map<String, String> hints(CommandSpec command) {

@@ -7,6 +7,8 @@ import java.io.StringWriter;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -59,6 +61,15 @@ class TidemarkTest {
     void anOptionMayComeBeforeTheCommand() {
         assertThat(run("--debug", "topics", "--help")).isZero();
         assertThat(out.toString()).startsWith("Usage: tidemark topics");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"topics delet, delete", "topics details, delete", "topics rmm, rm", "groups rest, reset",
+        "transactions about, abort", "brokers register, unregister", "elect clean, unclean",
+        "topics delete t --ye, --yes"})
+    void aSuggestionIsNeverDestructive(String words, String destructive) {
+        assertThat(run(words.split(" "))).isEqualTo(2);
+        assertThat(err.toString()).doesNotContainPattern("did you mean '[^']*" + destructive + "'");
     }
 
     @Test

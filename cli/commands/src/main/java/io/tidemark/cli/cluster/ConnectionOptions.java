@@ -4,6 +4,8 @@ import io.tidemark.cli.CommandException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,9 @@ public class ConnectionOptions {
     private static final String CONFIG_VARIABLE = "TIDEMARK_COMMAND_CONFIG";
     private static final String DEFAULT_BOOTSTRAP = "127.0.0.1:9092";
 
+    private static final String PROFILE_VARIABLE = "TIDEMARK_PROFILE";
+    public static final String PROFILE_DESCRIPTION = "A cluster that 'tidemark profiles add' has named (default without -b: $"
+            + PROFILE_VARIABLE + ").";
     public static final String SERVERS_DESCRIPTION = "The bootstrap servers (default: $" + BOOTSTRAP_VARIABLE
             + ", else " + DEFAULT_BOOTSTRAP + ").";
 
@@ -26,12 +31,20 @@ public class ConnectionOptions {
             + CONFIG_VARIABLE + ").")
     private @Nullable Path commandConfig;
 
+    @Option(names = "--profile", paramLabel = "NAME", description = PROFILE_DESCRIPTION)
+    private @Nullable String profile;
+
     /** Returns the options of a command that has other names for them. */
     public static ConnectionOptions of(@Nullable String bootstrapServers, @Nullable Path commandConfig) {
         ConnectionOptions options = new ConnectionOptions();
         options.bootstrapServers = bootstrapServers;
         options.commandConfig = commandConfig;
         return options;
+    }
+
+    public ConnectionOptions withProfile(@Nullable String name) {
+        profile = name;
+        return this;
     }
 
     /** Connects to the cluster. */
@@ -63,13 +76,38 @@ public class ConnectionOptions {
                 || moreSettings.containsKey(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG)
                 || moreSettings.containsKey(AdminClientConfig.BOOTSTRAP_CONTROLLERS_CONFIG);
         // The default file's credentials must not go to another cluster.
-        Path file = commandConfig != null || namesCluster ? commandConfig : defaultConfig();
+        Path file = profileFile(namesCluster)
+                .orElse(commandConfig != null || namesCluster ? commandConfig : defaultConfig());
         Map<String, Object> settings = new HashMap<>(file == null ? Map.of() : PropertiesFile.read(file));
         settings.putAll(moreSettings);
         if (bootstrapServers != null)
             settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
-        settings.computeIfAbsent(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, _ -> defaultServers());
+        settings.computeIfAbsent(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
+                _ -> Objects.requireNonNullElse(variable(BOOTSTRAP_VARIABLE), DEFAULT_BOOTSTRAP));
         return settings;
+    }
+
+    /** Returns the file of the profile that applies. */
+    public Optional<Path> profileFile() throws CommandException {
+        return profileFile(namesServers());
+    }
+
+    private Optional<Path> profileFile(boolean namesCluster) throws CommandException {
+        String name = profile != null || namesCluster ? profile : variable(PROFILE_VARIABLE);
+        if (name == null)
+            return Optional.empty();
+        if (namesCluster || commandConfig != null)
+            throw new CommandException("The profile '" + name
+                    + "' has its own servers and settings; name either these or a profile");
+        if (profile == null && (variable(BOOTSTRAP_VARIABLE) != null || variable(CONFIG_VARIABLE) != null))
+            throw new CommandException("It is unclear which cluster is meant: unset %s, or %s and %s"
+                    .formatted(PROFILE_VARIABLE, BOOTSTRAP_VARIABLE, CONFIG_VARIABLE));
+        return Optional.of(ProfileFiles.require(name));
+    }
+
+    private static @Nullable String variable(String name) {
+        String value = System.getenv(name);
+        return value == null || value.isBlank() ? null : value;
     }
 
     /** The file of {@code --command-config}; null if there is none. */
@@ -78,13 +116,8 @@ public class ConnectionOptions {
     }
 
     private static @Nullable Path defaultConfig() {
-        String file = System.getenv(CONFIG_VARIABLE);
-        return file == null || file.isBlank() ? null : Path.of(file);
-    }
-
-    private static String defaultServers() {
-        String servers = System.getenv(BOOTSTRAP_VARIABLE);
-        return servers == null || servers.isBlank() ? DEFAULT_BOOTSTRAP : servers;
+        String file = variable(CONFIG_VARIABLE);
+        return file == null ? null : Path.of(file);
     }
 
     /** Reads from a cluster. */

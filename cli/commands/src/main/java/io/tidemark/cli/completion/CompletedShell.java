@@ -51,7 +51,7 @@ enum CompletedShell {
             }
             _tidemark_complete() {
               [ -z "${ZSH_VERSION-}" ] || emulate -L sh
-              local program="$1" called='' option='' value='' servers='' config='' registry='' word kind name rest
+              local program="$1" called='' option='' value='' servers='' config='' registry='' profile='' word kind name rest
               shift
               while [ $# -gt 1 ]; do
                 word=$1
@@ -61,6 +61,7 @@ enum CompletedShell {
                     -b | --bootstrap-server) servers=$word ;;
                     --command-config) config=$word ;;
                     --registry) registry=$word ;;
+                    --profile) profile=$word ;;
                   esac
                   option=''
                   continue
@@ -69,6 +70,7 @@ enum CompletedShell {
                   --bootstrap-server=*) servers=${word#*=} ;;
                   --command-config=*) config=${word#*=} ;;
                   --registry=*) registry=${word#*=} ;;
+                  --profile=*) profile=${word#*=} ;;
                   -*=*) ;;
                   -*)
                     value=$(_tidemark_lookup "$called" opt also "$word")
@@ -120,6 +122,7 @@ enum CompletedShell {
                   [ -z "$servers" ] || set -- "$@" --bootstrap-server "$servers"
                   [ -z "$config" ] || set -- "$@" --command-config "$config"
                   [ -z "$registry" ] || set -- "$@" --registry "$registry"
+                  [ -z "$profile" ] || set -- "$@" --profile "$profile"
                   { timeout -s KILL 1 "$program" "$@" < /dev/null; } 2> /dev/null
                   ;;
               esac

@@ -76,11 +76,17 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
     @Option(names = "--until-end", description = "Stop at the end offsets that the partitions had at the start.")
     private boolean untilEnd;
 
+    @Option(names = "--until", paramLabel = "POSITION", converter = Position.Converter.class, description = "Stop before this position, at the latest as --until-end does.")
+    private @Nullable Position until;
+
     @Option(names = "--timeout", paramLabel = "TIME", converter = Durations.class, description = "Stop when no record has arrived for this long, such as 30s.")
     private Duration timeout = ConsumeLimits.FOREVER;
 
     @Option(names = "--keys", description = "Print the key and a tab before each value.")
     private boolean keys;
+
+    @Option(names = "--headers", description = "Begin each line with the headers, as NAME=VALUE with commas between, and a tab.")
+    private boolean headers;
 
     @Option(names = "--json", description = "One JSON object per line: partition, offset, timestamp, key, value, headers.")
     private boolean json;
@@ -97,8 +103,10 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
             List<TopicPartition> partitions = TopicPartitions.read(clusterClient, topic,
                     partition == null ? List.of() : List.of(partition), AclOperation.READ);
             LogOffsets offsets = new LogOffsets(clusterClient, isolation);
-            Map<TopicPartition, Long> ends = untilEnd || last != null ? offsets.latest(partitions) : Map.of();
-            ConsumeLimits limits = new ConsumeLimits(max, timeout, untilEnd ? ends : Map.of());
+            boolean hasEnd = untilEnd || until != null;
+            Map<TopicPartition, Long> ends = hasEnd || last != null
+                    ? offsets.at(until == null ? End.LATEST : until, partitions) : Map.of();
+            ConsumeLimits limits = new ConsumeLimits(max, timeout, hasEnd ? ends : Map.of());
             Consumer<byte[], byte[]> consumer = clusterClient.consumer(requiredConfig(), DEFAULTS);
             ConsumeLoop loop = new ConsumeLoop(consumer, printer(registry), out(), limits,
                     SystemClock.INSTANCE);
@@ -121,9 +129,9 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
     private RecordPrinter printer(@Nullable RegistryClient registry) {
         if (registry != null) {
             DecodingPrinters printers = decoding.printers(registry, topic, err());
-            return json ? printers.json(out()) : printers.text(out(), keys);
+            return json ? printers.json(out()) : printers.text(out(), keys, headers);
         }
-        RecordPrinter plain = json ? RecordPrinter.json(out()) : RecordPrinter.text(out(), keys);
+        RecordPrinter plain = json ? RecordPrinter.json(out()) : RecordPrinter.text(out(), keys, headers);
         return Terminal.isOut() ? new DecodingHint(plain, err()) : plain;
     }
 
@@ -150,6 +158,8 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
             throw usageError(
                     "With --group, --from must be earliest or latest; use 'tidemark groups reset' to "
                             + "change a group's offsets");
+        if (json && headers)
+            throw usageError("--headers cannot be used with --json, which includes the headers");
         if (json && keys)
             throw usageError("--keys cannot be used with --json, which includes the keys");
         if (last != null && (group != null || spec.commandLine().getParseResult().hasMatchedOption("--from")))

@@ -37,8 +37,9 @@ public final class DecodingPrinters {
         this.err = err;
     }
 
-    public RecordPrinter text(PrintWriter out, boolean withKeys) {
-        return record -> out.print((withKeys ? textOf(record, RecordPart.KEY) + '\t' : "")
+    public RecordPrinter text(PrintWriter out, boolean withKeys, boolean withHeaders) {
+        return record -> out.print((withHeaders ? RecordPrinter.headers(record) : "")
+                + (withKeys ? textOf(record, RecordPart.KEY) + '\t' : "")
                 + textOf(record, RecordPart.VALUE) + '\n');
     }
 

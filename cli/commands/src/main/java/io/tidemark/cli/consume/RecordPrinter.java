@@ -2,9 +2,12 @@ package io.tidemark.cli.consume;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.record.RecordJson;
+import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +16,11 @@ public interface RecordPrinter {
     /** Prints a record, or nothing of it if it fails. */
     void print(ConsumerRecord<byte[], byte[]> record) throws CommandException;
 
-    /** Prints each value on a line, optionally after the key and a tab. */
-    static RecordPrinter text(PrintWriter out, boolean withKeys) {
+    /** Prints each value on a line, optionally after the headers and the key, with tabs between them. */
+    static RecordPrinter text(PrintWriter out, boolean withKeys, boolean withHeaders) {
         return record -> {
+            if (withHeaders)
+                out.print(headers(record));
             if (withKeys) {
                 out.print(text(record.key()));
                 out.print('\t');
@@ -29,6 +34,14 @@ public interface RecordPrinter {
     static RecordPrinter json(PrintWriter out) {
         JsonLines lines = new JsonLines(out);
         return record -> lines.write(RecordJson.of(record));
+    }
+
+    /** Returns the headers and a tab. One whose value is null has only its name. */
+    static String headers(ConsumerRecord<byte[], byte[]> record) {
+        return Stream.of(record.headers().toArray())
+                .map(each -> ConsoleText
+                        .sanitize(each.key() + (each.value() == null ? "" : "=" + text(each.value()))))
+                .collect(Collectors.joining(",", "", "\t"));
     }
 
     /** Returns a key or value as text. */

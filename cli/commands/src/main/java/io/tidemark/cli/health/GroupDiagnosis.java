@@ -119,7 +119,7 @@ public final class GroupDiagnosis {
                         + (transaction.openMs() == null ? ""
                                 : ", since " + Wording.duration(transaction.openMs()) + " ago")
                         + ".",
-                "End or repair that producer: its transaction is aborted after its transaction.timeout.ms, or at once when a producer with the same transactional id starts.")
+                "End or repair that producer: its transaction is aborted after its transaction.timeout.ms, or at once when a producer with the same transactional id starts. 'tidemark transactions abort' ends it, too.")
                 .affecting(PartitionNames.ofNames(List.of(partition.name())));
     }
 

@@ -24,6 +24,9 @@ abstract class TargetCommand extends ConsoleCommand implements OptionHints {
     @Option(names = "--target-config", paramLabel = "FILE", description = "Client properties for this cluster. They are never sent to the source.")
     private @Nullable Path targetConfig;
 
+    @Option(names = "--profile", paramLabel = "NAME", description = ConnectionOptions.PROFILE_DESCRIPTION)
+    private @Nullable String profile;
+
     private @Nullable ClusterClient connected;
 
     /** Returns the exit code. */
@@ -31,7 +34,8 @@ abstract class TargetCommand extends ConsoleCommand implements OptionHints {
 
     @Override
     public final Integer call() throws CommandException {
-        try (ClusterClient cluster = ConnectionOptions.of(servers, targetConfig).connect()) {
+        try (ClusterClient cluster = ConnectionOptions.of(servers, targetConfig).withProfile(profile)
+                .connect()) {
             logIn(cluster);
             connected = cluster;
             return run(MirrorClient.of(cluster));

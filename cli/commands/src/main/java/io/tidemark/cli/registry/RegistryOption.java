@@ -22,7 +22,9 @@ public final class RegistryOption {
     /** Creates a client with the settings of the cluster's clients; it connects at its first request. */
     public RegistryClient open(ConnectionOptions cluster) throws CommandException {
         RegistryProperties properties = RegistryProperties.of(cluster.settings(Map.of()));
-        return new RegistryClient(new RegistryTransport(properties.addresses(urls, System.getenv(VARIABLE)),
+        // The variable may be meant for another cluster, which must not get a profile's credentials.
+        String variable = cluster.profileFile().isPresent() ? null : System.getenv(VARIABLE);
+        return new RegistryClient(new RegistryTransport(properties.addresses(urls, variable),
                 properties, "--registry", "--command-config"));
     }
 }

@@ -85,6 +85,9 @@ public final class SearchCommand extends ConnectingCommand {
     @Option(names = "--isolation", paramLabel = "LEVEL", defaultValue = "READ_COMMITTED", description = "read_uncommitted includes open and aborted transactions (default: read_committed).")
     private IsolationLevel isolation;
 
+    @Option(names = "--headers", description = "Print the headers before the key.")
+    private boolean headers;
+
     @Option(names = "--json", description = "One JSON object per line, as of consume. Otherwise partition, offset, key and value, with tabs between them.")
     private boolean json;
 
@@ -143,9 +146,9 @@ public final class SearchCommand extends ConnectingCommand {
 
     private RecordPrinter printer(@Nullable RegistryClient registry) {
         if (registry == null)
-            return json ? RecordPrinter.json(out()) : RecordPrinter.text(out(), true);
+            return json ? RecordPrinter.json(out()) : RecordPrinter.text(out(), true, headers);
         DecodingPrinters printers = decoding.printers(registry, topic, err());
-        return json ? printers.json(out()) : printers.text(out(), true);
+        return json ? printers.json(out()) : printers.text(out(), true, headers);
     }
 
     private void report(SearchCursor cursor, List<String> notes) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.config.ConfigResource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows topics with their partitions and settings. */
-@Command(name = "describe", description = "Shows where a topic's partitions are, which replicas are out of sync, and the settings "
+@Command(name = "describe", description = "Shows where a topic's partitions are, which replicas are out of sync, their offsets and sizes, and the settings "
         + "that differ from the default.", footer = {"", "Example:", "  tidemark topics describe orders"})
 final class DescribeTopicsCommand extends ConnectingCommand {
     @Mixin
@@ -35,8 +36,12 @@ final class DescribeTopicsCommand extends ConnectingCommand {
         MetadataFreshness freshness;
         try (ClusterClient clusterClient = options.connect()) {
             freshness = clusterClient.checkFreshness();
+            List<TopicDescription> described = new ArrayList<>();
             for (String name : names)
-                topics.add(new DescribedTopic(clusterClient.topic(name), configs(clusterClient, name)));
+                described.add(clusterClient.topic(name));
+            TopicLogs logs = TopicLogs.read(clusterClient, described);
+            for (TopicDescription each : described)
+                topics.add(new DescribedTopic(each, configs(clusterClient, each.name()), logs));
         }
         JsonLines lines = new JsonLines(out());
         String gap = "";

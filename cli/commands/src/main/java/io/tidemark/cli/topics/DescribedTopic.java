@@ -4,18 +4,33 @@ import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.configs.ResourceConfigs;
 import io.tidemark.cli.show.BrokerIdList;
 import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.cli.show.DataSize;
+import io.tidemark.cli.show.JsonLines.Inline;
+import io.tidemark.cli.show.JsonLines.OmitNull;
 import io.tidemark.cli.show.Table;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.jspecify.annotations.Nullable;
 
 /** A topic with its partitions and configs. */
-record DescribedTopic(TopicDescription topic, List<ConfigEntry> configs) {
+record DescribedTopic(TopicDescription topic, List<ConfigEntry> configs, TopicLogs logs) {
+
+    /** The leader's log; {@code endOffset} is its high watermark. */
+    private record LogExtent(long startOffset, long endOffset, long localBytes,
+            @OmitNull @Nullable Long remoteBytes) {}
+
+    private Optional<LogExtent> extent(TopicPartitionInfo partition) {
+        return logs.ofLeader(topic.name(), partition)
+                .map(log -> new LogExtent(log.getStartOffset(), log.getHighWatermark(), log.getLocalBytes(),
+                        log.hasRemoteBytes() ? (Long) log.getRemoteBytes() : null));
+    }
+
     void print(PrintWriter out) {
         TopicSummary summary = TopicSummary.of(topic);
         out.println("%s: %s, %s of each, id %s".formatted(topic.name(),
@@ -30,21 +45,27 @@ record DescribedTopic(TopicDescription topic, List<ConfigEntry> configs) {
                     BrokerIdList.text(BrokerIdList.of(each.isr())),
                     BrokerIdList.text(TopicSummary.outOfSync(each)));
         partitions.print(out, "  ");
+        Table sizes = new Table("LOG", "START", "END", "LOCAL SIZE", "REMOTE SIZE");
+        for (TopicPartitionInfo each : topic.partitions())
+            extent(each).ifPresent(log -> sizes.row(topic.name() + "-" + each.partition(), log.startOffset(),
+                    log.endOffset(), DataSize.format(log.localBytes()),
+                    log.remoteBytes() == null ? null : DataSize.format(log.remoteBytes())));
         Table settings = new Table("CONFIG", "VALUE", "SET FOR");
         configs.forEach(each -> settings.row(each.name(), ResourceConfigs.shownValue(each), setFor(each)));
         settings.print(out, "  ");
+        sizes.print(out, "  ");
     }
 
     Record json() {
         record Partition(int partition, @Nullable Integer leader, List<Integer> replicas, List<Integer> isr,
-                List<Integer> outOfSync) {}
+                List<Integer> outOfSync, @Inline @Nullable LogExtent log) {}
         record Line(String topic, String id, boolean internal, List<Partition> partitions,
                 Map<String, String> configs) {}
         List<Partition> partitions = topic.partitions().stream()
                 .map(each -> new Partition(each.partition(),
                         TopicPartitions.hasLeader(each) ? (Integer) each.leader().id() : null,
                         BrokerIdList.of(each.replicas()), BrokerIdList.of(each.isr()),
-                        TopicSummary.outOfSync(each)))
+                        TopicSummary.outOfSync(each), extent(each).orElse(null)))
                 .toList();
         Map<String, String> values = new LinkedHashMap<>();
         configs.forEach(each -> values.put(each.name(), each.value()));

@@ -75,7 +75,7 @@ final class AddUserCommand extends ConnectingCommand {
 
     /** The settings of this command without its own login. */
     private ClientConfig clientConfig() throws CommandException {
-        Path own = options.commandConfig();
+        Path own = options.profileFile().orElse(options.commandConfig());
         ClientConfig config = ClientConfig.withoutLogin(own == null ? Map.of() : PropertiesFile.read(own));
         if (file != null && Files.exists(file))
             throw new CommandException(file + " exists already; --write-config takes a new file");

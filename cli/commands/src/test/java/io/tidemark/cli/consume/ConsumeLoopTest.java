@@ -52,7 +52,7 @@ class ConsumeLoopTest {
 
     private void read(Writer to, long max, Map<TopicPartition, Long> ends) {
         PrintWriter out = new PrintWriter(to);
-        ConsumeLoop loop = new ConsumeLoop(consumer, RecordPrinter.text(out, false), out,
+        ConsumeLoop loop = new ConsumeLoop(consumer, RecordPrinter.text(out, false, false), out,
                 new ConsumeLimits(max, Duration.ofSeconds(1), ends), clock);
         loop.run(next -> {
             next.forEach((partition, offset) -> reported.put(partition, offset.offset()));

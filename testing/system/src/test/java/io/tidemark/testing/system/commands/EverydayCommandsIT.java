@@ -1,0 +1,164 @@
+package io.tidemark.testing.system.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tidemark.common.port.SystemClock;
+import io.tidemark.testing.cluster.Command;
+import io.tidemark.testing.cluster.InProcessCommand;
+import io.tidemark.testing.cluster.TidemarkCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Searches, transactions, moves and profiles, on three nodes. */
+@Timeout(180)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class EverydayCommandsIT {
+    private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home"), "bin", "tidemark");
+
+    private TidemarkCluster cluster;
+
+    @BeforeAll
+    void start(@TempDir Path directory) throws Exception {
+        cluster = TidemarkCluster.create(directory, LAUNCHER, 3,
+                TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS + """
+                        remote.log.storage.system.enable=true
+                        remote.log.storage.url=%s
+                        log.retention.check.interval.ms=200
+                        log.initial.task.delay.ms=0
+                        remote.log.manager.task.interval.ms=200
+                        """.formatted(Files.createDirectory(directory.resolve("store")).toUri()));
+        cluster.startAll();
+    }
+
+    @AfterAll
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void consumeEndsBeforeAnOffsetOrATimeAndPrintsHeaders() throws Exception {
+        output("topics create timed --partitions 1");
+        long startMs = SystemClock.INSTANCE.wallMs();
+        List<Header> headers = List.of(new RecordHeader("a", new byte[] {'1'}),
+                new RecordHeader("empty", new byte[0]), new RecordHeader("none", null));
+        try (Producer<String, String> producer = producer("acks", "all")) {
+            for (int i = 0; i < 4; i++)
+                producer.send(new ProducerRecord<>("timed", 0, startMs + i, "k", "v" + i, headers)).get();
+        }
+
+        assertThat(output("consume timed --from 1 --until 3")).isEqualTo("v1\nv2\n");
+        assertThat(output("consume timed --headers --keys --until @" + (startMs + 1)))
+                .isEqualTo("a=1,empty=,none\tk\tv0\n");
+        assertThat(output("consume timed --until 0")).isEmpty();
+        assertThat(output("topics describe timed --json"))
+                .contains("\"startOffset\":0,\"endOffset\":4,\"localBytes\":");
+    }
+
+    @Test
+    void anAbortedTransactionFencesItsProducerAndIsNotFound() throws Exception {
+        output("topics create payments --partitions 1");
+        try (Producer<String, String> producer = producer("transactional.id", "till")) {
+            producer.initTransactions();
+            assertThat(run("transactions abort till --yes").err()).contains("Nothing was aborted");
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("payments", "k", "v")).get();
+
+            assertThat(run("transactions abort till").err()).contains("add --yes");
+            assertThat(output("transactions list")).containsPattern("till +Ongoing");
+            assertThat(output("transactions list --open-for 1h --json")).isEmpty();
+            assertThat(output("transactions describe till --json")).contains("\"topic\":\"payments\"");
+            assertThat(run("search payments --key k").err()).contains("before an open transaction");
+            output("transactions abort till --yes");
+            assertThatThrownBy(producer::commitTransaction).isInstanceOf(KafkaException.class);
+        }
+
+        assertThat(run("search payments --key k").err()).contains("Found 0 records. Covered all 2 offsets");
+        assertThat(output("search payments --key k --isolation read_uncommitted")).isEqualTo("0\t0\tk\tv\n");
+    }
+
+    @Test
+    void aSearchReadsRemoteSegmentsInBothDirections() throws Exception {
+        output("topics create tiered --partitions 1 --config remote.storage.enable=true --config segment.bytes=1048576 --config local.retention.bytes=1");
+        try (Producer<String, String> producer = producer("acks", "all")) {
+            for (int i = 0; i < 35; i++)
+                producer.send(
+                        new ProducerRecord<>("tiered", "k" + i % 17, i % 17 == 0 ? "v" : "x".repeat(100_000)))
+                        .get();
+        }
+        InProcessCommand.await(cluster, ended -> ended.out().matches("(?s).*\"localBytes\":\\d{1,6},.*"),
+                "topics", "describe", "tiered", "--json");
+
+        assertThat(output("topics describe tiered --json")).contains("\"startOffset\":0,", "remoteBytes");
+        assertThat(output("search tiered --key k0").lines()).containsExactly("0\t0\tk0\tv", "0\t17\tk0\tv",
+                "0\t34\tk0\tv");
+        assertThat(output("search tiered --key k0 --newest-first --max 2").lines())
+                .containsExactly("0\t34\tk0\tv", "0\t17\tk0\tv");
+    }
+
+    @Test
+    void aMoveKeepsTheNumberOfReplicasUnlessTold() {
+        output("topics create moved --partitions 1 --replicas 2");
+
+        assertThat(run("reassign move moved-0 --to 3").err()).contains("--change-replicas");
+        assertThat(run("reassign move moved-1 --to 3,1").err()).contains("There is no partition");
+        output("reassign move moved-0 --to 3,1,2 --change-replicas");
+        assertThat(output("reassign move moved-0 --to 3,1,2")).contains("Nothing has to move");
+    }
+
+    @Test
+    void aProfileSelectsItsClusterAndNeverAnother(@TempDir Path home) throws Exception {
+        Command tidemark = Command.in(home, LAUNCHER.toString())
+                .withEnvironment(Map.of("XDG_CONFIG_HOME", home.toString()));
+        tidemark.with("profiles", "add", "prod", "-b", cluster.bootstrapServers()).output();
+        Command list = tidemark.with("brokers", "list");
+        Duration patience = Duration.ofMinutes(1);
+
+        assertThat(PosixFilePermissions
+                .toString(Files.getPosixFilePermissions(home.resolve("tidemark/profiles/prod.properties"))))
+                .isEqualTo("rw-------");
+        assertThat(list.withEnvironment(Map.of("TIDEMARK_PROFILE", "prod")).output())
+                .contains(":" + cluster.clientPort(1));
+        assertThat(list.with("--profile", "prod", "-b", "127.0.0.1:1").run(patience).err())
+                .contains("its own servers");
+        assertThat(
+                list.withEnvironment(Map.of("TIDEMARK_PROFILE", "prod", "TIDEMARK_BOOTSTRAP", "127.0.0.1:1"))
+                        .run(patience).err())
+                .contains("unclear");
+        assertThat(tidemark.with("profiles", "list").output()).contains("1 profile");
+        tidemark.with("profiles", "remove", "prod").output();
+        assertThat(list.with("--profile", "prod").run(patience).err()).contains("There is no profile");
+    }
+
+    private Producer<String, String> producer(String key, String value) {
+        return new KafkaProducer<>(Map.of("bootstrap.servers", cluster.bootstrapServers(), key, value),
+                new StringSerializer(), new StringSerializer());
+    }
+
+    private Command.Ended run(String words) {
+        return InProcessCommand.execute(cluster, words.split(" "));
+    }
+
+    private String output(String words) {
+        Command.Ended ended = run(words);
+        assertThat(ended.exitCode()).as("%s", ended).isZero();
+        return ended.out();
+    }
+}

@@ -55,6 +55,8 @@ public record HostedLogService(ReplicaHost replicas) implements BrokerService {
         RemoteLog remote = status == null ? null : status.remote();
         if (remote != null)
             described.setRemoteBytes(remote.sizeInBytes());
+        if (tiering != null)
+            described.setStartOffset(Math.max(0, tiering.logStartOffset()));
         return described.build();
     }
 }

@@ -111,7 +111,7 @@ final class ResponseOrder {
         long nowNanos = timeouts.markActive();
         request.addTo(context.counters().requestsOf(connection.shard()), nowNanos, response);
         if (request instanceof UnansweredRequest.OfKafka kafka && !kafka.isOfFollower())
-            connection.activity().onServed(response == null ? kafka.body() : response, nowNanos);
+            connection.activity().onServed(response, kafka.unacknowledgedTopics(), nowNanos);
         try {
             if (response != null)
                 unsent.add(encode(request, response));

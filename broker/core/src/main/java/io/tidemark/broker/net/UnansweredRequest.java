@@ -3,6 +3,7 @@ package io.tidemark.broker.net;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.metrics.request.RequestMeters;
+import io.tidemark.broker.net.activity.ConnectionActivity;
 import io.tidemark.common.wire.DecodedRequest;
 import io.tidemark.common.wire.NodeStatusBody;
 import io.tidemark.common.wire.OutgoingFrame;
@@ -38,11 +39,11 @@ sealed interface UnansweredRequest {
      * @param isOfFollower whether it is a fetch of a follower
      */
     record OfKafka(ByteBuf frame, ApiKeys apiKey, short version, int correlationId, long sinceNanos,
-            boolean isOfFollower, @Nullable ApiMessage body) implements UnansweredRequest {
+            boolean isOfFollower, List<Object> unacknowledgedTopics) implements UnansweredRequest {
         static final long NOT_MEASURED = Long.MIN_VALUE;
 
         OfKafka(ByteBuf frame, ApiKeys apiKey, short version, int correlationId) {
-            this(frame, apiKey, version, correlationId, NOT_MEASURED, false, null);
+            this(frame, apiKey, version, correlationId, NOT_MEASURED, false, List.of());
         }
 
         /** @param nowNanos when the request arrived */
@@ -50,7 +51,7 @@ sealed interface UnansweredRequest {
             boolean isOfFollower = request.body() instanceof FetchRequestData fetch
                     && Math.max(fetch.replicaId(), fetch.replicaState().replicaId()) >= 0;
             return new OfKafka(frame, request.apiKey(), request.version(), request.correlationId(), nowNanos,
-                    isOfFollower, request.body());
+                    isOfFollower, ConnectionActivity.unacknowledgedTopics(request.body()));
         }
 
         @Override

@@ -91,7 +91,7 @@ final class BrokerServices {
             TransactionService transactions, MirrorController mirrors, ClientNetwork network) {
         return List.of(new CoordinatorService(broker), share, groups, transactions,
                 new MirrorService(broker, groups.coordinators(), mirrors, context.environment().faults()),
-                registry, new HostedLogService(replicas.host()),
+                registry, new HostedLogService(replicas.host(), context.images()),
                 new TrafficHistory(broker, network.counters()), new MetadataHistory(broker),
                 new ClientsService(broker, network, context.environment().faults()),
                 memory(broker, heapBytes));

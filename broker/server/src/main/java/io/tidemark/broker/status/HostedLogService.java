@@ -1,9 +1,11 @@
 package io.tidemark.broker.status;
 
 import io.tidemark.broker.api.FanOut;
+import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.status.HostedLog;
 import io.tidemark.common.status.HostedLogs;
 import io.tidemark.common.status.NodeStatusRequest;
@@ -13,12 +15,16 @@ import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.tier.RemoteLog;
 import io.tidemark.replication.tier.TierStatus;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicIdPartition;
 
 /** Adds the offsets and sizes of this broker's replicas of some topics to its status. Safe on any thread. */
-public record HostedLogService(ReplicaHost replicas) implements BrokerService {
+public record HostedLogService(ReplicaHost replicas, MetadataCache images) implements BrokerService {
     private static final int MAX_LOGS = 20_000;
 
     @Override
@@ -27,21 +33,34 @@ public record HostedLogService(ReplicaHost replicas) implements BrokerService {
             done.run();
             return;
         }
-        Set<String> topics = new HashSet<>(request.getLogTopicsList());
+        Map<ShardReplicas, List<TopicIdPartition>> wanted = request.getLogTopicsList().stream().distinct()
+                .flatMap(this::partitions).limit(MAX_LOGS)
+                .collect(Collectors.groupingBy(each -> replicas.of(each.topicPartition())));
         FanOut.<ShardReplicas, List<HostedLog>>run(replicas.shards(),
-                (shard, found) -> shard.shard().dispatch(() -> found.accept(read(shard, topics)),
+                (shard, found) -> shard.shard().dispatch(
+                        () -> found.accept(read(shard, wanted.getOrDefault(shard, List.of()))),
                         () -> found.accept(List.of())),
                 all -> {
                     response.setHostedLogs(HostedLogs.newBuilder()
-                            .addAllLogs(all.stream().flatMap(List::stream).limit(MAX_LOGS).toList()));
+                            .addAllLogs(all.stream().flatMap(List::stream).toList()));
                     done.run();
                 });
     }
 
-    private static List<HostedLog> read(ShardReplicas shard, Set<String> topics) {
-        return shard.partitions().stream()
-                .filter(each -> topics.contains(each.id().topic()) && !each.isOffline())
-                .limit(MAX_LOGS).map(HostedLogService::describe).toList();
+    private Stream<TopicIdPartition> partitions(String name) {
+        TopicImage topic = images.get().topics().topic(name);
+        return topic == null ? Stream.empty() : IntStream.range(0, topic.partitions().size())
+                .mapToObj(each -> new TopicIdPartition(topic.id(), each, name));
+    }
+
+    private static List<HostedLog> read(ShardReplicas shard, List<TopicIdPartition> wanted) {
+        List<HostedLog> logs = new ArrayList<>();
+        for (TopicIdPartition each : wanted) {
+            if (shard.find(each) instanceof ShardReplicas.PartitionLookup.Hosted(Partition partition)
+                    && !partition.isOffline())
+                logs.add(describe(partition));
+        }
+        return logs;
     }
 
     private static HostedLog describe(Partition partition) {

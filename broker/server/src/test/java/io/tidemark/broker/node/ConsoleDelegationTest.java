@@ -25,6 +25,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +41,7 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -179,6 +181,18 @@ class ConsoleDelegationTest {
 
             assertThatThrownBy(() -> firstValue(cluster, codec)).isInstanceOf(LinkRefusal.class)
                     .hasMessageContaining("limit");
+        }
+    }
+
+    @Test
+    void emptyHeadersCountAsTheObjectsThatTheyBecome() throws Exception {
+        create("headers");
+        try (ClusterClient cluster = clients.connect(user("admin", OFFICE));
+                Producer<byte[], byte[]> producer = cluster.producer(Map.of(), Map.of())) {
+            producer.send(new ProducerRecord<>("headers", 0, new byte[0], new byte[0],
+                    Collections.nCopies(20_000, new RecordHeader("", null)))).get();
+
+            assertThatThrownBy(() -> firstValue(cluster, "headers")).isInstanceOf(LinkRefusal.class);
         }
     }
 

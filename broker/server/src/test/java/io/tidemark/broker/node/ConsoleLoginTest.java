@@ -94,6 +94,7 @@ class ConsoleLoginTest {
                     connection.failed.authentication.delay.ms=1
                     http.listener=http://127.0.0.1:%4$d
                     console.read.only=true
+                    http.allowed.hosts=proxy.example
                     console.public.url=http://127.0.0.1:%4$d/console
                     console.oidc.authorization.url=http://127.0.0.1:%5$d/authorize?audience=tidemark
                     console.oidc.token.url=http://127.0.0.1:%5$d/token
@@ -156,6 +157,8 @@ class ConsoleLoginTest {
                     .contains("names another site");
             assertThat(post(action.path(), "", "Sec-Fetch-Site", "same-site").body())
                     .contains("names another site");
+            assertThat(post(action.path(), "", "Origin", "http://proxy.example:1").body())
+                    .contains("its own pages");
             assertThat(post(action.path(), "").body()).contains("This console is read-only");
         }
     }

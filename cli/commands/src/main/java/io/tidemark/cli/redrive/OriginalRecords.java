@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +27,9 @@ final class OriginalRecords {
     /** With more offsets than this between two records, the consumer goes to the second one instead of reading on. */
     private static final long MAX_READ_OVER = 1_000;
 
-    /** The bound on the keys and values that are returned together; one record may exceed it. */
+    /** The bound on the records that are returned together; one record may exceed it. */
     private static final long MAX_BYTES = 16 << 20;
+    private static final int HEADER_BYTES = 100;
 
     private final Consumer<byte[], byte[]> consumer;
     private final Clock clock;
@@ -102,6 +104,8 @@ final class OriginalRecords {
                 continue;
             found.put(new RecordPlace(partition, record.offset()), Optional.of(record));
             foundBytes += size(record.key()) + size(record.value());
+            for (Header each : record.headers())
+                foundBytes += HEADER_BYTES + each.key().length() + size(each.value());
             if (foundBytes >= MAX_BYTES)
                 return;
         }

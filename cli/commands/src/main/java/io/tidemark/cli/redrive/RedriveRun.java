@@ -28,14 +28,15 @@ import org.jspecify.annotations.Nullable;
 final class RedriveRun {
     static final String LETTERS_TOPIC = "errors.deadletterqueue.topic.name";
     /**
-     * Keeps responses small enough for the heap that the launcher sets for commands. A consumer that moves to another
-     * partition waits for its last fetch, so that must not wait for new records.
+     * A consumer that moves to another partition waits for its last fetch, so that must not wait for new records.
      */
     private static final Map<String, Object> CONSUMER = Map.of(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
             false,
             ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false, ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
             "earliest", ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 500, ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
-            5, ConsumerConfig.FETCH_MAX_BYTES_CONFIG,
+            5);
+    /** Keeps responses small enough for the heap that the launcher sets for commands. */
+    private static final Map<String, Object> DEFAULTS = Map.of(ConsumerConfig.FETCH_MAX_BYTES_CONFIG,
             8 << 20);
 
     /** The records of dead letters are in many places, so most of what a fetch returns is not needed. */
@@ -86,9 +87,9 @@ final class RedriveRun {
         try (Consumer<byte[], byte[]> forLetters = clusterClient.consumer(
                 with(CONSUMER, Map.of(ConsumerConfig.GROUP_ID_CONFIG, progressGroup,
                         ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed")),
-                Map.of());
+                DEFAULTS);
                 Consumer<byte[], byte[]> forOriginals = clusterClient.consumer(with(CONSUMER, ORIGINALS),
-                        Map.of())) {
+                        DEFAULTS)) {
             OriginalRecords originals = new OriginalRecords(forOriginals, clock);
             if (!isSending) {
                 run(letters,

@@ -22,6 +22,9 @@ public final class RestJson {
                     DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).build();
 
+    /** A text that is nested more deeply than this allows is not indented, which would multiply its size. */
+    private static final int MAX_INDENTS_PER_CHAR = 3;
+
     private RestJson() {}
 
     public static ObjectNode object() {
@@ -47,11 +50,19 @@ public final class RestJson {
         Separators separators = Separators.createDefaultInstance()
                 .withObjectFieldValueSpacing(Separators.Spacing.AFTER);
         try {
-            return MAPPER
+            JsonNode tree = MAPPER.readTree(text);
+            return indents(tree, 0) > (long) MAX_INDENTS_PER_CHAR * text.length() ? text : MAPPER
                     .writer(new DefaultPrettyPrinter(separators).withArrayIndenter(new DefaultIndenter()))
-                    .writeValueAsString(MAPPER.readTree(text));
+                    .writeValueAsString(tree);
         } catch (JsonProcessingException notJson) {
             return text;
         }
+    }
+
+    private static long indents(JsonNode node, int depth) {
+        long sum = depth;
+        for (JsonNode each : node)
+            sum += indents(each, depth + 1);
+        return sum;
     }
 }

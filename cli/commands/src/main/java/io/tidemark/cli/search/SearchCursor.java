@@ -16,7 +16,7 @@ import org.apache.kafka.common.Uuid;
  * How far a search has come. Immutable.
  *
  * @param missed how many of the passed offsets could not be searched
- * @param unavailable how many partitions were left out, since their offsets were unknown at the start
+ * @param unavailable how many partitions were left out from the start
  */
 public record SearchCursor(Uuid topicId, List<Span> spans, long missed, int unavailable) {
     /** A partition's search goes from one bound to the other, upwards or downwards, and is {@code at} a third. */
@@ -63,7 +63,7 @@ public record SearchCursor(Uuid topicId, List<Span> spans, long missed, int unav
                 isComplete() ? "all" : ConsoleText.number(covered() - missed) + " of",
                 ConsoleText.count(covered() + left(), "offset"),
                 ConsoleText.count(spans.size(), "partition"), unavailable == 0 ? ""
-                        : ", and nothing of " + ConsoleText.count(unavailable, "unavailable partition"));
+                        : ", and nothing of " + ConsoleText.count(unavailable, "other partition"));
     }
 
     public SearchCursor map(UnaryOperator<Span> change) {

@@ -35,6 +35,15 @@ class OriginalRecordsTest {
     }
 
     @Test
+    void headersCountTowardsTheMemory() throws Exception {
+        consumer.log(BILLS, 0, 4, LongStream.range(0, 4).mapToObj(
+                offset -> LetterFixture.record(BILLS, offset, 0, null, "", Map.of("h", "x".repeat(7 << 20))))
+                .toList());
+
+        assertThat(originals.read(places(BILLS, 0, 1, 2, 3))).hasSize(3);
+    }
+
+    @Test
     void recordsAreFoundOrGone() throws Exception {
         consumer.log(LetterFixture.ORDERS, 10, 9_000,
                 records(LetterFixture.ORDERS, "v", 10, 11, 13, 14, 15, 16, 17, 18, 19, 20, 8_000));

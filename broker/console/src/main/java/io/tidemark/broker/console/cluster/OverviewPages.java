@@ -70,7 +70,8 @@ public final class OverviewPages {
         ObservedCluster cluster = new ClusterReader(visit.cluster()).readAll();
         ClusterDiagnosis diagnosis = ClusterDiagnosis.of(cluster);
         // Without a quorum, the time has gone into waiting.
-        long workMs = cluster.quorum() instanceof ObservedQuorum.Led ? visit.clock().monotonicMs() - startMs : 0;
+        long workMs = cluster.quorum() instanceof ObservedQuorum.Led ? visit.clock().monotonicMs() - startMs
+                : 0;
         return new PagePart(new HealthVerdict(new StatusText(cluster, diagnosis, diagnosis.findings()),
                 Math.clamp(REST_FACTOR * workMs, MIN_DIAGNOSIS_INTERVAL_MS,
                         MAX_DIAGNOSIS_INTERVAL_MS)));

@@ -1,21 +1,22 @@
 package io.tidemark.broker.console.link;
 
 import io.tidemark.cli.show.DataSize;
+import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.RecordInput;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.network.ChannelState;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.record.internal.DefaultRecordBatch;
-import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
 
 /** Bounds what one response takes of the node's heap. A consumer would decompress batches of any size. */
 record ResponseLimit(int maxBytes) {
+    /** What a header counts beside its content, since it becomes several objects. */
+    private static final int BYTES_PER_HEADER = 40;
+
     /** Returns whether the records of a response, if it has any, are within the limit once they are decompressed. */
     boolean admitsRecords(ByteBuffer request, ByteBuffer response) {
         if (request.getShort(Integer.BYTES) != ApiKeys.FETCH.id)
@@ -25,8 +26,10 @@ record ResponseLimit(int maxBytes) {
         long leftBytes = maxBytes;
         for (var partition : fetched.data().responses().stream().flatMap(each -> each.partitions().stream())
                 .toList()) {
-            for (RecordBatch batch : FetchResponse.recordsOrFail(partition).batches()) {
-                leftBytes -= decompressedBytes(batch, leftBytes + 1);
+            MemoryRecords records = (MemoryRecords) FetchResponse.recordsOrFail(partition);
+            RecordBatch batch = new RecordBatch();
+            for (int at = 0; at < records.validBytes(); at += batch.sizeInBytes()) {
+                leftBytes -= decompressedBytes(batch.wrap(records.buffer().slice(), at), leftBytes + 1);
                 if (leftBytes < 0)
                     return false;
             }
@@ -36,16 +39,17 @@ record ResponseLimit(int maxBytes) {
 
     /** Counts up to a bound, which is also the result for a batch that cannot be read. */
     private static long decompressedBytes(RecordBatch batch, long bound) {
-        if (!batch.isCompressed())
-            return batch.sizeInBytes();
-        if (!(batch instanceof DefaultRecordBatch current))
-            return bound;
-        try (InputStream records = current.recordInputStream(BufferSupplier.NO_CACHING)) {
-            long bytes = 0;
-            while (bytes < bound && records.read() >= 0)
-                bytes += 1 + records.skip(bound - bytes);
-            return bytes;
-        } catch (IOException | KafkaException e) {
+        try (RecordInput records = new RecordInput(batch)) {
+            long headerBytes = 0;
+            for (int i = 0; i < batch.recordCount(); i++) {
+                records.next(bound - records.position());
+                records.firstBytes(records.number(), 0);
+                records.firstBytes(records.number(), 0);
+                headerBytes += BYTES_PER_HEADER * Math.clamp(records.number(), 0, bound);
+                records.skipRemaining();
+            }
+            return records.position() + headerBytes;
+        } catch (IOException | RuntimeException e) {
             return bound;
         }
     }

@@ -17,6 +17,7 @@ import io.tidemark.cli.reassign.OngoingReassignments;
 import io.tidemark.cli.reassign.Reassignments;
 import io.tidemark.common.status.NodeStatusRequest;
 import java.util.List;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /** Shows and cancels the moves of partitions. */
@@ -24,14 +25,14 @@ public final class ReassignmentPages {
     public record ReassignmentList(Paged<PlannedMove> moves, CopyStatus status,
             String automaticBalance) implements View {}
 
-    public record CancelMovesForm(String topic, int partitions) implements View {}
+    public record CancelMovesForm(String topic, List<TopicPartition> partitions) implements View {}
 
     private ReassignmentPages() {}
 
     public static void addTo(Routes routes) {
         routes.page("reassignments", ReassignmentPages::list);
         routes.page("reassignments-cancel", visit -> new FullPage(MenuItem.REASSIGNMENTS, "Cancel moves",
-                new CancelMovesForm(visit.require("topic"), moving(visit).size())));
+                new CancelMovesForm(visit.require("topic"), moving(visit))));
         routes.action("reassignments-cancel", ReassignmentPages::cancel);
         BalancePages.addTo(routes);
     }
@@ -51,7 +52,9 @@ public final class ReassignmentPages {
     }
 
     private static PageResult cancel(Visit visit) throws CommandException {
-        List<TopicPartition> partitions = moving(visit);
+        Set<String> shown = Set.copyOf(visit.all("partition"));
+        List<TopicPartition> partitions = moving(visit).stream()
+                .filter(each -> shown.contains(Integer.toString(each.partition()))).toList();
         visit.requireConfirmation(visit.require("topic"));
         Reassignments reassignments = new Reassignments(visit.cluster());
         reassignments.cancel(partitions);

@@ -105,6 +105,8 @@ public final class RecordListPages {
         if (rows.cursor().left() > 0)
             rows.notes()
                     .add("The tail has left out " + Formats.count(rows.cursor().left(), "offset") + " here");
+        if (spans.size() > last.spans().size())
+            rows.notes().add("The tail includes more partitions from here on, without their earlier records");
         return new TailRows(rows);
     }
 

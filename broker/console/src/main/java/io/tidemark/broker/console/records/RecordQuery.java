@@ -55,12 +55,18 @@ record RecordQuery(Visit visit) {
         TopicDescription topic = visit.cluster().topic(visit.require("topic"), AclOperation.READ);
         boolean isOldestFirst = visit.text("order").equals("oldest")
                 || (!visit.flag("order") && visit.flag("from"));
-        return new SearchBounds(from, until, !isOldestFirst,
+        List<TopicPartition> wanted = partitions(TopicPartitions.of(topic));
+        int leftOut = Math.max(0, wanted.size() - MAX_PARTITIONS);
+        if (leftOut > 0)
+            notes.accept("This leaves out the partitions %d-%d: name them above, or use 'tidemark search'"
+                    .formatted(wanted.get(MAX_PARTITIONS).partition(), wanted.getLast().partition()));
+        SearchCursor start = new SearchBounds(from, until, !isOldestFirst,
                 visit.flag("uncommitted") ? IsolationLevel.READ_UNCOMMITTED : IsolationLevel.READ_COMMITTED)
-                .resolve(visit.cluster(), topic, partitions(TopicPartitions.of(topic), notes), notes);
+                .resolve(visit.cluster(), topic, wanted.subList(0, wanted.size() - leftOut), notes);
+        return new SearchCursor(start.topicId(), start.spans(), 0, start.unavailable() + leftOut);
     }
 
-    private List<TopicPartition> partitions(List<TopicPartition> all, Consumer<String> notes)
+    private List<TopicPartition> partitions(List<TopicPartition> all)
             throws CommandException {
         Matcher range = PARTITIONS
                 .matcher(visit.flag("partition") ? visit.text("partition").strip() : "0-" + (all.size() - 1));
@@ -68,11 +74,7 @@ record RecordQuery(Visit visit) {
         int last = range.matches() && range.group(2) != null ? Integer.parseInt(range.group(2)) : first;
         if (first > last || last >= all.size())
             throw new CommandException("Name a partition, or a range within 0-" + (all.size() - 1));
-        int end = Math.min(last + 1, first + MAX_PARTITIONS);
-        if (end <= last)
-            notes.accept("This leaves out the partitions " + end + "-" + last
-                    + ": name them above, or use 'tidemark search'");
-        return all.subList(first, end);
+        return all.subList(first, last + 1);
     }
 
 }

@@ -60,6 +60,10 @@ public final class ConsoleApplication {
         if (handler == null)
             return renderer.failure(new PageFailure(404, "There is no such page"));
         boolean isChange = !call.method().equals("GET");
+        // Only a page of the same origin can add this header. Behind a proxy, Origin alone may not tell.
+        if (isChange && call.headers().containsKey("origin") && !call.headers().containsKey("hx-request"))
+            return renderer.failure(new PageFailure(403,
+                    "The console takes changes only from its own pages, with JavaScript on"));
         if (isChange && setup.isReadOnly())
             return renderer.failure(new PageFailure(403, "This console is read-only (console.read.only)"));
         try (Visit visit = new Visit(call, setup, clients)) {

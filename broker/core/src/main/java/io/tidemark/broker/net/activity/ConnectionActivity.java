@@ -5,6 +5,7 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.status.ClientName;
 import io.tidemark.common.status.ConnectionStatus;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** The recent traffic and the last troubles of one connection. */
 public final class ConnectionActivity {
     private static final int MAX_NAME_CHARS = 250;
+    private static final int MAX_UNACKNOWLEDGED_TOPICS = 256;
     private static final long RATE_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long NEVER = Long.MIN_VALUE;
 
@@ -114,24 +116,36 @@ public final class ConnectionActivity {
                 clock.monotonicNanos());
     }
 
-    /** Notes the topics whose records were written or read, by a response, or by a request that gets none. */
-    public void onServed(@Nullable ApiMessage message, long nowNanos) {
+    /** Returns the topics of a write with acks=0, which no response will name. The request itself is too large to keep. */
+    public static List<Object> unacknowledgedTopics(ApiMessage request) {
+        if (!(request instanceof ProduceRequestData produce) || produce.acks() != 0)
+            return List.of();
+        List<Object> topics = new ArrayList<>(1);
+        for (var topic : produce.topicData()) {
+            if (!topic.partitionData().isEmpty() && topics.size() < MAX_UNACKNOWLEDGED_TOPICS)
+                topics.add(key(topic.topicId(), shorten(topic.name())));
+        }
+        return topics;
+    }
+
+    /** Notes the topics whose records were written or read. */
+    public void onServed(@Nullable ApiMessage message, List<Object> unacknowledgedTopics, long nowNanos) {
         if (message instanceof ProduceResponseData produce) {
             for (var topic : produce.responses())
                 onProduced(topic, nowNanos);
         } else if (message instanceof FetchResponseData fetch) {
             for (var topic : fetch.responses()) {
                 if (hasRecords(topic.partitions()))
-                    use(topic.topicId(), topic.topic()).read(nowNanos);
+                    use(key(topic.topicId(), topic.topic())).read(nowNanos);
             }
         } else if (message instanceof ShareFetchResponseData fetch) {
             for (var topic : fetch.responses()) {
                 if (topic.partitions().stream().anyMatch(each -> !each.acquiredRecords().isEmpty()))
-                    use(topic.topicId(), "").read(nowNanos);
+                    use(topic.topicId()).read(nowNanos);
             }
-        } else if (message instanceof ProduceRequestData unacknowledged) {
-            for (var topic : unacknowledged.topicData())
-                use(topic.topicId(), shorten(topic.name())).wrote(nowNanos);
+        } else if (message == null) {
+            for (Object topic : unacknowledgedTopics)
+                use(topic).wrote(nowNanos);
         }
     }
 
@@ -146,7 +160,7 @@ public final class ConnectionActivity {
             }
         }
         if (isWritten)
-            use(topic.topicId(), topic.name()).wrote(nowNanos);
+            use(key(topic.topicId(), topic.name())).wrote(nowNanos);
     }
 
     private static boolean hasRecords(List<FetchResponseData.PartitionData> partitions) {
@@ -157,10 +171,14 @@ public final class ConnectionActivity {
         return false;
     }
 
-    private TopicUses.LastUse use(Uuid id, String name) {
+    private static Object key(Uuid id, String name) {
+        return id.equals(Uuid.ZERO_UUID) ? name : id;
+    }
+
+    private TopicUses.LastUse use(Object topic) {
         if (uses == null || uses.isForgotten())
             uses = Objects.requireNonNull(shard).uses().of(name());
-        return uses.of(id.equals(Uuid.ZERO_UUID) ? name : id);
+        return uses.of(topic);
     }
 
     private ClientName name() {

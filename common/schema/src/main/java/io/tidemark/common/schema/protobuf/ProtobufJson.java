@@ -26,6 +26,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Protobuf's JSON mapping, with the schema's own field names, default values included, and readable decimals. */
@@ -34,6 +35,7 @@ final class ProtobufJson {
     private static final String DECIMAL = "confluent.type.Decimal";
     /** A decimal with a longer text, or a greater scale, keeps the form of its message. */
     private static final int MAX_DECIMAL_CHARS = 1_000;
+    private static final int MAX_HEAP_PER_CHAR = 200;
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -41,6 +43,8 @@ final class ProtobufJson {
 
     private final JsonFormat.Printer printer;
     private final JsonFormat.Parser parser;
+    private final int mostOneofs;
+    private final boolean hasAny;
 
     /** Creates a mapping in which an {@code Any} may hold one of the given messages. */
     ProtobufJson(List<Descriptor> messages) {
@@ -48,6 +52,20 @@ final class ProtobufJson {
         printer = JsonFormat.printer().usingTypeRegistry(types).preservingProtoFieldNames()
                 .alwaysPrintFieldsWithNoPresence().omittingInsignificantWhitespace();
         parser = JsonFormat.parser().usingTypeRegistry(types);
+        mostOneofs = messages.stream().mapToInt(each -> each.getOneofs().size()).max().orElse(0);
+        hasAny = messages.stream().anyMatch(each -> each.getFullName().equals("google.protobuf.Any"));
+    }
+
+    /**
+     * Refuses a value that could take far more heap than its size. Two bytes can be a message with a reference for each
+     * oneof, and each Any, whose URL has a slash, copies all that it holds.
+     */
+    void requireAffordable(ByteBuffer value, int maxChars) {
+        long copies = hasAny
+                ? IntStream.range(value.position(), value.limit()).filter(at -> value.get(at) == '/').count()
+                : 0;
+        if (value.remaining() * (2L * mostOneofs + copies) > (long) MAX_HEAP_PER_CHAR * maxChars)
+            throw new InvalidPayloadException("The value could take too much memory");
     }
 
     String print(Descriptor type, ByteBuffer body, int maxChars) {

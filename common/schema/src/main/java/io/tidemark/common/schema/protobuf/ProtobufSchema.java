@@ -11,6 +11,7 @@ import io.tidemark.common.schema.ParsedSchema;
 import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.schema.SchemaSource;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -94,12 +95,14 @@ public final class ProtobufSchema implements ParsedSchema {
         ByteBuffer body = payload.duplicate();
         Descriptor type = MessageIndexes.read(file, body);
         validator.validate(type, body);
+        json.requireAffordable(body, maxChars);
         return json.print(type, body, maxChars);
     }
 
     @Override
     public byte[] fromJson(String text, @Nullable String message, int maxChars) {
         SchemaLimits.requireAtMost(text.length(), maxChars);
+        json.requireAffordable(StandardCharsets.UTF_8.encode(text), maxChars);
         Descriptor type = MessageIndexes.find(file, message);
         return MessageIndexes.of(type).concat(json.parse(type, text)).toByteArray();
     }

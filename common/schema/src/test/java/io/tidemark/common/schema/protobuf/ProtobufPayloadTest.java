@@ -13,6 +13,8 @@ import io.tidemark.common.schema.SchemaLimits;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +29,29 @@ class ProtobufPayloadTest {
                       google.protobuf.Timestamp at = 5; map<string, confluent.type.Decimal> prices = 6; message Line {} }
                     message Refund {}
                     """);
+
+    @Test
+    void aLimitedConversionRefusesWhatWouldTakeMuchMoreHeapThanItsSize() {
+        int max = SchemaLimits.MAX_VALUE_CHARS_IN_NODE;
+        ProtobufSchema wide = parse(PROTO3
+                + IntStream.range(2, 2_000).mapToObj(each -> "optional bool f%d = %<d;".formatted(each))
+                        .collect(Collectors.joining("", "message M { repeated M m = 1;", "}")));
+        assertThatThrownBy(() -> wide.toJson(hex("00" + "0a00".repeat(10_000)), max))
+                .hasMessageContaining("too much memory");
+        assertThat(wide.toJson(hex("000a00"), max)).isEqualTo("{\"m\":[{\"m\":[]}]}");
+
+        ProtobufSchema nesting = parse(PROTO3
+                + "import \"google/protobuf/any.proto\"; message M { google.protobuf.Any any = 1; string text = 2; }");
+        ByteString message = field(2, ByteString.copyFromUtf8("x".repeat(100_000)));
+        for (int depth = 0; depth < 400; depth++)
+            message = field(1, field(1, ByteString.copyFromUtf8("t/shop.M")).concat(field(2, message)));
+        ByteBuffer payload = ByteString.fromHex("00").concat(message).asReadOnlyByteBuffer();
+        assertThatThrownBy(() -> nesting.toJson(payload, max)).hasMessageContaining("too much memory");
+    }
+
+    private static ByteString field(int number, ByteString content) {
+        return UnknownFieldSet.newBuilder().mergeLengthDelimitedField(number, content).build().toByteString();
+    }
 
     @Test
     void jsonKeepsExactNumbersTextAndLogicalTypes() {

@@ -90,7 +90,9 @@ class EverydayCommandsIT {
             assertThatThrownBy(producer::commitTransaction).isInstanceOf(KafkaException.class);
         }
 
-        assertThat(run("search payments --key k").err()).contains("Found 0 records. Covered all 2 offsets");
+        InProcessCommand.await(cluster,
+                ended -> ended.err().contains("Found 0 records. Covered all 2 offsets"), "search", "payments",
+                "--key", "k");
         assertThat(output("search payments --key k --isolation read_uncommitted")).isEqualTo("0\t0\tk\tv\n");
     }
 

@@ -60,23 +60,25 @@ final class ConsoleCluster implements AutoCloseable {
         nodes = TidemarkCluster
                 .create(directory, node -> directory.resolve("data-" + node),
                         Path.of(System.getProperty("tidemark.home"), "bin", "tidemark"), NODES,
-                        node -> TidemarkCluster.FEW_PARTITIONS + """
-                                listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:SASL_PLAINTEXT
-                                inter.broker.listener.name=PLAINTEXT
-                                sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256
-                                sasl.mechanism.inter.broker.protocol=PLAIN
-                                listener.name.plaintext.plain.sasl.jaas.config=%s
-                                authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
-                                super.users=User:broker;User:admin;User:ANONYMOUS
-                                group.initial.rebalance.delay.ms=0
-                        controller.quorum.election.timeout.ms=3000
-                        controller.quorum.fetch.timeout.ms=3000
-                        broker.session.timeout.ms=15000
-                                http.listener=http://127.0.0.1:%d
-                                """.formatted(
-                                LOGIN.formatted("broker", "plain.Plain",
-                                        " user_broker=\"broker\" user_admin=\"admin\""),
-                                httpPorts.get(node - 1)));
+                        node -> TidemarkCluster.FEW_PARTITIONS
+                                + """
+                                                listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:SASL_PLAINTEXT
+                                                inter.broker.listener.name=PLAINTEXT
+                                                sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256
+                                                sasl.mechanism.inter.broker.protocol=PLAIN
+                                                listener.name.plaintext.plain.sasl.jaas.config=%s
+                                                authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+                                                super.users=User:broker;User:admin;User:ANONYMOUS
+                                                group.initial.rebalance.delay.ms=0
+                                        controller.quorum.election.timeout.ms=3000
+                                        controller.quorum.fetch.timeout.ms=3000
+                                        broker.session.timeout.ms=15000
+                                                http.listener=http://127.0.0.1:%d
+                                                """
+                                        .formatted(
+                                                LOGIN.formatted("broker", "plain.Plain",
+                                                        " user_broker=\"broker\" user_admin=\"admin\""),
+                                                httpPorts.get(node - 1)));
         try {
             nodes.startAll();
             admin = Admin.create(settings(ADMIN));

@@ -62,6 +62,7 @@ tls:
 # Logins by SCRAM-SHA-512, and ACLs. Needs TLS.
 auth:
   enabled: false
+  allowRemoval: false         # lets an upgrade or a rollback switch the logins off
   superUsers: []              # names
   # - name: billing
   #   existingSecret: billing-login

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Refuses an upgrade or a rollback that would strand data or votes. The variables have the new values, and the files in
-# $RUNNING the present ones. The cluster is contacted only if nodes would be removed.
+# Refuses an upgrade or a rollback that would strand data or votes, or drop the logins. The variables have the new
+# values, and the files in $RUNNING the present ones. The cluster is contacted only if nodes would be removed.
 set -euo pipefail
 
 refuse() {
@@ -21,6 +21,11 @@ for value in $fixed; do
     refuse "the cluster runs with $value. With another value, nodes would not find their data or each other." \
       "Keep it, or install a second release and mirror the topics."
 done
+
+if [[ $(< "$RUNNING/auth") == true && $AUTH != true && $AUTH_ALLOW_REMOVAL != true ]]; then
+  refuse "the cluster requires logins, and these values would open it to everybody. Pass the values of auth again," \
+    "or set auth.allowRemoval=true."
+fi
 
 if ((CONTROLLERS < old_controllers)); then
   quorum=$(tidemark quorum describe --json) || refuse "controllers can be removed only while the quorum works."

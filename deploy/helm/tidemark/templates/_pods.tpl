@@ -67,6 +67,8 @@ containers:
       - {name: BROKERS, value: "{{ $.Values.brokers.replicas }}"}
       {{- if $isGuard }}
       - {name: FIXED_VALUES, value: {{ include "tidemark.fixedValues" $ | quote }}}
+      - {name: AUTH, value: "{{ $.Values.auth.enabled }}"}
+      - {name: AUTH_ALLOW_REMOVAL, value: "{{ $.Values.auth.allowRemoval }}"}
       - {name: RUNNING, value: /etc/tidemark-layout}
       {{- end }}
     resources: {{ toJson $.Values.jobs.resources }}

@@ -19,4 +19,5 @@ metadata:
 data:
   brokers: "{{ .Values.brokers.replicas }}"
   controllers: "{{ .Values.controllers.replicas }}"
+  auth: "{{ .Values.auth.enabled }}"
   fixed-values: {{ include "tidemark.fixedValues" . | quote }}

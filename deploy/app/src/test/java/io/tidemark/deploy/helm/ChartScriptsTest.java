@@ -106,6 +106,20 @@ class ChartScriptsTest {
     }
 
     @Test
+    void loginsAreSwitchedOffOnlyOnPurpose() throws Exception {
+        String tls = "--set=tls.enabled=true,tls.existingSecret=a";
+        RenderedChart.of("plain", tls, "--set=auth.enabled=true").mount(directory);
+
+        ProgramExit forgotten = hook("guard", RenderedChart.of("plain", tls), FAILS);
+        assertThat(forgotten.code()).isOne();
+        assertThat(forgotten.output()).contains("auth.allowRemoval");
+        for (String value : List.of("auth.enabled", "auth.allowRemoval"))
+            assertThat(
+                    hook("guard", RenderedChart.of("plain", tls, "--set=" + value + "=true"), FAILS).code())
+                    .isZero();
+    }
+
+    @Test
     void theGuardPassesTheFirstInstallation() throws Exception {
         assertThat(hook("guard", RenderedChart.of("secured"), FAILS).code()).isZero();
     }

@@ -2,10 +2,13 @@ package io.tidemark.deploy;
 
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.show.ConsoleText;
+import io.tidemark.common.config.key.NearestName;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -70,7 +73,9 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
         String hint = hints(error.getCommandLine().getCommandSpec()).get(option);
         if (hint != null)
             return " (" + hint + ")";
-        return error.getSuggestions().stream()
+        // picocli compares pairs of letters, of which a swap changes three.
+        Optional<String> nearest = NearestName.of(first, error.getCommandLine().getSubcommands().keySet());
+        return Stream.concat(nearest.stream(), error.getSuggestions().stream())
                 .filter(each -> HarmlessWords.contains(error.getCommandLine(), each)).findFirst()
                 .map(each -> " (did you mean '" + each + "'?)").orElse("");
     }

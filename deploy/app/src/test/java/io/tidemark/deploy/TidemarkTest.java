@@ -76,6 +76,8 @@ class TidemarkTest {
     void aMistypedCommandNamesTheNearestOne() {
         assertThat(run("topcis")).isEqualTo(2);
         assertThat(err.toString()).contains("did you mean 'topics'?");
+        assertThat(run("serach")).isEqualTo(2);
+        assertThat(err.toString()).contains("did you mean 'search'?");
     }
 
     @Test

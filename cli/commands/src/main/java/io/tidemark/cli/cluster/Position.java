@@ -1,5 +1,6 @@
 package io.tidemark.cli.cluster;
 
+import io.tidemark.cli.CommandException;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.SystemClock;
 import java.time.DateTimeException;
@@ -11,6 +12,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.TemporalAccessor;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -57,6 +59,14 @@ public sealed interface Position {
                 new AtTime(clock.wallMs() - Durations.parse(it).toMillis());
             case String it -> new AtTime(instant(it.replace(' ', 't')).toEpochMilli());
         };
+    }
+
+    /** Throws if a range from here is certainly reversed, as one from 1m until 1h is. */
+    default void requireNotAfter(@Nullable Position end) throws CommandException {
+        if ((this instanceof AtOffset(long first) && end instanceof AtOffset(long last) && first > last)
+                || (this instanceof AtTime(long firstMs) && end instanceof AtTime(long lastMs)
+                        && firstMs > lastMs))
+            throw new CommandException("The range ends before it begins; swap its positions");
     }
 
     /** Since 1970, in seconds with up to ten digits, else in milliseconds. */

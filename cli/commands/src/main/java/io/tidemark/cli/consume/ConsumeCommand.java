@@ -98,6 +98,7 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
     @Override
     public Integer call() throws CommandException {
         checkOptions();
+        from.requireNotAfter(until);
         try (ClusterClient clusterClient = options.connect();
                 RegistryClient registry = decoding.open(options)) {
             List<TopicPartition> partitions = TopicPartitions.read(clusterClient, topic,

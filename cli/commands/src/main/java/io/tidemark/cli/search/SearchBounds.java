@@ -28,6 +28,7 @@ public record SearchBounds(Position from, Position until, boolean isNewestFirst,
      */
     public SearchCursor resolve(ClusterClient cluster, TopicDescription topic,
             List<TopicPartition> partitions, Consumer<String> notes) throws CommandException {
+        from.requireNotAfter(until);
         AvailableOffsets written = new LogOffsets(cluster).available(partitions, OffsetSpec.latest());
         Optional.ofNullable(written.problem()).ifPresent(notes);
         LogOffsets offsets = new LogOffsets(cluster, isolation);

@@ -116,7 +116,7 @@ public final class SearchCommand extends ConnectingCommand {
             run(search, printer(registry));
             notes.addAll(search.obstacles());
             report(search.cursor(), notes);
-            return search.cursor().isComplete() || matches == max ? 0 : 1;
+            return search.cursor().isComplete() || (matches == max && search.cursor().missed() == 0) ? 0 : 1;
         }
     }
 

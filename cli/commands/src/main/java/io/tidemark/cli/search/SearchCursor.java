@@ -59,11 +59,12 @@ public record SearchCursor(Uuid topicId, List<Span> spans, long missed, int unav
     }
 
     public String summary() {
-        return "Covered %s %s of %s%s".formatted(
+        return "Covered %s %s of %s%s%s".formatted(
                 isComplete() ? "all" : ConsoleText.number(covered() - missed) + " of",
                 ConsoleText.count(covered() + left(), "offset"),
                 ConsoleText.count(spans.size(), "partition"), unavailable == 0 ? ""
-                        : ", and nothing of " + ConsoleText.count(unavailable, "other partition"));
+                        : ", and nothing of " + ConsoleText.count(unavailable, "other partition"),
+                missed == 0 ? "" : "; skipped " + ConsoleText.number(missed) + " within the ranges");
     }
 
     public SearchCursor map(UnaryOperator<Span> change) {

@@ -67,6 +67,8 @@ class EverydayCommandsIT {
         assertThat(output("consume timed --from 1 --until 3")).isEqualTo("v1\nv2\n");
         assertThat(output("consume timed --headers --keys --until @" + (startMs + 1)))
                 .isEqualTo("a=1,empty=,none\tk\tv0\n");
+        for (String command : List.of("consume timed", "search timed --key k"))
+            assertThat(run(command + " --from 1m --until 1h").err()).contains("ends before it begins");
         assertThat(output("consume timed --until 0")).isEmpty();
         assertThat(output("topics describe timed --json"))
                 .contains("\"startOffset\":0,\"endOffset\":4,\"localBytes\":");

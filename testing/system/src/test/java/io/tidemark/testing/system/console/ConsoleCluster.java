@@ -62,19 +62,19 @@ final class ConsoleCluster implements AutoCloseable {
                         Path.of(System.getProperty("tidemark.home"), "bin", "tidemark"), NODES,
                         node -> TidemarkCluster.FEW_PARTITIONS
                                 + """
-                                                listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:SASL_PLAINTEXT
-                                                inter.broker.listener.name=PLAINTEXT
-                                                sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256
-                                                sasl.mechanism.inter.broker.protocol=PLAIN
-                                                listener.name.plaintext.plain.sasl.jaas.config=%s
-                                                authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
-                                                super.users=User:broker;User:admin;User:ANONYMOUS
-                                                group.initial.rebalance.delay.ms=0
+                                        listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:SASL_PLAINTEXT
+                                        inter.broker.listener.name=PLAINTEXT
+                                        sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256
+                                        sasl.mechanism.inter.broker.protocol=PLAIN
+                                        listener.name.plaintext.plain.sasl.jaas.config=%s
+                                        authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+                                        super.users=User:broker;User:admin;User:ANONYMOUS
+                                        group.initial.rebalance.delay.ms=0
                                         controller.quorum.election.timeout.ms=3000
                                         controller.quorum.fetch.timeout.ms=3000
                                         broker.session.timeout.ms=15000
-                                                http.listener=http://127.0.0.1:%d
-                                                """
+                                        http.listener=http://127.0.0.1:%d
+                                        """
                                         .formatted(
                                                 LOGIN.formatted("broker", "plain.Plain",
                                                         " user_broker=\"broker\" user_admin=\"admin\""),

@@ -72,7 +72,10 @@ class KafkaDefaultsTest {
             "num.shards", "num.disk.threads", "plugin.timeout.ms", "memory.budget.partitions.bytes",
             "memory.budget.producers.bytes", "memory.budget.offsets.bytes", "memory.budget.groups.bytes",
             "memory.budget.transactions.bytes", "memory.budget.shares.bytes", "memory.budget.sessions.bytes",
-            "memory.budget.connections.bytes", "memory.budget.schemas.bytes");
+            "memory.budget.connections.bytes", "memory.budget.schemas.bytes",
+            "console.enable", "console.read.only", "console.public.url", "console.oidc.authorization.url",
+            "console.oidc.token.url", "console.oidc.client.id", "console.oidc.client.secret",
+            "console.oidc.scope");
 
     private final NodeConfig defaults = NodeConfigs.of();
     private final Map<String, KafkaKey> ofBrokers = kafkaKeys("broker");

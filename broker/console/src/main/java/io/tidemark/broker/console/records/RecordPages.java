@@ -39,6 +39,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,10 @@ import org.jspecify.annotations.Nullable;
 public final class RecordPages {
     private static final int READ_TIMEOUT_MS = 10_000;
     private static final int MAX_HEADERS = 1_000;
+    /** An idempotent producer would be refused its id first, which hides the right that the user lacks. */
+    private static final Map<String, Object> ONE_ATTEMPT = Map.of(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG,
+            false, ProducerConfig.RETRIES_CONFIG, 0, ProducerConfig.MAX_REQUEST_SIZE_CONFIG,
+            RecordExport.MAX_CHARS);
 
     public record RecordDetails(RecordText record, Uuid topicId, String format) implements View {}
 
@@ -84,7 +89,7 @@ public final class RecordPages {
                 List.of(partition), AclOperation.READ);
         long end = Collections.max(new LogOffsets(visit.cluster()).latest(log).values());
         List<String> reasons = new ArrayList<>(
-                List.of("No record was found at offset " + offset + " of partition " + partition));
+                List.of("No record can be shown for offset " + offset + " of partition " + partition));
         TopicSearch search = new TopicSearch(visit.cluster(),
                 ScanRequest.newBuilder().setTopic(visit.require("topic")).build(),
                 new SearchCursor(source(visit),
@@ -163,7 +168,7 @@ public final class RecordPages {
         TopicPartitions.read(visit.cluster(), record.topic(), Stream.ofNullable(record.partition()).toList(),
                 AclOperation.WRITE);
         try (Producer<byte[], byte[]> producer = visit.cluster()
-                .producer(Map.of(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, RecordExport.MAX_CHARS), Map.of())) {
+                .producer(ONE_ATTEMPT, Map.of())) {
             RecordMetadata written = producer.send(record).get();
             String place = "offset " + written.offset() + " of " + written.topic() + "-"
                     + written.partition();
@@ -171,6 +176,10 @@ public final class RecordPages {
             return new SeeOther(Href.to("records").with("topic", written.topic()), "Wrote " + place);
         } catch (ExecutionException e) {
             visit.audit("tries to produce to " + record.topic() + ", without an acknowledgement");
+            if (e.getCause() instanceof RetriableException cause)
+                throw new CommandException(
+                        "The record was not acknowledged, but may have been written: " + cause.getMessage(),
+                        cause);
             throw visit.cluster().failure(Objects.requireNonNullElse(e.getCause(), e));
         } catch (InterruptedException e) {
             throw CommandException.interrupted(e);

@@ -108,7 +108,8 @@ class RecordPageCases extends PageCases {
                 .open("record?topic=guarded&partition=0&offset=0").await("may not Read");
 
         cluster.grant("rita", AclOperation.READ, ResourceType.TOPIC, "guarded");
-        browser.reloadUntil("confidential").click("Send again").await("User:rita may not");
+        browser.reloadUntil("confidential").click("Send again")
+                .await("User:rita may not Write topic guarded");
         assertThat(cluster.nodes.process(ConsoleCluster.NODES).output())
                 .contains("User:rita from 127.0.0.1: Search reads topic guarded");
     }

@@ -62,6 +62,7 @@ final class KafkaTools {
         commandLine.getSubcommands().values().forEach(KafkaTools::addHelp);
         return commandLine.setAbbreviatedOptionsAllowed(true)
                 .setCaseInsensitiveEnumValuesAllowed(true)
+                .setExpandAtFiles(false)
                 .setOut(out)
                 .setErr(err)
                 .setParameterExceptionHandler(errorReporter)

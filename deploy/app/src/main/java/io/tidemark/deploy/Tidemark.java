@@ -33,8 +33,15 @@ public final class Tidemark extends ConsoleCommand {
         HostNames.shortenCaches();
         PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
+        if (ProcessText.isGarbled(args)) {
+            err.println("tidemark: An argument has characters that the locale lacks; set LC_ALL=C.UTF-8.");
+            System.exit(ExitCode.USAGE);
+        }
         int exitCode = run(args, System.getenv(), out, err);
-        out.flush();
+        if (ProcessText.isOutputLost(out)) {
+            err.println("tidemark: Failed to write all of the output; check whether its disk is full.");
+            exitCode = Math.max(exitCode, ExitCode.SOFTWARE);
+        }
         System.exit(exitCode);
     }
 
@@ -52,6 +59,7 @@ public final class Tidemark extends ConsoleCommand {
         CommandLine commandLine = new CommandLine(tidemark);
         Commands.addCalled(commandLine, args);
         return commandLine.setCaseInsensitiveEnumValuesAllowed(true)
+                .setExpandAtFiles(false)
                 .setOut(out)
                 .setErr(err)
                 .setParameterExceptionHandler(errorReporter)

@@ -151,6 +151,39 @@ class EverydayCommandsIT {
         assertThat(list.with("--profile", "prod").run(patience).err()).contains("There is no profile");
     }
 
+    @Test
+    void anArgumentIsNeverTheNameOfAFileOfArguments(@TempDir Path directory) throws Exception {
+        String key = "@" + Files.writeString(directory.resolve("ann"), "other");
+        output("topics create handles --partitions 1");
+        try (Producer<String, String> producer = producer("acks", "all")) {
+            producer.send(new ProducerRecord<>("handles", key, "v")).get();
+        }
+
+        assertThat(output("search handles --key " + key)).contains(key);
+    }
+
+    @Test
+    void anArgumentThatTheLocaleCannotReadIsRefused() throws Exception {
+        assertThat(shell("LC_ALL=C \"$0\" search names --key $'Zo\\303\\253'").err())
+                .contains("LC_ALL=C.UTF-8");
+    }
+
+    @Test
+    void outputToAFullDiskFailsButToAClosedPipeDoesNot() throws Exception {
+        Command.Ended full = shell("\"$0\" brokers list > /dev/full");
+
+        assertThat(full.exitCode()).isOne();
+        assertThat(full.err()).contains("Failed to write");
+        assertThat(shell("set -o pipefail; \"$0\" brokers list | true").exitCode()).isZero();
+    }
+
+    /** Runs a line of Bash, in which {@code $0} is the program. */
+    private Command.Ended shell(String line) throws Exception {
+        return Command.in(Path.of("."), "bash").with("-c", line, LAUNCHER.toString())
+                .withEnvironment(Map.of("TIDEMARK_BOOTSTRAP", cluster.bootstrapServers()))
+                .run(Duration.ofMinutes(1));
+    }
+
     private Producer<String, String> producer(String key, String value) {
         return new KafkaProducer<>(Map.of("bootstrap.servers", cluster.bootstrapServers(), key, value),
                 new StringSerializer(), new StringSerializer());

@@ -28,7 +28,7 @@ public final class GroupDiagnosis {
         GroupDiagnosis diagnosis = new GroupDiagnosis(group);
         List<HealthFinding> findings = new ArrayList<>();
         if (group.members() == 0)
-            findings.add(noMembers(group.groupId(), group.lag()));
+            findings.add(noMembers(group.groupId(), group.lag(), group.unknownLag()));
         else if (group.isRebalancing())
             findings.add(diagnosis.rebalancing());
         else
@@ -45,11 +45,13 @@ public final class GroupDiagnosis {
     }
 
     /** @param lag the number of records that the group has not read */
-    static HealthFinding noMembers(String groupId, long lag) {
+    static HealthFinding noMembers(String groupId, long lag, String unknownLag) {
+        String known = lag > 0 ? Wording.waiting(lag) + "."
+                : unknownLag.isEmpty() ? "It has read everything." : "";
         return new HealthFinding("groupWithoutMembers", lag > 0 ? Severity.DEGRADED : Severity.NOTICE,
                 new Subject(Subject.Kind.GROUP, groupId), null,
                 "Group " + groupId + " has no active members.",
-                lag > 0 ? Wording.waiting(lag) + "." : "It has read everything.",
+                (known + unknownLag).strip(),
                 "Start its consumers; if they run, look for errors in their logs, and compare their group.id.");
     }
 

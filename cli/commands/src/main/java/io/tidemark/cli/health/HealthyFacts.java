@@ -56,6 +56,7 @@ public final class HealthyFacts {
         return "Group %s is healthy: it is %s with %s, and %s.".formatted(group.groupId(), group.state(),
                 ConsoleText.count(group.members(), "member"),
                 group.lag() == 0 ? "has read everything"
-                        : "makes progress; " + Wording.waiting(group.lag()));
+                        : "makes progress; " + Wording.waiting(group.lag()))
+                + group.unknownLag();
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.cli.health;
 
+import io.tidemark.cli.show.ConsoleText;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -56,6 +57,12 @@ public record ObservedGroup(String groupId, String state, boolean isRebalancing,
         Set<String> topics = new TreeSet<>();
         partitions.forEach(each -> topics.add(each.topic()));
         return topics;
+    }
+
+    /** Returns a sentence, with a space before it, about the partitions that {@link #lag} leaves out; empty for none. */
+    String unknownLag() {
+        long unknown = partitions.stream().filter(each -> each.end() == null).count();
+        return unknown == 0 ? "" : " Its lag in " + ConsoleText.count(unknown, "partition") + " is unknown.";
     }
 
     long lag() {

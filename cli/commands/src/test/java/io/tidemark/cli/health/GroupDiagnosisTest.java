@@ -28,6 +28,14 @@ class GroupDiagnosisTest {
     }
 
     @Test
+    void aLagThatIsKnownOnlyInPartIsNotStatedAsTheWhole() {
+        assertThat(diagnose(0, false, new Progress("orders", 3, 4L, null, null, null, false, null)))
+                .singleElement()
+                .extracting(HealthFinding::text).asString().contains("lag in 1 partition is unknown")
+                .doesNotContain("read everything");
+    }
+
+    @Test
     void aGroupWithoutMembersIsDegradedOnlyIfRecordsWait() {
         assertThat(diagnose(0, false, progress(4, 0, 10, false, null))).singleElement()
                 .matches(each -> each.severity() == Severity.DEGRADED)

@@ -3,6 +3,7 @@
 
 (() => {
   const NOTICE_MS = 6000;
+  const STALE_SECONDS = 5;
   const MAX_TAIL_POLLS = 50;
   const toast = document.getElementById('toast');
   let isPointerDown = false;
@@ -41,6 +42,14 @@
       ? 'This node does not answer, so the page is out of date.'
       : 'This node does not answer. The change may have taken effect.'));
   }
+
+  // A node that hangs keeps its connections open.
+  document.addEventListener('htmx:beforeSend', ({ detail }) => {
+    if (!detail.elt.matches('.live')) return;
+    const message = `This node has not answered for ${STALE_SECONDS} seconds, so the page may be out of date.`;
+    const timer = setTimeout(() => showFailure(detail, message), STALE_SECONDS * 1000);
+    detail.xhr.addEventListener('loadend', () => clearTimeout(timer));
+  });
 
   // A live part rests in a hidden tab, and while the user clicks or selects text. It keeps focus and scroll positions.
   document.addEventListener('pointerdown', event => { isPointerDown = event.button === 0; });

@@ -32,6 +32,8 @@
   </appender>
 
   <logger name="org.apache.kafka" level="${TIDEMARK_KAFKA_LOG_LEVEL:-WARN}"/>
+  <!-- These repeat the failure of a call, which its caller reports. -->
+  <logger name="org.apache.kafka.clients.admin.internals" level="${TIDEMARK_KAFKA_LOG_LEVEL:-OFF}"/>
   <logger name="io.netty" level="WARN"/>
   <!-- These log flaws of clients' schemas and records, with their text and without a limit. -->
   <logger name="org.apache.avro" level="OFF"/>

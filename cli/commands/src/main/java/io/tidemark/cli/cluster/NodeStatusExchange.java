@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ByteBufferSend;
@@ -74,6 +75,8 @@ final class NodeStatusExchange {
             return new NotAnswered(Reason.UNKNOWN_HOST, "its host name " + node.host() + " has no address");
         } catch (Ended e) {
             return e.result;
+        } catch (UnsupportedVersionException _) {
+            return new NotSupported();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -85,7 +88,7 @@ final class NodeStatusExchange {
         try (Metrics metrics = new Metrics(); Connections selector = transport.connections(config, metrics)) {
             connect(selector, new InetSocketAddress(transport.resolve(node.host()), node.port()));
             return AbstractResponse.parseResponse(roundTrip(selector, request.toSend(header)), header);
-        } catch (Ended | IOException e) {
+        } catch (Ended | IOException | UnsupportedVersionException e) {
             throw new CommandException(
                     "Failed to send a request to broker " + node.id() + ": " + e.getMessage(), e);
         }
@@ -157,6 +160,10 @@ final class NodeStatusExchange {
     }
 
     private static Ended ended(ChannelState state) {
+        // The node is up, but does not know the transport.
+        if (state.exception() != null
+                && state.exception().getCause() instanceof UnsupportedVersionException cause)
+            throw cause;
         if (state.exception() != null)
             return new Ended(Reason.AUTHENTICATION,
                     "authentication failed: " + state.exception().getMessage());

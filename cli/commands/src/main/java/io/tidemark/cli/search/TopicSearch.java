@@ -140,6 +140,8 @@ public final class TopicSearch {
         if (gaps++ < MAX_NAMED)
             notes.accept("Skipped %s of partition %d: %s"
                     .formatted(SearchCursor.offsets(gap.getFrom(), gap.getTo()), partition, gap.getReason()));
+        else if (gaps == MAX_NAMED + 1)
+            notes.accept("Skipped further offsets, which the total includes");
     }
 
     private PartitionSearch partition(int number) {

@@ -11,6 +11,7 @@ import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.network.ChannelState;
 import org.apache.kafka.common.protocol.MessageUtil;
@@ -69,9 +70,11 @@ final class DelegatedLink implements BrokerLink.Listener {
             isDelegated = response.getDelegated();
             if (isDelegated)
                 Objects.requireNonNull(borrower).onReady();
+            else if (response.getMissingRight().isEmpty())
+                end(failed(new LinkRefusal(new UnsupportedVersionException("Broker " + key.broker()
+                        + " runs an earlier release; use the command line until it is upgraded"))));
             else
-                refuse(response.getMissingRight().isEmpty() ? "it runs an earlier release"
-                        : response.getMissingRight());
+                refuse(response.getMissingRight());
         } catch (InvalidProtocolBufferException e) {
             refuse("its response is malformed");
         }
@@ -82,7 +85,11 @@ final class DelegatedLink implements BrokerLink.Listener {
     }
 
     static ChannelState refused(String message) {
-        return new ChannelState(ChannelState.State.AUTHENTICATION_FAILED, new LinkRefusal(message), null);
+        return failed(new LinkRefusal(message));
+    }
+
+    private static ChannelState failed(LinkRefusal refusal) {
+        return new ChannelState(ChannelState.State.AUTHENTICATION_FAILED, refusal, null);
     }
 
     void send(ByteBuffer request) {

@@ -6,6 +6,10 @@ import org.apache.kafka.common.errors.AuthenticationException;
 public final class LinkRefusal extends AuthenticationException {
     private static final long serialVersionUID = 1L;
 
+    LinkRefusal(Exception cause) {
+        super(cause.getMessage(), cause);
+    }
+
     LinkRefusal(String message) {
         super(message);
     }

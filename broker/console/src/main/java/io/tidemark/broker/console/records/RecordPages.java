@@ -20,6 +20,7 @@ import io.tidemark.cli.search.SearchCursor;
 import io.tidemark.cli.search.SearchCursor.Span;
 import io.tidemark.cli.search.SearchFilters;
 import io.tidemark.cli.search.TopicSearch;
+import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.status.ScanRequest;
 import java.nio.charset.StandardCharsets;
@@ -164,6 +165,9 @@ public final class RecordPages {
 
     private static PageResult send(Visit visit, ProducerRecord<byte[], byte[]> record)
             throws CommandException {
+        if (record.topic().equals(RegistryTopic.NAME))
+            throw new CommandException(
+                    "Nothing was sent: this topic is the registry's; use 'tidemark schemas'");
         // A producer would create a mistyped topic.
         TopicPartitions.read(visit.cluster(), record.topic(), Stream.ofNullable(record.partition()).toList(),
                 AclOperation.WRITE);

@@ -1,5 +1,7 @@
 package io.tidemark.testing.system.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.port.SystemClock;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,24 @@ class ClusterPageCases extends PageCases {
                 .await("Explain broker 2");
         browser.click("Changes").fill("Filter", "watched").await("1 change", "watched was created")
                 .click("watched").click("Explain").await("3 partitions");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void aPageSaysThatItIsOutOfDateWhileItsNodeHangs() throws Exception {
+        browser.open("overview").await("The cluster is");
+
+        cluster.nodes.process(1).hang();
+        try {
+            browser.await("has not answered for");
+        } finally {
+            cluster.nodes.process(1).goOn();
+        }
+
+        browser.until("the notice to go", () -> browser
+                .script("return `${document.querySelector('.failure:not([hidden])')}`").equals("null"));
+        assertThat(cluster.run(ConsoleCluster.ADMIN, "cluster", "status", "--wait", "60s").exitCode())
+                .isZero();
     }
 
     @Test

@@ -38,6 +38,7 @@ class RecordPageCases extends PageCases {
         browser.click("0").await("Header <injected>", "Header none null", "Header empty text").click("hex")
                 .await("3b 0a 62")
                 .fill("To topic", "typed-agian").click("Send again").await("There is no topic")
+                .fill("To topic", "_schemas").click("Send again").await("the registry's")
                 .fill("To topic", "typed-again").click("Send again").await("Wrote offset 0 of typed-again-0");
         assertThat(export("Export JSON").strip()).endsWith(original.substring(original.indexOf("\"key\"")));
     }

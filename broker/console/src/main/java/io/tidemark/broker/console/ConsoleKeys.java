@@ -20,19 +20,21 @@ public final class ConsoleKeys implements FeatureKeys {
     public static final ConfigKey<Boolean> CONSOLE_READ_ONLY = TABLE.flag("console.read.only", false).own()
             .served()
             .doc("Whether this node's console refuses all changes, whatever rights its user has.");
-    static final ConfigKey<Optional<String>> PUBLIC_URL = url("console.public.url")
+    public static final ConfigKey<Optional<String>> PUBLIC_URL = url("console.public.url")
             .doc("The console's address in a browser, such as `https://example.com/kafka/console/`. Only a login by OIDC needs it.");
-    static final ConfigKey<Optional<String>> OIDC_AUTHORIZATION_URL = url("console.oidc.authorization.url")
+    public static final ConfigKey<Optional<String>> OIDC_AUTHORIZATION_URL = url(
+            "console.oidc.authorization.url")
             .doc("The identity provider's `authorization_endpoint`. It may have parameters, such as an audience.");
-    static final ConfigKey<Optional<String>> OIDC_TOKEN_URL = url("console.oidc.token.url")
+    public static final ConfigKey<Optional<String>> OIDC_TOKEN_URL = url("console.oidc.token.url")
             .doc("The identity provider's `token_endpoint`.");
-    static final ConfigKey<Optional<String>> OIDC_CLIENT_ID = TABLE
+    public static final ConfigKey<Optional<String>> OIDC_CLIENT_ID = TABLE
             .optional("console.oidc.client.id", ValueType.TEXT).own().served()
             .doc("The console's id at the identity provider.");
-    static final ConfigKey<Optional<Secret>> OIDC_CLIENT_SECRET = TABLE
+    public static final ConfigKey<Optional<Secret>> OIDC_CLIENT_SECRET = TABLE
             .optional("console.oidc.client.secret", ValueType.SECRET).own().served()
             .doc("Its secret there, unless it is a public client.");
-    static final ConfigKey<String> OIDC_SCOPE = TABLE.text("console.oidc.scope", "openid").own().served()
+    public static final ConfigKey<String> OIDC_SCOPE = TABLE.text("console.oidc.scope", "openid").own()
+            .served()
             .doc("The scopes that it requests, with spaces between them.");
 
     private static KeyBuilder<Optional<String>> url(String name) {

@@ -23,6 +23,7 @@ final class ScanStep {
     private static final int FIRST_WINDOW_OFFSETS = 16;
     /** A window that the deadline interrupts is lost, so they stop growing at this duration. */
     private static final long MAX_WINDOW_MS = 20;
+    private static final int BYTES_PER_TURN = 256 << 10;
 
     private final ScanRequest request;
     private final BatchSource source;
@@ -32,6 +33,7 @@ final class ScanStep {
     private final RecordBatch batch = new RecordBatch();
     private final BatchCursor record;
     private int leftBytes = MAX_RESPONSE_BYTES;
+    private long bytesOfTurn;
 
     ScanStep(ScanRequest request, BatchSource source, RecordMatcher matcher, Clock clock, int maxBatchBytes) {
         this.request = request;
@@ -104,6 +106,7 @@ final class ScanStep {
                 && bytes.limit() - at >= RecordBatch.HEADER_BYTES; at += batch.sizeInBytes()) {
             if (!batch.wrap(bytes, at).isIntact() || (mayStop && window.position() > start && isLate()))
                 return;
+            shareCore();
             window.pass(batch.baseOffset());
             try {
                 if (batch.isControl() || isAborted(batches.aborted()) || scanRecords(window, mayStop))
@@ -113,6 +116,16 @@ final class ScanStep {
             } catch (IOException e) {
                 window.skip(batch.nextOffset(), String.valueOf(e.getMessage()));
             }
+        }
+    }
+
+    /** With all cores busy, a shard that wakes would otherwise wait for the end of this thread's time slice. */
+    @SuppressWarnings("ThreadPriorityCheck") // Only latency depends on it.
+    private void shareCore() {
+        bytesOfTurn += batch.sizeInBytes();
+        if (bytesOfTurn >= BYTES_PER_TURN) {
+            bytesOfTurn = 0;
+            Thread.yield();
         }
     }
 

@@ -17,7 +17,8 @@ import java.util.Map;
 public final class ConsoleBench {
     private static final List<String> FLAGS = List.of("-Xmx512m");
     private static final Targets TARGETS = new Targets(List.of(atMost("slowest_list_ms", 300),
-            atMost("largest_list_kb", 200), atMost("idle_added_rss_mb", 10), atLeast("search_speedup", 5),
+            atMost("largest_list_kb", 200), new Targets.Target("idle_added_rss_mb", -10, 10),
+            atLeast("search_speedup", 5),
             atMost("writer_p99_ratio", 2)));
 
     private ConsoleBench() {}

@@ -7,9 +7,11 @@ import io.tidemark.cli.verify.workload.ClientLoop;
 import io.tidemark.cli.verify.workload.ClientThreads;
 import io.tidemark.cli.verify.workload.ClientWorkload;
 import io.tidemark.cli.verify.workload.ProcessContext;
+import io.tidemark.cli.verify.workload.RecordShape;
 import io.tidemark.cli.verify.workload.WorkloadPlan;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,6 +46,9 @@ final class ClientCommand extends ConsoleCommand {
     @Option(names = "--size", paramLabel = "BYTES", defaultValue = "100", description = "The size of each value (default: 100).")
     private int size;
 
+    @Option(names = "--schema", paramLabel = "GUID", description = "The schema that each record names in a header, for topics with validation.")
+    private @Nullable UUID schema;
+
     @Option(names = "--acks", paramLabel = "N", defaultValue = "-1", description = "-1, 0 or 1, for the workload plain (default: -1).")
     private int acks;
 
@@ -68,7 +73,7 @@ final class ClientCommand extends ConsoleCommand {
         if (topics.isEmpty() && workload != ClientWorkload.TOPICS)
             throw usageError("--topics is missing");
         WorkloadPlan plan = new WorkloadPlan(topics, prefix, name,
-                rate == null ? workload.defaultRate() : rate, size, acks, groups,
+                rate == null ? workload.defaultRate() : rate, new RecordShape(size, schema), acks, groups,
                 seed);
         try (ClientProcess process = options.start(err());
                 ClusterClient cluster = process.connect();

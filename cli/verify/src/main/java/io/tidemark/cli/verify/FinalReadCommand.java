@@ -6,6 +6,7 @@ import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.Durations;
 import io.tidemark.cli.verify.workload.FinalReads;
 import io.tidemark.cli.verify.workload.ProcessContext;
+import io.tidemark.cli.verify.workload.RecordShape;
 import io.tidemark.cli.verify.workload.WorkloadPlan;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,8 @@ final class FinalReadCommand extends ConsoleCommand {
 
     @Override
     public Integer call() throws CommandException {
-        WorkloadPlan plan = new WorkloadPlan(topics, prefix, "final", RATE, 1, -1, 1, 1);
+        WorkloadPlan plan = new WorkloadPlan(topics, prefix, "final", RATE, new RecordShape(1, null), -1, 1,
+                1);
         try (ClientProcess process = options.start(err());
                 ClusterClient cluster = process.connect()) {
             ProcessContext context = process.context(cluster, plan);

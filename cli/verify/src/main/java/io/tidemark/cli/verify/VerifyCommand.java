@@ -13,6 +13,7 @@ import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.JsonLines.Inline;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.cli.verify.history.HistoryWriter;
+import io.tidemark.cli.verify.workload.RecordShape;
 import io.tidemark.cli.verify.workload.Tally;
 import io.tidemark.cli.verify.workload.WorkloadPlan;
 import io.tidemark.common.port.SystemClock;
@@ -97,7 +98,7 @@ public final class VerifyCommand extends ConsoleCommand {
             throws CommandException {
         String prefix = "tidemark-verify-" + Long.toHexString(SystemRandomness.INSTANCE.nextLong());
         WorkloadPlan plan = new WorkloadPlan(List.of(prefix + "-a", prefix + "-b"), prefix, "client", rate,
-                RECORD_BYTES, -1, GROUPS, SystemRandomness.INSTANCE.nextLong());
+                new RecordShape(RECORD_BYTES, null), -1, GROUPS, SystemRandomness.INSTANCE.nextLong());
         try (HistoryWriter writer = directory.writer();
                 OwnTopics topics = new OwnTopics(cluster, tally, isKept, err());
                 Progress progress = new Progress(err(), SystemClock.INSTANCE)) {

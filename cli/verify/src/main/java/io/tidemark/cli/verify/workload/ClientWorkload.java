@@ -20,7 +20,7 @@ public enum ClientWorkload {
     CONSUMER,
     /** Reads as the member of a share group, and accepts or releases each record. */
     SHARE,
-    /** Sends records with idempotence and with keys, to compacted topics. */
+    /** Sends records with idempotence to compacted topics. */
     COMPACTED;
 
     private static final double SEND_RATE = 50;
@@ -38,7 +38,7 @@ public enum ClientWorkload {
         return switch (this) {
             case PLAIN -> new SendSession(context, SendSession.Mode.PLAIN);
             case IDEMPOTENT -> new SendSession(context, SendSession.Mode.IDEMPOTENT);
-            case COMPACTED -> new SendSession(context, SendSession.Mode.KEYED);
+            case COMPACTED -> new SendSession(context, SendSession.Mode.COMPACTED);
             case TRANSACTIONS -> new TransactionSession(context);
             case ASSIGN -> new AssignedReadSession(context);
             case SUBSCRIBE -> new GroupReadSession(context, GroupProtocol.CLASSIC);

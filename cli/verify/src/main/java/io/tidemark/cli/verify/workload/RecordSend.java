@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +27,9 @@ final class RecordSend implements Callback {
         operation = history.begin(OperationKind.SEND, "", List.of(sent));
     }
 
-    void run(Producer<byte[], byte[]> producer, byte @Nullable [] key, int recordBytes) {
+    void run(Producer<byte[], byte[]> producer, RecordShape shape) {
         try {
-            var _ = producer.send(new ProducerRecord<>(sent.topic(), sent.partition(), key,
-                    RecordNumbers.toBytes(sent.value(), recordBytes)), this);
+            var _ = producer.send(shape.toRecord(sent), this);
         } catch (KafkaException | IllegalStateException e) {
             end(ClientFailures.ofSend(e, true), e, sent);
         }

@@ -3,7 +3,6 @@ package io.tidemark.cli.verify.workload;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.verify.history.OperationKind;
 import io.tidemark.cli.verify.history.OperationStep;
-import io.tidemark.cli.verify.history.RecordKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,20 +23,20 @@ final class SendSession implements ClientSession {
     /** How records are sent. */
     enum Mode {
         PLAIN, IDEMPOTENT,
-        /** With idempotence, and with the keys of {@link RecordKeys}. */
-        KEYED
+        /** With idempotence, to compacted topics. */
+        COMPACTED
     }
 
     private final SessionContext context;
     private final boolean isIdempotent;
-    private final boolean hasKeys;
+    private final boolean isCompacted;
     private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
     private volatile boolean isBroken;
 
     SendSession(SessionContext context, Mode mode) {
         this.context = context;
         isIdempotent = mode != Mode.PLAIN;
-        hasKeys = mode == Mode.KEYED;
+        isCompacted = mode == Mode.COMPACTED;
     }
 
     @Override
@@ -56,7 +55,7 @@ final class SendSession implements ClientSession {
 
     private void sendAll(Producer<byte[], byte[]> producer, ClientHistory history) {
         List<TopicPartition> partitions = partitions(producer, context.plan().topics());
-        if (hasKeys)
+        if (isCompacted)
             history.event(OperationKind.USE_KEYS,
                     context.plan().topics().stream().map(each -> new OperationStep.Topic(each, 0)).toList());
         RecordNumbers numbers = new RecordNumbers(context.number());
@@ -70,7 +69,7 @@ final class SendSession implements ClientSession {
             new RecordSend(history,
                     new OperationStep.Sent(to.topic(), to.partition(), number, OperationStep.UNKNOWN_OFFSET),
                     this::ended)
-                    .run(producer, hasKeys ? RecordKeys.toBytes(number) : null, context.plan().recordBytes());
+                    .run(producer, context.plan().shape());
         }
     }
 

@@ -95,7 +95,7 @@ final class TopicSession implements ClientSession {
             context.pause(pacing, 1);
             Sent sent = new Sent(topic, context.random().nextInt(partitions), numbers.next(),
                     OperationStep.UNKNOWN_OFFSET);
-            new RecordSend(history, sent, _ -> {}).run(producer, null, context.plan().recordBytes());
+            new RecordSend(history, sent, _ -> {}).run(producer, context.plan().shape());
         }
     }
 

@@ -15,7 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -89,13 +88,12 @@ final class Transaction {
 
     private void send(Sent sent) {
         steps.add(sent);
-        var _ = producer.send(new ProducerRecord<>(sent.topic(), sent.partition(), null,
-                RecordNumbers.toBytes(sent.value(), plan.recordBytes())), (metadata, failure) -> {
-                    if (failure == null)
-                        acknowledged.put(sent.value(), RecordSend.placed(sent, metadata));
-                    else
-                        hasFailedSend = true;
-                });
+        var _ = producer.send(plan.shape().toRecord(sent), (metadata, failure) -> {
+            if (failure == null)
+                acknowledged.put(sent.value(), RecordSend.placed(sent, metadata));
+            else
+                hasFailedSend = true;
+        });
     }
 
     /** Returns the steps with the offsets that are known now. */

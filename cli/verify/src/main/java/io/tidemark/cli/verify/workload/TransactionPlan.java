@@ -10,10 +10,9 @@ import java.util.List;
  * @param sentBeforeRead how many of them it sends before it reads; the others follow
  * @param isReading whether it reads records and commits their offsets
  * @param isAborting whether it is aborted in the end
- * @param recordBytes the length of each value
  */
 record TransactionPlan(List<Sent> sends, int sentBeforeRead, boolean isReading, boolean isAborting,
-        int recordBytes) {
+        RecordShape shape) {
     TransactionPlan {
         sends = List.copyOf(sends);
     }

@@ -75,6 +75,6 @@ final class TransactionSession implements ClientSession {
             sends.add(new Sent(to.topic(), to.partition(), numbers.next(), OperationStep.UNKNOWN_OFFSET));
         }
         return new TransactionPlan(sends, context.random().nextInt(count + 1), context.chance(READ_PERCENT),
-                context.chance(ABORT_PERCENT), context.plan().recordBytes());
+                context.chance(ABORT_PERCENT), context.plan().shape());
     }
 }

@@ -10,13 +10,12 @@ import java.util.List;
  * @param process names the process within the run; a process that replaces it has the same name, and so the same
  *     transactional ids
  * @param recordsPerSecond the rate of each client
- * @param recordBytes the length of each value
  * @param acks {@code acks} of producers that are not idempotent: -1, 0 or 1
  * @param groups the number of consumer groups
  * @param seed decides all that is random
  */
 public record WorkloadPlan(List<String> topics, String prefix, String process, double recordsPerSecond,
-        int recordBytes,
+        RecordShape shape,
         int acks, int groups, long seed) {
     public WorkloadPlan {
         topics = List.copyOf(topics);
@@ -24,7 +23,7 @@ public record WorkloadPlan(List<String> topics, String prefix, String process, d
 
     /** Returns the same plan with another rate. */
     public WorkloadPlan withRate(double newRecordsPerSecond) {
-        return new WorkloadPlan(topics, prefix, process, newRecordsPerSecond, recordBytes, acks, groups,
+        return new WorkloadPlan(topics, prefix, process, newRecordsPerSecond, shape, acks, groups,
                 seed);
     }
 

@@ -10,6 +10,8 @@ import static io.tidemark.cli.verify.history.OperationKind.USE_KEYS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.verify.history.HistoryClient;
+import io.tidemark.cli.verify.history.OperationKind;
+import io.tidemark.cli.verify.history.OperationResult;
 import io.tidemark.cli.verify.history.OperationStep.Sent;
 import io.tidemark.cli.verify.history.RecordKeys;
 import java.util.List;
@@ -44,6 +46,16 @@ class SupersededRecordsTest {
         run.ok(producer, USE_KEYS, topic(TOPIC));
         run.poll(run.reader(), polled(older));
         assertThat(run.check().findings()).isEmpty();
+    }
+
+    @Test
+    void anAbortedRecordDoesNotReplaceACommittedOne() {
+        Sent aborted = sent(producer, RecordKeys.COUNT + 1, 0, 4);
+        run.ok(producer, USE_KEYS, topic(TOPIC));
+        run.run(producer, OperationKind.TRANSACTION, OperationResult.FAILED, aborted);
+        run.poll(run.uncommittedReader(), polled(aborted));
+        run.ok(run.reader(), FINAL_READ, polled(newer, last));
+        assertThat(run.faults()).containsExactly(Rule.LOST_WRITE);
     }
 
     @Test

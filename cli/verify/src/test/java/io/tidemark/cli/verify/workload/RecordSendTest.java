@@ -43,7 +43,7 @@ class RecordSendTest {
 
     private void send(long value) {
         new RecordSend(history.client(), new Sent("t", 0, value, OperationStep.UNKNOWN_OFFSET), ended::add)
-                .run(producer, null, 20);
+                .run(producer, new RecordShape(20, null));
     }
 
     /** Completes the record on another thread, as a real producer does. */

@@ -61,7 +61,9 @@ class TransactionTest {
     }
 
     private Transaction transaction(boolean isReading, boolean isAborting) {
-        return new Transaction(new TransactionPlan(List.of(FIRST, SECOND), 1, isReading, isAborting, 20),
+        return new Transaction(
+                new TransactionPlan(List.of(FIRST, SECOND), 1, isReading, isAborting,
+                        new RecordShape(20, null)),
                 history.client(), producer, stop);
     }
 
@@ -128,7 +130,8 @@ class TransactionTest {
         producer.initTransactions();
         producer.commitTransactionException = null;
         Transaction transaction = new Transaction(
-                new TransactionPlan(List.of(FIRST, SECOND), 2, true, false, 20), history.client(), producer,
+                new TransactionPlan(List.of(FIRST, SECOND), 2, true, false, new RecordShape(20, null)),
+                history.client(), producer,
                 stop);
         consumer.schedulePollTask(() -> {
             producer.errorNext(new TimeoutException("expired"));

@@ -40,6 +40,12 @@ public final class LogBatches implements AutoCloseable {
         return next.lastOffset() < end ? next : null;
     }
 
+    /** Returns the base offset of the first segment in a partition's directory. */
+    public static long startOffset(Path directory) throws IOException {
+        return segments(directory).stream().findFirst()
+                .map(file -> Long.parseLong(file.getFileName().toString().replace(".log", ""))).orElse(0L);
+    }
+
     private static List<Path> segments(Path directory) throws IOException {
         if (!Files.isDirectory(directory))
             return List.of();

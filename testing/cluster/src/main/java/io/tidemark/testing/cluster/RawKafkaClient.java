@@ -25,7 +25,7 @@ import org.apache.kafka.common.protocol.ObjectSerializationCache;
 public final class RawKafkaClient implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MS = 10_000;
 
-    private final Socket socket = new Socket();
+    private final Socket socket;
     private final DataInputStream in;
     private final OutputStream out;
     private int lastCorrelationId;
@@ -37,6 +37,12 @@ public final class RawKafkaClient implements AutoCloseable {
 
     /** Connects to a node; a response may take {@code timeoutMs}. */
     public RawKafkaClient(InetSocketAddress node, int timeoutMs) throws IOException {
+        this(new Socket(), node, timeoutMs);
+    }
+
+    /** The same with a socket that is not yet connected, such as one for TLS. */
+    public RawKafkaClient(Socket socket, InetSocketAddress node, int timeoutMs) throws IOException {
+        this.socket = socket;
         socket.connect(node, CONNECT_TIMEOUT_MS);
         socket.setSoTimeout(timeoutMs);
         socket.setTcpNoDelay(true);

@@ -71,7 +71,7 @@ public final class FaultCluster implements AutoCloseable {
 
     /** The bootstrap servers for the test's own clients. */
     public String bootstrapServers() {
-        return run.bed().machines().outsideServers();
+        return run.bed().machines().endpoint().outsideServers();
     }
 
     /** Injects a fault, runs the action, and heals the fault. Calls may be nested. */
@@ -100,7 +100,7 @@ public final class FaultCluster implements AutoCloseable {
     private boolean leads(int node, String partition) {
         try {
             ReportedCluster.PartitionView view = ReportedCluster
-                    .read(run.bed().machines().outsideAddress(node)).partitions().get(partition);
+                    .read(run.bed().machines().endpoint(), node).partitions().get(partition);
             return view != null && view.leader() == node;
         } catch (IOException down) {
             return false;

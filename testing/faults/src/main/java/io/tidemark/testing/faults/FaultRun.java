@@ -1,18 +1,21 @@
 package io.tidemark.testing.faults;
 
-import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.DirectoryTree;
+import io.tidemark.testing.faults.combined.CombinedFeatures;
 import io.tidemark.testing.faults.injection.FaultKind;
 import io.tidemark.testing.faults.injection.TestBed;
 import io.tidemark.testing.faults.machine.ClientProcesses;
 import io.tidemark.testing.faults.machine.ClusterHealth;
+import io.tidemark.testing.faults.machine.ClusterUser;
 import io.tidemark.testing.faults.machine.Equipment;
+import io.tidemark.testing.faults.machine.FaultTopics;
 import io.tidemark.testing.faults.machine.FaultWorkload;
 import io.tidemark.testing.faults.machine.MachinePlan;
 import io.tidemark.testing.faults.machine.Machines;
 import io.tidemark.testing.faults.machine.NodeSupervisor;
 import io.tidemark.testing.faults.machine.NodeSupervisor.UnexpectedEnd;
 import io.tidemark.testing.faults.registry.RegistryWorkload;
+import io.tidemark.testing.faults.steady.UsageWatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +29,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.IntFunction;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +77,7 @@ final class FaultRun implements AutoCloseable {
     private final List<String> findings = new ArrayList<>();
     private final Map<String, String> coverage = new LinkedHashMap<>();
     private @Nullable RegistryWorkload registry;
+    private @Nullable CombinedFeatures combined;
     private boolean isClosed;
 
     private FaultRun(RunOptions wanted, RunDirectory directory, RunLog log, Machines machines) {
@@ -97,7 +102,8 @@ final class FaultRun implements AutoCloseable {
                     + " have nothing to read: add one that writes, such as idempotent");
         boolean needsFlush = options.faults().stream().filter(options::isPossible)
                 .anyMatch(FaultKind::needsFlush);
-        String settings = SETTINGS + WORKLOAD_SETTINGS + (options.hasRegistry() ? Machines.HTTP_SETTINGS : "")
+        String settings = SETTINGS + WORKLOAD_SETTINGS
+                + (options.hasRegistry() || options.isCombined() ? Machines.HTTP_SETTINGS : "")
                 + (needsFlush ? "log.flush.interval.messages=1\n" : "");
         RunDirectory directory = RunDirectory.create(parent);
         RunLog log = new RunLog(directory);
@@ -105,7 +111,7 @@ final class FaultRun implements AutoCloseable {
             return new FaultRun(options, directory, log, Machines.create(directory.nodes(),
                     new MachinePlan(options.platform(), options.software(), options.shardsOfNodes(), settings,
                             equipment,
-                            options.workloads().contains(FaultWorkload.TIERED))));
+                            options.hasObjectStore(), options.isCombined())));
         } catch (Exception e) {
             log.close();
             DirectoryTree.delete(directory.path());
@@ -136,15 +142,16 @@ final class FaultRun implements AutoCloseable {
         String problem = health.await(STARTS_WITHIN);
         if (problem != null)
             throw new IOException("The cluster failed to start: " + problem + "; see " + directory.nodes());
-        CreatedTopics.createAll(machines.outsideServers(), FaultWorkload.allTopics(options.workloads()),
-                Map.of());
-        clients.start();
+        List<NewTopic> topics = FaultTopics.created(options.workloads());
+        machines.endpoint().createTopics(topics);
+        combined = options.isCombined() ? new CombinedFeatures(machines, topics) : null;
+        clients.start(combined == null ? null : combined.start());
         List<String> idle = clients.awaitProgress(STARTS_WITHIN);
         if (!idle.isEmpty())
             throw new IOException("The workloads " + idle + " have neither written nor read a record; see "
                     + directory.file("clients.txt"));
         if (options.hasRegistry()) {
-            registry = new RegistryWorkload(machines.nodes(), machines::httpAddress, options.duration());
+            registry = new RegistryWorkload(machines.nodes(), machines.endpoint(), options.duration());
             registry.start(STARTS_WITHIN);
         }
         log.event("all workloads run");
@@ -163,20 +170,25 @@ final class FaultRun implements AutoCloseable {
             coverage.put("Faults not injected", String.join(", ", omitted));
     }
 
+    /** Leaves the cluster without faults, and checks that its use of resources levels off. */
+    void watchUsage() throws Exception {
+        UsageWatch watch = new UsageWatch(machines);
+        watch.sample(options.duration(), directory.file("usage.tsv"));
+        findings.addAll(watch.findings(coverage::put));
+    }
+
     /** Waits until the cluster has recovered, reads everything, removes the machines, and judges the run. */
     RunResult finish() throws Exception {
         boolean isHealthy = recover();
-        if (isHealthy) {
-            for (String each : clients.awaitProgress(ClusterHealth.RECOVERS_WITHIN))
-                findings.add("the workload " + each + " has made no progress within "
-                        + ClusterHealth.RECOVERS_WITHIN.toSeconds()
-                        + " s after the recovery; see clients.txt");
-        }
+        if (isHealthy)
+            checkProgress();
         findings.addAll(clients.stop());
         if (registry != null)
             finishRegistry(registry, isHealthy);
         log.event("the clients have ended");
         if (isHealthy) {
+            if (combined != null)
+                findings.addAll(combined.finish(coverage::put));
             if (!clients.readAll())
                 findings.add("failed to read all partitions to their ends; see clients.txt");
             compare();
@@ -188,6 +200,14 @@ final class FaultRun implements AutoCloseable {
         RunVerdict verdict = RunVerdict.of(directory, coverage, findings);
         verdict.write(directory);
         return new RunResult(options, directory, verdict);
+    }
+
+    private void checkProgress() throws Exception {
+        for (String each : clients.awaitProgress(ClusterHealth.RECOVERS_WITHIN))
+            findings.add("the workload " + each + " has made no progress within "
+                    + ClusterHealth.RECOVERS_WITHIN.toSeconds() + " s after the recovery; see clients.txt");
+        if (combined != null)
+            coverage.put("Users throttled at the end", combined.throttledUsers().toString());
     }
 
     private void finishRegistry(RegistryWorkload workload, boolean isHealthy) throws Exception {
@@ -211,7 +231,7 @@ final class FaultRun implements AutoCloseable {
                 + " s after the last fault: " + problem);
         log.event("the cluster does not recover: " + problem);
         log.event("its status: " + machines.run(1,
-                List.of("cluster", "status", "--bootstrap-server", machines.bootstrapServers())));
+                machines.endpoint().command(ClusterUser.ADMIN, List.of("cluster", "status"))));
         return false;
     }
 
@@ -255,6 +275,8 @@ final class FaultRun implements AutoCloseable {
         try (log; machines) {
             if (registry != null)
                 registry.close();
+            if (combined != null)
+                combined.close();
             nodes.close();
             clients.close();
             clients.collectHistories(directory.history());

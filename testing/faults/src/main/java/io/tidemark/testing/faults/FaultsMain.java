@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -56,6 +57,12 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--registry", description = "Also registers, deletes and reads schemas on all nodes at once.")
     private boolean hasRegistry;
 
+    @Option(names = "--combined", description = "Adds TLS, logins, ACLs, quotas, schema validation, a compacted and tiered topic, and mirrors to and from a second cluster.")
+    private boolean isCombined;
+
+    @Option(names = "--steady", description = "With --combined: injects no faults, and requires that memory, descriptors, threads and disk use level off. Give it an hour.")
+    private boolean isSteady;
+
     @Option(names = "--seed", paramLabel = "S", description = "Repeats the faults of another run.")
     private @Nullable Long seed;
 
@@ -65,7 +72,7 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--containers", description = "Runs in containers. That is the default if a Docker engine answers.")
     private boolean inContainers;
 
-    @Option(names = "--namespaces", description = "Runs in network namespaces, which needs root. That is the default without an engine, and for power and --against.")
+    @Option(names = "--namespaces", description = "Runs in network namespaces, which needs root. That is the default without an engine, and for power, --against and --steady.")
     private boolean inNamespaces;
 
     @Option(names = "--upgrade-from", paramLabel = "DIR|COMMIT", description = "Starts the nodes from this distribution, or a build of this commit, and adds the fault upgrade (default for that fault: 8c3dbce4).")
@@ -144,6 +151,12 @@ final class FaultsMain implements Callable<Integer> {
         require(against == null || against.equals("kafka"), "--against takes 'kafka' only");
         require(!hasRegistry || (against == null && upgradeFrom == null),
                 "--registry excludes --against and --upgrade-from, whose nodes may have no registry");
+        require(!isCombined || (against == null && upgradeFrom == null),
+                "--combined excludes --against and --upgrade-from, whose nodes may lack its features");
+        require(!isSteady || (isCombined && !hasRegistry),
+                "--steady needs --combined and excludes --registry; otherwise the workloads' own data keeps growing");
+        require(!isSteady || (faults.isEmpty() && !inContainers),
+                "--steady excludes --faults and --containers");
         require(!inContainers || !inNamespaces, "--containers and --namespaces exclude each other");
         require(!inContainers || against == null, "Kafka's nodes do not run in containers");
         require(!workloads().contains(FaultWorkload.TIERED) || against == null,
@@ -162,7 +175,7 @@ final class FaultsMain implements Callable<Integer> {
     private Platform platform() {
         if (inContainers)
             return Platform.CONTAINERS;
-        if (inNamespaces || against != null || kinds().contains(FaultKind.POWER))
+        if (inNamespaces || isSteady || against != null || kinds().contains(FaultKind.POWER))
             return Platform.NAMESPACES;
         Platform available = Platform.available();
         if (available == Platform.NAMESPACES)
@@ -176,11 +189,14 @@ final class FaultsMain implements Callable<Integer> {
             if (!faults.isEmpty() && !options.missing().isEmpty())
                 throw new IOException(String.join("; ", options.missing().values()));
             options.leftOut().forEach(each -> System.err.println("Left out: " + each));
-            require(options.faults().stream().anyMatch(options::isPossible),
+            require(isSteady || options.faults().stream().anyMatch(options::isPossible),
                     "These nodes can have none of the faults");
             System.err.println("Repeat it with: " + options.command());
             run.start();
-            run.injectRounds();
+            if (isSteady)
+                run.watchUsage();
+            else
+                run.injectRounds();
             return print(run.finish());
         }
     }
@@ -195,6 +211,8 @@ final class FaultsMain implements Callable<Integer> {
     }
 
     private List<FaultKind> kinds() {
+        if (isSteady)
+            return List.of();
         List<FaultKind> kinds = new ArrayList<>(
                 faults.isEmpty() ? RunOptions.usualFaults() : faults.stream().map(this::kind).toList());
         if (upgradeFrom != null && !kinds.contains(FaultKind.UPGRADE))
@@ -203,18 +221,20 @@ final class FaultsMain implements Callable<Integer> {
     }
 
     private List<FaultWorkload> workloads() {
-        return workloads.isEmpty()
-                ? Arrays.stream(FaultWorkload.values())
+        Stream<FaultWorkload> chosen = workloads.isEmpty()
+                ? FaultWorkload.usual().stream()
                         .filter(each -> each != FaultWorkload.TIERED || against == null)
-                        .toList()
-                : workloads.stream().map(this::workload).toList();
+                : workloads.stream().map(this::workload);
+        return Stream.concat(chosen,
+                isCombined ? Stream.of(FaultWorkload.COMBINED, FaultWorkload.MIRRORED) : Stream.empty())
+                .toList();
     }
 
     private FaultWorkload workload(String name) {
-        return Arrays.stream(FaultWorkload.values()).filter(each -> each.option().equals(name)).findFirst()
+        return FaultWorkload.usual().stream().filter(each -> each.option().equals(name)).findFirst()
                 .orElseThrow(() -> new ParameterException(spec.commandLine(),
                         "There is no workload '" + name + "'. There are "
-                                + Arrays.stream(FaultWorkload.values()).map(FaultWorkload::option)
+                                + FaultWorkload.usual().stream().map(FaultWorkload::option)
                                         .collect(Collectors.joining(", "))));
     }
 

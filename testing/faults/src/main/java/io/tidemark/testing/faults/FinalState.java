@@ -1,6 +1,7 @@
 package io.tidemark.testing.faults;
 
 import io.tidemark.testing.cluster.DirectoryTree;
+import io.tidemark.testing.faults.machine.FaultTopics;
 import io.tidemark.testing.faults.machine.FaultWorkload;
 import io.tidemark.testing.faults.machine.Machines;
 import io.tidemark.testing.faults.machine.ReportedCluster;
@@ -34,19 +35,23 @@ record FinalState(List<ReplicaLogs> replicas) {
 
     /** @param logs where the caller will put the logs of a node */
     static FinalState read(Machines machines, IntFunction<Path> logs) throws Exception {
-        ReportedCluster view = ReportedCluster.read(machines.outsideAddress(1));
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", machines.outsideServers()))) {
+        ReportedCluster view = ReportedCluster.read(machines.endpoint(), 1);
+        try (Admin admin = machines.endpoint().admin()) {
             Map<TopicPartition, ListOffsetsResultInfo> ends = admin
                     .listOffsets(view.partitions().values().stream().collect(Collectors.toMap(
                             each -> new TopicPartition(each.topic(), each.partition()),
                             _ -> OffsetSpec.latest())))
                     .all().get(TIMEOUT_S, TimeUnit.SECONDS);
-            Set<String> compacted = compactedTopics(admin, view);
+            Set<String> compacted = topicsWith(admin, view, TopicConfig.CLEANUP_POLICY_CONFIG,
+                    TopicConfig.CLEANUP_POLICY_COMPACT);
+            Set<String> tiered = topicsWith(admin, view, TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG,
+                    "true");
             List<ReplicaLogs> all = new ArrayList<>();
             view.partitions().forEach((name, each) -> {
                 ListOffsetsResultInfo end = Objects
                         .requireNonNull(ends.get(new TopicPartition(each.topic(), each.partition())));
                 all.add(new ReplicaLogs(name, end.offset(), compacted.contains(each.topic()),
+                        tiered.contains(each.topic()),
                         directories(logs, name, each)));
             });
             return new FinalState(all);
@@ -55,7 +60,7 @@ record FinalState(List<ReplicaLogs> replicas) {
 
     /** Describes how much of the tiered topic the leaders' disks no longer have. */
     static String tieredShare(Machines machines) throws Exception {
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", machines.outsideServers()))) {
+        try (Admin admin = machines.endpoint().admin()) {
             return String.format(Locale.ROOT, "%,d of %,d offsets",
                     sumOfTieredOffsets(admin, OffsetSpec.earliestLocal()),
                     sumOfTieredOffsets(admin, OffsetSpec.latest()));
@@ -64,7 +69,7 @@ record FinalState(List<ReplicaLogs> replicas) {
 
     private static long sumOfTieredOffsets(Admin admin, OffsetSpec which) throws Exception {
         return admin.listOffsets(IntStream.range(0, FaultWorkload.PARTITIONS).boxed().collect(
-                Collectors.toMap(each -> new TopicPartition(FaultWorkload.TIERED_TOPIC, each), _ -> which)))
+                Collectors.toMap(each -> new TopicPartition(FaultTopics.TIERED, each), _ -> which)))
                 .all().get(TIMEOUT_S, TimeUnit.SECONDS).values().stream()
                 .mapToLong(ListOffsetsResultInfo::offset).sum();
     }
@@ -77,14 +82,14 @@ record FinalState(List<ReplicaLogs> replicas) {
         return directories;
     }
 
-    private static Set<String> compactedTopics(Admin admin, ReportedCluster view) throws Exception {
+    private static Set<String> topicsWith(Admin admin, ReportedCluster view, String key, String value)
+            throws Exception {
         List<ConfigResource> topics = view.partitions().values().stream().map(PartitionView::topic).distinct()
                 .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic)).toList();
         Map<ConfigResource, Config> configs = admin.describeConfigs(topics).all().get(TIMEOUT_S,
                 TimeUnit.SECONDS);
         return configs.entrySet().stream()
-                .filter(each -> each.getValue().get(TopicConfig.CLEANUP_POLICY_CONFIG).value()
-                        .contains(TopicConfig.CLEANUP_POLICY_COMPACT))
+                .filter(each -> each.getValue().get(key).value().contains(value))
                 .map(each -> each.getKey().name()).collect(Collectors.toSet());
     }
 

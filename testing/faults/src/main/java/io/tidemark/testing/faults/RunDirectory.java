@@ -25,6 +25,7 @@ import java.util.Locale;
  * history/          the histories of all clients, and of the faults (faults.jsonl)
  * clients.txt       the output of the clients' processes
  * registry.txt      the calls of the schema registry, if the run has any
+ * usage.tsv         the samples of a steady run
  * nodes/            the nodes' configuration and output
  * replicas/         copies of the replicas that differ
  * verdict.json      figures and findings

@@ -45,6 +45,15 @@ record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration 
         return software.product();
     }
 
+    /** Whether the run has the features of the package {@code combined}. */
+    boolean isCombined() {
+        return workloads.contains(FaultWorkload.COMBINED);
+    }
+
+    boolean hasObjectStore() {
+        return isCombined() || workloads.contains(FaultWorkload.TIERED);
+    }
+
     RunOptions withMissing(Map<Equipment, String> lacking) {
         return new RunOptions(software, platform, nodes, duration, faults, workloads, hasRegistry, seed,
                 shards, lacking);
@@ -76,7 +85,7 @@ record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration 
     private Optional<String> whyNot(FaultKind kind) {
         if (product() == Product.KAFKA && !kind.isForKafka())
             return Optional.of("Kafka's nodes cannot have them");
-        if (kind == FaultKind.STORE && !workloads.contains(FaultWorkload.TIERED))
+        if (kind == FaultKind.STORE && !hasObjectStore())
             return Optional.of("The run lacks the workload tiered");
         return kind.equipment().stream()
                 .flatMap(each -> platform.lacks(each).or(() -> Optional.ofNullable(missing.get(each)))
@@ -102,18 +111,26 @@ record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration 
 
     /** The command that runs the same again. It does not name faults that this machine lacks, which would be an error. */
     String command() {
-        boolean isUsual = faults.stream().filter(each -> each != FaultKind.UPGRADE).toList()
-                .equals(usualFaults());
-        return "scripts/faults --minutes " + minutes() + " --nodes " + nodes
-                + (isUsual && !leftOut().isEmpty() ? ""
-                        : " --faults " + String.join(",", faults.stream().map(FaultKind::option).toList()))
-                + " --workload " + String.join(",", workloadNames()) + " --seed " + seed + " "
+        List<String> named = workloads.stream().filter(FaultWorkload.usual()::contains)
+                .map(FaultWorkload::option).toList();
+        return "scripts/faults --minutes " + minutes() + " --nodes " + nodes + faultsOption()
+                + " --workload " + String.join(",", named) + " --seed " + seed + " "
                 + platform.option()
+                + (isCombined() ? " --combined" : "")
                 + (hasRegistry ? " --registry" : "")
                 + (shards == null ? "" : " --shards " + shards)
                 + (product() == Product.KAFKA ? " --against kafka" : "")
                 + (software.upgradeFrom() == null ? "" : " --upgrade-from " + software.upgradeFrom())
                 + (software.hasInsertedBug() ? " --insert-bug" : "");
+    }
+
+    private String faultsOption() {
+        if (faults.isEmpty())
+            return duration.isZero() ? "" : " --steady";
+        boolean isUsual = faults.stream().filter(each -> each != FaultKind.UPGRADE).toList()
+                .equals(usualFaults());
+        return isUsual && !leftOut().isEmpty() ? ""
+                : " --faults " + String.join(",", faults.stream().map(FaultKind::option).toList());
     }
 
     private String minutes() {

@@ -25,7 +25,7 @@ class FaultsIT {
 
     /** Returns transactions, which both write and read, and some other workloads. */
     private static List<FaultWorkload> workloads(long seed) {
-        List<FaultWorkload> others = new ArrayList<>(List.of(FaultWorkload.values()));
+        List<FaultWorkload> others = new ArrayList<>(FaultWorkload.usual());
         others.remove(FaultWorkload.TRANSACTIONS);
         Collections.shuffle(others, new Random(seed));
         return Stream.concat(Stream.of(FaultWorkload.TRANSACTIONS), others.stream().limit(FURTHER_WORKLOADS))

@@ -1,9 +1,9 @@
 package io.tidemark.testing.faults.injection;
 
 import io.tidemark.testing.cluster.Pause;
+import io.tidemark.testing.faults.machine.ClusterUser;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -19,8 +19,7 @@ final class OperatorCommand {
 
     /** Runs {@code tidemark} on the machine of a node, again and again until it succeeds. */
     static void run(TestBed bed, int node, String... words) throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of(words));
-        arguments.addAll(List.of("--bootstrap-server", bed.machines().bootstrapServers()));
+        List<String> arguments = bed.machines().endpoint().command(ClusterUser.ADMIN, List.of(words));
         long end = System.nanoTime() + PATIENCE.toNanos();
         for (int attempt = 1;; attempt++) {
             String failure = bed.machines().run(node, arguments);

@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.kafka.clients.admin.NewTopic;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The processes of the workload: one for each of its parts, spread over the machines for clients. Each writes a history
@@ -60,6 +61,7 @@ public final class ClientProcesses implements AutoCloseable {
     private final long seed;
     private final List<Part> parts = new ArrayList<>();
     private final List<Path> written = new ArrayList<>();
+    private @Nullable UUID schema;
     private int starts;
 
     /** @param output the file for the output of all processes */
@@ -71,8 +73,9 @@ public final class ClientProcesses implements AutoCloseable {
         this.seed = seed;
     }
 
-    /** Starts a process for each workload. */
-    public synchronized void start() throws IOException {
+    /** Starts a process for each workload. Their records name the schema, if there is one. */
+    public synchronized void start(@Nullable UUID valueSchema) throws IOException {
+        schema = valueSchema;
         machines.shell(firstMachine(), "mkdir \"$1\"", histories);
         for (FaultWorkload workload : workloads) {
             int machine = firstMachine() + parts.size() % machines.clientMachines();
@@ -125,10 +128,14 @@ public final class ClientProcesses implements AutoCloseable {
     }
 
     private ServerProcess launch(FaultWorkload workload, int machine, String name) throws IOException {
-        return launch(machine, name, workload.topics(workloads),
-                List.of("client", "--workload", workload.clients(), "--clients",
-                        String.valueOf(workload.clientCount()), "--name", name, "--seed",
-                        String.valueOf(seed)));
+        List<String> words = new ArrayList<>(List.of("client", "--workload", workload.clients(), "--clients",
+                String.valueOf(workload.clientCount()), "--name", name, "--seed", String.valueOf(seed)));
+        if (schema != null)
+            words.addAll(List.of("--schema", schema.toString()));
+        ClusterEndpoint cluster = workload == FaultWorkload.MIRRORED ? machines.peer().endpoint()
+                : machines.endpoint();
+        ClusterUser user = workload == FaultWorkload.SHARE ? ClusterUser.WORKER : ClusterUser.APPLICATION;
+        return launch(machine, name, workload.topics(workloads), cluster.command(user, words));
     }
 
     private ServerProcess launch(int machine, String name, List<String> topics, List<String> words)
@@ -140,8 +147,8 @@ public final class ClientProcesses implements AutoCloseable {
         command.addAll(words);
         Path history = histories.resolve(name + "-" + starts + ".jsonl");
         written.add(history);
-        command.addAll(List.of("--topics", String.join(",", topics), "--bootstrap-server",
-                machines.bootstrapServers(), "--history", history.toString(), "--first-client",
+        command.addAll(List.of("--topics", String.join(",", topics), "--history", history.toString(),
+                "--first-client",
                 String.valueOf(starts * NUMBERS)));
         return machines.start(machine, command, output);
     }
@@ -173,8 +180,8 @@ public final class ClientProcesses implements AutoCloseable {
      */
     public synchronized boolean readAll() throws IOException, InterruptedException {
         ServerProcess reader = launch(firstMachine(), "final",
-                FaultWorkload.allTopics(workloads).stream().map(NewTopic::name).toList(),
-                List.of("final-read"));
+                FaultTopics.readable(workloads),
+                machines.endpoint().command(ClusterUser.ADMIN, List.of("final-read")));
         try {
             return reader.endsWithin(READS_WITHIN) && reader.exitCode() == 0;
         } finally {

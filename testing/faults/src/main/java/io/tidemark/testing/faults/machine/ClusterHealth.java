@@ -38,7 +38,7 @@ public final class ClusterHealth {
         Set<ReportedCluster> views = new HashSet<>();
         for (int node = 1; node <= machines.nodes(); node++) {
             try {
-                ReportedCluster view = ReportedCluster.read(machines.outsideAddress(node));
+                ReportedCluster view = ReportedCluster.read(machines.endpoint(), node);
                 String problem = view.problem(machines.nodes());
                 if (problem != null)
                     return problem;

@@ -73,7 +73,8 @@ final class ContainerHosts implements Hosts {
         for (int machine = 1; machine <= machines; machine++) {
             GenericContainer<?> container = container(image);
             containers.add(container);
-            if (machine <= nodes)
+            // The last machine may get the node of a PeerCluster.
+            if (machine <= nodes || machine == machines)
                 publishPorts(container);
             if (machine <= nodes && hasDisks)
                 container.withTmpFs(MemoryDisks.MOUNT);

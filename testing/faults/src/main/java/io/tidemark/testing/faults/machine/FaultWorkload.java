@@ -2,10 +2,9 @@ package io.tidemark.testing.faults.machine;
 
 import io.tidemark.cli.verify.workload.ClientWorkload;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import org.apache.kafka.clients.admin.NewTopic;
 
 /** The parts of a run's load. Each gets a process of {@code tidemark verify client}. */
 public enum FaultWorkload {
@@ -28,19 +27,18 @@ public enum FaultWorkload {
     /** Sends records with keys to a compacted topic, which all readers read too. */
     COMPACTED(ClientWorkload.COMPACTED),
     /** Sends records to a topic whose segments move to the object store, and which all other workloads use too. */
-    TIERED(ClientWorkload.IDEMPOTENT);
+    TIERED(ClientWorkload.IDEMPOTENT),
+    /** Sends records to {@link FaultTopics#COMBINED}, as the transactions do. Only in a combined run. */
+    COMBINED(ClientWorkload.COMPACTED),
+    /** Sends records to {@link FaultTopics#MIRRORED} at the peer; all readers read the copy. Only in a combined run. */
+    MIRRORED(ClientWorkload.COMPACTED);
 
     /** The topic that each run has. */
     public static final String TOPIC = "faults-a";
-    public static final String TIERED_TOPIC = "faults-tiered";
-    public static final String COMPACTED_TOPIC = "faults-compacted";
-    /** The number of partitions of each of these topics. */
+    /** The number of partitions of each topic. */
     public static final int PARTITIONS = 4;
 
-    private static final String SECOND_TOPIC = "faults-b";
     private static final int GROUP_MEMBERS = 3;
-    private static final short REPLICAS = 3;
-    private static final String SHORT_SEGMENT_MS = "5000";
 
     private final ClientWorkload clients;
 
@@ -73,31 +71,26 @@ public enum FaultWorkload {
         return this == ASSIGN || this == SUBSCRIBE || this == CONSUMER || this == SHARE;
     }
 
-    /** Returns the topics of a run with some workloads. */
-    public static List<NewTopic> allTopics(List<FaultWorkload> all) {
-        List<NewTopic> topics = new ArrayList<>(List.of(topic(TOPIC), topic(SECOND_TOPIC)));
-        if (all.contains(TIERED))
-            topics.add(topic(TIERED_TOPIC).configs(Map.of("remote.storage.enable", "true",
-                    "local.retention.ms", "1000", "segment.ms", SHORT_SEGMENT_MS)));
-        if (all.contains(COMPACTED))
-            topics.add(topic(COMPACTED_TOPIC).configs(Map.of("cleanup.policy", "compact",
-                    "min.cleanable.dirty.ratio", "0.01", "segment.ms", SHORT_SEGMENT_MS)));
-        return topics;
+    /** Those that any run can have. */
+    public static List<FaultWorkload> usual() {
+        return Arrays.stream(values()).filter(each -> each != COMBINED && each != MIRRORED).toList();
     }
 
-    private static NewTopic topic(String name) {
-        return new NewTopic(name, PARTITIONS, REPLICAS);
-    }
-
-    /** Returns the topics that it uses in such a run. A compacted topic refuses records without keys. */
+    /** Returns the topics that it uses in a run with some workloads. */
     List<String> topics(List<FaultWorkload> all) {
-        List<String> names = allTopics(all).stream().map(NewTopic::name).toList();
-        return switch (this) {
-            case ASSIGN, SUBSCRIBE, CONSUMER, SHARE -> names;
-            case PLAIN, IDEMPOTENT, TRANSACTIONS, TOPICS ->
-                names.stream().filter(each -> !each.equals(COMPACTED_TOPIC)).toList();
-            case COMPACTED -> List.of(COMPACTED_TOPIC);
-            case TIERED -> List.of(TIERED_TOPIC);
-        };
+        List<String> names = new ArrayList<>(FaultTopics.readable(all));
+        switch (this) {
+            case ASSIGN, SUBSCRIBE, CONSUMER, SHARE -> {
+                // Readers use all.
+            }
+            case PLAIN, IDEMPOTENT, TOPICS ->
+                names.removeAll(List.of(FaultTopics.COMPACTED, FaultTopics.COMBINED, FaultTopics.MIRRORED));
+            case TRANSACTIONS -> names.removeAll(List.of(FaultTopics.COMPACTED, FaultTopics.MIRRORED));
+            case COMPACTED -> names.retainAll(List.of(FaultTopics.COMPACTED));
+            case TIERED -> names.retainAll(List.of(FaultTopics.TIERED));
+            case COMBINED -> names.retainAll(List.of(FaultTopics.COMBINED));
+            case MIRRORED -> names.retainAll(List.of(FaultTopics.MIRRORED));
+        }
+        return names;
     }
 }

@@ -9,9 +9,10 @@ import java.util.Set;
  * @param shards the number of shards of each node, and so the number of nodes
  * @param settings lines of a properties file for each node, beside what a cluster needs
  * @param hasObjectStore whether topics can be tiered
+ * @param isCombined whether the cluster is secured, and has a {@link PeerCluster}
  */
 public record MachinePlan(Platform platform, NodeSoftware software, List<Integer> shards, String settings,
-        Set<Equipment> equipment, boolean hasObjectStore) {
+        Set<Equipment> equipment, boolean hasObjectStore, boolean isCombined) {
     public MachinePlan {
         shards = List.copyOf(shards);
         equipment = Set.copyOf(equipment);

@@ -4,14 +4,12 @@ import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.ServerProcess;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * independent of each other; the caller starts and stops one node in one thread at a time.
  */
 public final class Machines implements AutoCloseable {
-    /** The settings with which nodes serve {@link #httpAddress}. */
+    /** The settings with which nodes serve {@link ClusterEndpoint#httpRequest}. */
     public static final String HTTP_SETTINGS = "http.listener=http://0.0.0.0:" + Hosts.HTTP_PORT + "\n";
 
     private static final int CLIENT_MACHINES = 2;
@@ -32,6 +30,8 @@ public final class Machines implements AutoCloseable {
     private final Path launcher;
     private final NodeStarts starts;
     private final ServerCluster cluster;
+    private final ClusterEndpoint endpoint;
+    private final @Nullable PeerCluster peer;
 
     private Machines(Path directory, MachinePlan plan, Hosts hosts) throws Exception {
         this.hosts = hosts;
@@ -47,10 +47,17 @@ public final class Machines implements AutoCloseable {
                 earlier == null ? null : hosts.install(earlier).resolve(LAUNCHER));
         IntFunction<Path> data = node -> equipment.disks().map(disks -> disks.directory(node).resolve("data"))
                 .orElse(hosts.shared().resolve("data-" + node));
-        cluster = software.product().cluster(directory, data, launcher, plan.shards(),
-                plan.settings() + (store == null ? "" : store.settings()), starts);
+        ClusterSecurity security = plan.isCombined() ? new ClusterSecurity() : null;
+        String settings = plan.settings() + (store == null ? "" : store.settings())
+                + (security == null ? "" : security.nodeSettings());
+        cluster = software.product().cluster(directory, data, launcher, plan.shards(), settings, starts);
         for (int node : cluster.nodes())
             hosts.upload(node, properties(node));
+        endpoint = new ClusterEndpoint(cluster, hosts, 1, security);
+        if (security != null)
+            endpoint.writeClientFiles();
+        peer = security == null ? null : PeerCluster.create(directory.resolve("peer"), hosts,
+                nodes() + CLIENT_MACHINES, launcher, settings, security);
     }
 
     /**
@@ -84,26 +91,14 @@ public final class Machines implements AutoCloseable {
         return CLIENT_MACHINES;
     }
 
-    /** The bootstrap servers for clients on the machines. */
-    public String bootstrapServers() {
-        return cluster.bootstrapServers();
+    /** How clients reach the nodes. */
+    public ClusterEndpoint endpoint() {
+        return endpoint;
     }
 
-    /** The bootstrap servers for clients in this process. */
-    public String outsideServers() {
-        return cluster.nodes().stream().map(this::outsideAddress)
-                .map(each -> each.getHostString() + ":" + each.getPort())
-                .collect(Collectors.joining(","));
-    }
-
-    /** The address of a node for clients in this process. */
-    public InetSocketAddress outsideAddress(int node) {
-        return hosts.fromOutside(node, cluster.clientAddress(node));
-    }
-
-    /** The address of a node's HTTP listener for clients in this process. */
-    public InetSocketAddress httpAddress(int node) {
-        return hosts.httpFromOutside(node);
+    /** The second cluster, in a combined run. */
+    public PeerCluster peer() {
+        return Objects.requireNonNull(peer, "The run is not combined");
     }
 
     /** Makes a node run the built distribution from its next start on. */
@@ -172,6 +167,11 @@ public final class Machines implements AutoCloseable {
     public @Nullable String run(int machine, List<String> arguments) throws IOException {
         CommandResult result = hosts.run(machine, tidemark(arguments));
         return result.exitCode() == 0 ? null : result.failure("tidemark " + String.join(" ", arguments));
+    }
+
+    /** The same, but returns its output, whatever its exit code. */
+    public String outputOf(int machine, List<String> arguments) throws IOException {
+        return hosts.run(machine, tidemark(arguments)).output();
     }
 
     private List<String> tidemark(List<String> arguments) {

@@ -2,7 +2,6 @@ package io.tidemark.testing.faults.machine;
 
 import io.tidemark.testing.cluster.RawKafkaClient;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,8 +29,8 @@ public record ReportedCluster(Set<Integer> brokers, Map<String, PartitionView> p
             Set<Integer> isr) {}
 
     /** Reads what one node reports. */
-    public static ReportedCluster read(InetSocketAddress node) throws IOException {
-        try (RawKafkaClient client = new RawKafkaClient(node, TIMEOUT_MS)) {
+    public static ReportedCluster read(ClusterEndpoint cluster, int node) throws IOException {
+        try (RawKafkaClient client = cluster.connect(node, TIMEOUT_MS)) {
             MetadataResponseData response = client.call(ApiKeys.METADATA, METADATA_VERSION,
                     new MetadataRequestData().setTopics(null));
             return of(response);

@@ -2,11 +2,10 @@ package io.tidemark.testing.faults.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tidemark.testing.faults.machine.ClusterEndpoint;
 import io.tidemark.testing.faults.registry.RegistryOperation.Entry;
 import io.tidemark.testing.faults.registry.RegistryOperation.Kind;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.IntFunction;
 
 /** Calls the registry of any node, and keeps the history. Thread-safe. */
 final class RecordedRegistry implements AutoCloseable {
@@ -23,12 +21,12 @@ final class RecordedRegistry implements AutoCloseable {
 
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY).build();
-    private final IntFunction<InetSocketAddress> addresses;
+    private final ClusterEndpoint cluster;
     private final Queue<RegistryOperation> history = new ConcurrentLinkedQueue<>();
     private final long originNanos = System.nanoTime();
 
-    RecordedRegistry(IntFunction<InetSocketAddress> addresses) {
-        this.addresses = addresses;
+    RecordedRegistry(ClusterEndpoint cluster) {
+        this.cluster = cluster;
     }
 
     RegistryOperation call(int node, Kind kind, Entry asked) throws InterruptedException {
@@ -66,10 +64,7 @@ final class RecordedRegistry implements AutoCloseable {
     }
 
     private HttpRequest.Builder to(int node, String path) {
-        InetSocketAddress address = addresses.apply(node);
-        return HttpRequest
-                .newBuilder(URI.create("http://" + address.getHostString() + ":" + address.getPort() + path))
-                .timeout(TIMEOUT);
+        return cluster.httpRequest(node, path).timeout(TIMEOUT);
     }
 
     private static Entry answered(Kind kind, Entry asked, JsonNode body) {

@@ -1,10 +1,10 @@
 package io.tidemark.testing.faults.registry;
 
 import io.tidemark.testing.cluster.Pause;
+import io.tidemark.testing.faults.machine.ClusterEndpoint;
 import io.tidemark.testing.faults.registry.RegistryOperation.Entry;
 import io.tidemark.testing.faults.registry.RegistryOperation.Kind;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +19,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,10 +41,9 @@ public final class RegistryWorkload implements AutoCloseable {
     private final List<BlockingDeque<Entry>> unread = new ArrayList<>();
     private volatile boolean isStopping;
 
-    /** @param addresses those of the nodes' HTTP listeners, by their numbers from 1 */
-    public RegistryWorkload(int nodes, IntFunction<InetSocketAddress> addresses, Duration duration) {
+    public RegistryWorkload(int nodes, ClusterEndpoint cluster, Duration duration) {
         this.nodes = nodes;
-        registry = new RecordedRegistry(addresses);
+        registry = new RecordedRegistry(cluster);
         pauseMs = Math.max(MIN_PAUSE_MS, duration.toMillis() / MAX_ROUNDS);
         for (int node = 1; node <= nodes; node++)
             unread.add(new LinkedBlockingDeque<>());

@@ -33,11 +33,15 @@ final class NewestRecords {
     private NewestRecords() {}
 
     static @Nullable String compare(ReplicaLogs logs, int one, int other) throws IOException {
+        Path leftLog = Objects.requireNonNull(logs.directories().get(one));
+        Path rightLog = Objects.requireNonNull(logs.directories().get(other));
+        long start = logs.isTiered()
+                ? Math.max(LogBatches.startOffset(leftLog), LogBatches.startOffset(rightLog)) : 0;
         Map<ByteBuffer, Newest> left;
         Map<ByteBuffer, Newest> right;
         try {
-            left = read(Objects.requireNonNull(logs.directories().get(one)), logs.highWatermark());
-            right = read(Objects.requireNonNull(logs.directories().get(other)), logs.highWatermark());
+            left = read(leftLog, start, logs.highWatermark());
+            right = read(rightLog, start, logs.highWatermark());
         } catch (KafkaException damaged) {
             return "the replica of node " + one + " or " + other + " is damaged: " + damaged.getMessage();
         }
@@ -57,7 +61,8 @@ final class NewestRecords {
         return records.values().stream().map(Newest::offset).sorted().limit(10).toList().toString();
     }
 
-    private static Map<ByteBuffer, Newest> read(Path directory, long highWatermark) throws IOException {
+    private static Map<ByteBuffer, Newest> read(Path directory, long start, long highWatermark)
+            throws IOException {
         NewestRecords log = new NewestRecords();
         try (LogBatches batches = new LogBatches(directory, highWatermark)) {
             for (FileChannelRecordBatch each = batches.next(); each != null; each = batches.next()) {
@@ -67,7 +72,7 @@ final class NewestRecords {
                     throw new IOException(directory + " has more than " + MAX_KEYS + " keys to compare");
             }
         }
-        log.newest.values().removeIf(Newest::isDeletion);
+        log.newest.values().removeIf(each -> each.isDeletion() || each.offset() < start);
         return log.newest;
     }
 

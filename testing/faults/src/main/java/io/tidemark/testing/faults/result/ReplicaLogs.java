@@ -9,9 +9,10 @@ import java.util.Map;
  * @param partition the name of the partition's directory
  * @param highWatermark the end of what must be equal
  * @param isCompacted whether replicas may lack records that a later one of the same key replaces
+ * @param isTiered whether each replica deletes its first segments by itself, even if it is compacted
  * @param directories the partition's directory on each node that has a replica
  */
-public record ReplicaLogs(String partition, long highWatermark, boolean isCompacted,
+public record ReplicaLogs(String partition, long highWatermark, boolean isCompacted, boolean isTiered,
         Map<Integer, Path> directories) {
     public ReplicaLogs {
         directories = Map.copyOf(directories);

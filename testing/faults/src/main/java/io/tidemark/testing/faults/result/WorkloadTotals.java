@@ -4,7 +4,7 @@ import io.tidemark.cli.verify.history.HistoryVisitor;
 import io.tidemark.cli.verify.history.Operation;
 import io.tidemark.cli.verify.history.OperationResult;
 import io.tidemark.cli.verify.history.OperationStep;
-import io.tidemark.testing.faults.machine.FaultWorkload;
+import io.tidemark.testing.faults.machine.FaultTopics;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -49,7 +49,7 @@ public final class WorkloadTotals implements HistoryVisitor {
 
     private void countCompacted(OperationStep step) {
         if (step instanceof OperationStep.Polled polled
-                && polled.topic().equals(FaultWorkload.COMPACTED_TOPIC)
+                && polled.topic().equals(FaultTopics.COMPACTED)
                 && !polled.records().isEmpty()) {
             compactedOffsets += polled.records().getLast().offset() + 1;
             compactedRecords += polled.records().size();

@@ -42,7 +42,7 @@ class ReplicaComparisonTest {
     }
 
     private @Nullable String compare(long highWatermark, boolean isCompacted) throws IOException {
-        return ReplicaComparison.compare(new ReplicaLogs("orders-0", highWatermark, isCompacted,
+        return ReplicaComparison.compare(new ReplicaLogs("orders-0", highWatermark, isCompacted, false,
                 Map.of(1, directory.resolve("node-1"), 2, directory.resolve("node-2"))));
     }
 
@@ -95,6 +95,20 @@ class ReplicaComparisonTest {
             file.write(flipped);
         }
         assertThat(compare(10, false)).contains("node 2 is damaged");
+    }
+
+    @Test
+    void compactedReplicasMayLackTheirFirstSegmentsOnlyIfTheyAreTiered() throws IOException {
+        write(1, 0, 0, 100, "a");
+        write(1, 10, 10, 100, "b");
+        write(2, 10, 10, 100, "b");
+        ReplicaLogs tiered = new ReplicaLogs("orders-0", 30, true, true,
+                Map.of(1, directory.resolve("node-1"), 2, directory.resolve("node-2")));
+        assertThat(compare(30, true)).contains("10 keys differ");
+        assertThat(ReplicaComparison.compare(tiered)).isNull();
+
+        write(1, 10, 20, 100, "c");
+        assertThat(ReplicaComparison.compare(tiered)).contains("10 keys differ");
     }
 
     @Test

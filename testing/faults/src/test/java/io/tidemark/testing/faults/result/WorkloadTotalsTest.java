@@ -12,6 +12,7 @@ import io.tidemark.cli.verify.history.OperationStep;
 import io.tidemark.cli.verify.history.OperationStep.Polled;
 import io.tidemark.cli.verify.history.OperationStep.ReadRecordValue;
 import io.tidemark.cli.verify.history.OperationStep.Sent;
+import io.tidemark.testing.faults.machine.FaultTopics;
 import io.tidemark.testing.faults.machine.FaultWorkload;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -46,7 +47,7 @@ class WorkloadTotalsTest {
     @Test
     void theGapsInTheFinalReadOfTheCompactedTopicAreWhatCompactionHasRemoved() {
         add("final-30000", OperationKind.FINAL_READ, OperationResult.OK,
-                polled(FaultWorkload.COMPACTED_TOPIC, 3, 9));
+                polled(FaultTopics.COMPACTED, 3, 9));
         add("final-30000", OperationKind.FINAL_READ, OperationResult.OK, polled(FaultWorkload.TOPIC, 5));
 
         assertThat(totals.figures()).containsExactly(entry("Removed by compaction", "8 of 10 records"));

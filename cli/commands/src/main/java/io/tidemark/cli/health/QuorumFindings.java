@@ -8,6 +8,9 @@ import java.util.List;
 
 /** Judges the controllers. */
 final class QuorumFindings {
+    private static final String EMPTY_DISKS = " A controller with an empty disk cannot vote: if the disks are lost, keep the"
+            + " remaining nodes running, and see 'When most controllers are lost' in operations.md.";
+
     private QuorumFindings() {}
 
     static List<HealthFinding> of(ObservedQuorum quorum, BrokerStates brokers) {
@@ -34,7 +37,7 @@ final class QuorumFindings {
                 + ": no leader can be replaced and nothing can be changed, and what is shown here is the state of "
                 + (silentMs == null ? "an earlier time" : Wording.duration(silentMs) + " ago") + ".";
         return new HealthFinding("noMajority", Severity.OUTAGE, Subject.CLUSTER, silentMs, problem,
-                cause(lost, down), remedy(lost, down));
+                cause(lost, down), remedy(lost, down) + EMPTY_DISKS);
     }
 
     private static String cause(Lost lost, List<Integer> down) {

@@ -63,7 +63,8 @@ public final class MissingLogErrors {
                         + whereToLook()
                         + " Only if that log is gone for good: Remove voter " + nodeId + " with directory "
                         + known
-                        + " from the quorum, start the node, and add it again.");
+                        + " from the quorum, start the node, and add it again. That needs a majority of the voters;"
+                        + " without one, see 'When most controllers are lost' in operations.md.");
     }
 
     /** For a node that would form a new cluster although there are partitions of an existing one. */

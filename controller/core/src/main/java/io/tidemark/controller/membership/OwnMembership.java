@@ -192,7 +192,7 @@ public final class OwnMembership {
             if (outcome instanceof Outcome.Answered<R>(R response))
                 onResponse.accept(response);
             else
-                retry("The controller has not reached the active controller yet, which needs a majority of the voters.");
+                retry("The controller has not reached the active controller yet, which needs a majority of the voters. Those with empty disks do not count.");
         });
     }
 

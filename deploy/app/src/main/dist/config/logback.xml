@@ -44,6 +44,7 @@
   -->
   <logger name="com.alipay.sofa.jraft" level="ERROR"/>
   <logger name="com.alipay.sofa.jraft.rpc.impl.AbstractClientService" level="OFF"/>
+  <logger name="com.alipay.sofa.jraft.core.ReplicatorGroupImpl" level="OFF"/>
   <root level="${TIDEMARK_LOG_LEVEL:-INFO}">
     <!-- bin/tidemark sets it to "files" for a node with TIDEMARK_LOG_DIR. -->
     <appender-ref ref="${tidemark.log.appender:-stderr}"/>

@@ -46,7 +46,7 @@ final class StuckShardDetector {
             Thread running = thread;
             return running == null ? ""
                     : Arrays.stream(running.getStackTrace()).limit(MAX_LOGGED_FRAMES)
-                            .map(frame -> "\n\tat " + frame).collect(Collectors.joining());
+                            .map(frame -> ", at " + frame).collect(Collectors.joining());
         }
     }
 

@@ -6,14 +6,21 @@ import io.tidemark.common.port.EventLoopShard;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.sim.FailingFaultHandler;
+import io.tidemark.sim.LoggedLines;
+import io.tidemark.sim.SimulatedClock;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Timeout(30)
 class StuckShardDetectorTest {
     private static final int TASKS = 3;
+
+    @RegisterExtension
+    final LoggedLines log = new LoggedLines(StuckShardDetector.class);
 
     private final ShardGroup shards = ShardGroup.start(2, new FailingFaultHandler());
     private final StuckShardDetector detector = new StuckShardDetector(shards.all(), SystemClock.INSTANCE);
@@ -68,6 +75,23 @@ class StuckShardDetectorTest {
         }
         drain(shards.shard(1));
         assertThat(detector.checkProgress()).isTrue();
+    }
+
+    @Test
+    void theWarningNamesThePlaceInOneLineSinceTheLogReplacesLineBreaks() {
+        SimulatedClock clock = new SimulatedClock();
+        StuckShardDetector timed = new StuckShardDetector(List.of(shards.shard(0)), clock);
+        timed.checkProgress();
+        shards.shard(0).execute(() -> {
+            begun.release();
+            mayEnd.acquireUninterruptibly();
+        });
+        begun.acquireUninterruptibly();
+        timed.checkProgress();
+        clock.advanceMs(StuckShardDetector.WARN_AFTER_MS);
+
+        assertThat(timed.checkProgress()).isFalse();
+        assertThat(log.messages()).singleElement().asString().hasLineCount(1).contains(getClass().getName());
     }
 
     private static void drain(EventLoopShard shard) {

@@ -49,8 +49,10 @@ public record TlsFailure(String cause, String remedy) {
             new KnownMessage("protocol|version",
                     "the peer supports none of the enabled TLS versions",
                     "compare ssl.enabled.protocols on both sides"),
-            new KnownMessage("cipher|handshake_failure", "there is no cipher suite that both sides allow",
+            new KnownMessage("cipher", "there is no cipher suite that both sides allow",
                     "compare ssl.cipher.suites on both sides"),
+            new KnownMessage("handshake_failure", "the peer has aborted the handshake",
+                    "look for the reason in its log, such as a timeout or no common cipher suite"),
             new KnownMessage("no name matching|no subject alternative|hostname",
                     "the peer's certificate does not match its host name",
                     "issue one with that host among its subject alternative names, or correct advertised.listeners"));

@@ -81,13 +81,15 @@ final class HttpLogins {
         ByteString guess = TokenSecret.digest((salt + header).getBytes(StandardCharsets.UTF_8));
         if (isProven || guess.equals(channel.attr(PROVEN).get()))
             return check(header, channel, client);
+        // A proxy shares its connections, on which the proven password would be the one guess that is not refused.
+        channel.attr(PROVEN).set(null);
         // Before the cache, whose answer would tell a right guess from a wrong one.
         Optional<String> user = CredentialCheck.userOf(header);
         if (user.isPresent() && !guesses.tryAdd(client, user.get(), guess)) {
             node.logRefusal("too many attempts", client,
-                    "it has sent too many wrong passwords for User:" + user.get());
+                    "it has sent too many wrong passwords, the last one for User:" + user.get());
             return CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.TOO_MANY_REQUESTS,
-                    "Too many wrong passwords for this user; try again in five minutes."));
+                    "Too many wrong passwords from this address; try again in five minutes."));
         }
         return check(header, channel, client).thenApply(principal -> {
             user.ifPresent(name -> guesses.remove(client, name, guess));

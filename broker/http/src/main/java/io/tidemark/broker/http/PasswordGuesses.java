@@ -8,17 +8,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SequencedMap;
 
 /**
- * Limits how many different passwords an address may try for a user. A client that repeats an outdated one locks nobody
- * out, and one that guesses locks out only that user at its own address. Owned by the event loop.
+ * Limits how many different passwords an address may try, for one user and for all. A client that repeats an outdated
+ * one locks nobody out, and one that guesses affects only its own address. Owned by the event loop.
  */
 final class PasswordGuesses {
     static final int MAX_GUESSES = 10;
+    static final int MAX_PER_ADDRESS = 500;
     static final long WINDOW_MS = 300_000;
-    private static final int MAX_GUESSERS = 8_192;
+    /** Far more than one address may add, so that none can push out its own. */
+    private static final int MAX_REMEMBERED = 64 * MAX_PER_ADDRESS;
 
     /** Has the hash of the user's name, which may be long. */
     private record Guesser(InetAddress address, ByteString user) {
@@ -27,32 +28,44 @@ final class PasswordGuesses {
         }
     }
 
+    private record Guess(Guesser guesser, ByteString hash) {}
+
     private final Clock clock;
-    /** The hash and the time of each guess. The least recently active guesser is first. */
-    private final SequencedMap<Guesser, Map<ByteString, Long>> guesses = new LinkedHashMap<>();
+    /** The oldest first. */
+    private final SequencedMap<Guess, Long> timesMs = new LinkedHashMap<>();
+    private final Map<Guesser, Integer> byGuesser = new HashMap<>();
+    private final Map<InetAddress, Integer> byAddress = new HashMap<>();
 
     PasswordGuesses(Clock clock) {
         this.clock = clock;
     }
 
     /** Counts a guess as wrong until it is removed; returns false if it may not be checked. */
-    boolean tryAdd(InetAddress address, String user, ByteString guess) {
-        Guesser guesser = Guesser.of(address, user);
-        Map<ByteString, Long> recent = Objects.requireNonNullElseGet(guesses.remove(guesser), HashMap::new);
-        guesses.put(guesser, recent);
-        if (guesses.size() > MAX_GUESSERS)
-            guesses.pollFirstEntry();
+    boolean tryAdd(InetAddress address, String user, ByteString hash) {
         long nowMs = clock.monotonicMs();
-        recent.values().removeIf(atMs -> nowMs - atMs >= WINDOW_MS);
-        if (recent.size() < MAX_GUESSES)
-            recent.putIfAbsent(guess, nowMs);
-        return recent.containsKey(guess);
+        while (timesMs.size() > MAX_REMEMBERED
+                || (!timesMs.isEmpty() && nowMs - timesMs.sequencedValues().getFirst() >= WINDOW_MS))
+            remove(timesMs.sequencedKeySet().getFirst());
+        Guess guess = new Guess(Guesser.of(address, user), hash);
+        if (timesMs.containsKey(guess))
+            return true;
+        if (byGuesser.getOrDefault(guess.guesser(), 0) >= MAX_GUESSES
+                || byAddress.getOrDefault(address, 0) >= MAX_PER_ADDRESS)
+            return false;
+        timesMs.put(guess, nowMs);
+        byGuesser.merge(guess.guesser(), 1, Integer::sum);
+        byAddress.merge(address, 1, Integer::sum);
+        return true;
     }
 
-    void remove(InetAddress address, String user, ByteString guess) {
-        guesses.computeIfPresent(Guesser.of(address, user), (_, recent) -> {
-            recent.remove(guess);
-            return recent.isEmpty() ? null : recent;
-        });
+    void remove(InetAddress address, String user, ByteString hash) {
+        remove(new Guess(Guesser.of(address, user), hash));
+    }
+
+    private void remove(Guess guess) {
+        if (timesMs.remove(guess) == null)
+            return;
+        byGuesser.computeIfPresent(guess.guesser(), (_, count) -> count == 1 ? null : count - 1);
+        byAddress.computeIfPresent(guess.guesser().address(), (_, count) -> count == 1 ? null : count - 1);
     }
 }

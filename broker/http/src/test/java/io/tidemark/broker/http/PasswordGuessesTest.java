@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.tidemark.sim.SimulatedClock;
 import java.net.InetAddress;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PasswordGuessesTest {
@@ -32,5 +33,27 @@ class PasswordGuessesTest {
         assertThat(guess("192.0.2.2", "next")).isTrue();
         clock.advanceMs(PasswordGuesses.WINDOW_MS);
         assertThat(guess("192.0.2.1", "next")).isTrue();
+    }
+
+    @Test
+    void guessesForOtherNamesAreLimitedAndLiftNoLockout() {
+        for (int i = 0; i < PasswordGuesses.MAX_GUESSES; i++)
+            guess("192.0.2.1", i);
+
+        long checked = IntStream.range(0, 40_000).filter(
+                each -> guesses.tryAdd(InetAddress.ofLiteral("192.0.2.1"), "user" + each, ByteString.EMPTY))
+                .count();
+
+        assertThat(guess("192.0.2.1", "next")).isFalse();
+        assertThat(checked).isEqualTo(PasswordGuesses.MAX_PER_ADDRESS - PasswordGuesses.MAX_GUESSES);
+        assertThat(guess("192.0.2.2", "next")).isTrue();
+    }
+
+    @Test
+    void rightPasswordsDoNotCount() {
+        for (int i = 0; i < 1_000; i++) {
+            assertThat(guess("192.0.2.1", i)).isTrue();
+            guesses.remove(InetAddress.ofLiteral("192.0.2.1"), "ann", ByteString.copyFromUtf8("" + i));
+        }
     }
 }

@@ -28,8 +28,10 @@ final class ReplyWriter {
         this.channel = channel;
         head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(reply.status()));
         reply.headers().forEach(head.headers()::set);
-        head.headers().setInt("Content-Length", reply.body().remaining()).set("X-Content-Type-Options",
-                "nosniff");
+        // With 304 it would be the length of the cached copy (RFC 9110, 8.6).
+        if (!head.status().equals(HttpResponseStatus.NOT_MODIFIED))
+            head.headers().setInt("Content-Length", reply.body().remaining());
+        head.headers().set("X-Content-Type-Options", "nosniff");
         body = hasBody ? reply.body().duplicate() : ByteBuffer.allocate(0);
     }
 

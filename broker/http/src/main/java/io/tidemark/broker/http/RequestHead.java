@@ -27,6 +27,8 @@ public record RequestHead(String method, List<String> path, Map<String, List<Str
         Matcher target = TARGET.matcher(request.uri());
         if (!target.matches())
             throw new HttpRefusal(HttpResponseStatus.BAD_REQUEST, "The path must begin with a slash.");
+        if (request.headers().getAll("host").size() > 1)
+            throw new HttpRefusal(HttpResponseStatus.BAD_REQUEST, "A request may have only one header Host.");
         if (HttpUtil.getContentLength(request, 0L) > HttpLimits.MAX_BODY_BYTES)
             throw HttpRefusal.bodyTooLarge();
         Map<String, String> headers = new HashMap<>();

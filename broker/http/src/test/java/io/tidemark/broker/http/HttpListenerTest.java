@@ -69,6 +69,7 @@ class HttpListenerTest {
                 arguments(400, "POST / HTTP/1.1\nContent-Length: -1\n\n"),
                 arguments(400, "POST / HTTP/1.1\nContent-Length: 1\nContent-Length: 2\n\n"),
                 arguments(400, "POST / HTTP/1.1\nContent-Length: 5\nTransfer-Encoding: chunked\n\n0\n\n"),
+                arguments(400, "GET / HTTP/1.1\nHost: a\nHost: b\n\n"),
                 arguments(403, "GET / HTTP/1.1\nHost: other.example\n\n"),
                 arguments(413, post("/", tooLarge)),
                 arguments(413, CHUNKED + Integer.toHexString(tooLarge.length()) + "\n" + tooLarge),
@@ -110,6 +111,14 @@ class HttpListenerTest {
     void headGetsTheLengthOfGetWithoutTheBody() throws Exception {
         RawHttpClient client = node.connect();
         assertThat(client.send("HEAD / HTTP/1.1\n\n").readHead()).isEqualTo(client.get("/").head());
+    }
+
+    @Test
+    void notModifiedStatesNoLengthThatACacheCouldTakeForItsCopy() throws Exception {
+        RawHttpClient client = node.connect().send(LATER);
+        node.pending.take().complete(TestHttpNode.reply(304, ""));
+        assertThat(client.readHead()).doesNotContain("Content-Length");
+        assertThat(client.get("/").status()).isEqualTo(200);
     }
 
     @Test

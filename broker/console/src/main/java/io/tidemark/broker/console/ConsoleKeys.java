@@ -55,4 +55,9 @@ public final class ConsoleKeys implements FeatureKeys {
     public List<KeyTable> tables() {
         return List.of(TABLE);
     }
+
+    @Override
+    public List<ConfigKey<?>> restrictions() {
+        return List.of(CONSOLE_ENABLE, CONSOLE_READ_ONLY);
+    }
 }

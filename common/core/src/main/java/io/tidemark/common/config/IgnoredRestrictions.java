@@ -24,9 +24,11 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
  */
 final class IgnoredRestrictions {
     /** The keys without which a node admits more than with them. */
-    static final List<String> RESTRICTING = List.of("alter.config.policy.class.name", "authorizer.class.name",
+    static final List<String> RESTRICTING = withThoseOfFeatures("alter.config.policy.class.name",
+            "authorizer.class.name",
             "client.quota.callback.class", "connections.max.reauth.ms", "create.topic.policy.class.name",
             "delegation.token.expiry.time.ms", "delegation.token.max.lifetime.ms",
+            "http.security.listener.name",
             "listener.security.protocol.map", "listeners", "max.connection.creation.rate", "max.connections",
             "max.connections.per.ip", "max.connections.per.ip.overrides",
             "principal.builder.class",
@@ -89,6 +91,11 @@ final class IgnoredRestrictions {
     IgnoredRestrictions(Listeners listeners, String protocolMap) {
         this.listeners = listeners;
         mapped = protocols(protocolMap);
+    }
+
+    private static List<String> withThoseOfFeatures(String... keys) {
+        return Stream.concat(Stream.of(keys), NodeKeys.features().stream()
+                .flatMap(each -> each.restrictions().stream()).map(ConfigKey::name)).toList();
     }
 
     private static Map<String, String> protocols(String protocolMap) {

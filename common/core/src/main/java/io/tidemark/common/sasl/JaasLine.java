@@ -64,13 +64,32 @@ final class JaasLine {
                 : ", since the JAAS file " + file + " is missing, invalid, or has no section KafkaServer";
     }
 
-    /** Reads the options of a mechanism that needs none: an empty module where there is no line. */
+    /** Reads the options of a mechanism that needs none: an empty module where neither line nor JAAS file has one. */
     static List<AppConfigurationEntry> optional(DynamicBrokerConfig config, String listener,
             SaslMechanism mechanism) throws ConfigException {
-        return find(config, listener, mechanism.label()).isPresent()
-                ? read(config, listener, mechanism).configurationEntries()
-                : List.of(new AppConfigurationEntry(OAuthBearerLoginModule.class.getName(),
-                        AppConfigurationEntry.LoginModuleControlFlag.REQUIRED, Map.of()));
+        if (find(config, listener, mechanism.label()).isPresent())
+            return read(config, listener, mechanism).configurationEntries();
+        String module = OAuthBearerLoginModule.class.getName();
+        return List.of(inFile(listener, mechanism).stream()
+                .filter(each -> each.getLoginModuleName().equals(module)).findFirst()
+                .orElseGet(() -> new AppConfigurationEntry(module,
+                        AppConfigurationEntry.LoginModuleControlFlag.REQUIRED, Map.of())));
+    }
+
+    /** Returns the modules of all mechanisms in the listener's section of the JAAS file, if there is one. */
+    private static List<AppConfigurationEntry> inFile(String listener, SaslMechanism mechanism)
+            throws ConfigException {
+        String file = System.getProperty(JaasUtils.JAVA_LOGIN_CONFIG_PARAM);
+        try {
+            return file == null ? List.of()
+                    : JaasContext.loadServerContext(new ListenerName(listener), mechanism.label(), Map.of())
+                            .configurationEntries();
+        } catch (IllegalArgumentException noSection) {
+            return List.of();
+        } catch (SecurityException invalid) {
+            throw new ConfigException(List.of("The JAAS file %s is missing or invalid: correct it, or set %s."
+                    .formatted(file, name(listener, mechanism))));
+        }
     }
 
     /** Reads the options of a plug-in, from the line or a JAAS file; it may need none. */

@@ -77,6 +77,8 @@ public final class LoginChecks {
             JaasLine.ofPlugin(config, listener, mechanism);
         else if (mechanism == SaslMechanism.PLAIN)
             JaasLine.read(config, listener, mechanism);
+        else if (mechanism == SaslMechanism.OAUTHBEARER)
+            JaasLine.optional(config, listener, mechanism);
     }
 
     private void checkOwnLogin(String listener, SaslMechanism mechanism) throws ConfigException {

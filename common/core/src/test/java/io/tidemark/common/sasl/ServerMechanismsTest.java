@@ -32,7 +32,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import javax.security.auth.login.Configuration;
 import javax.security.sasl.SaslException;
+import org.apache.kafka.common.security.JaasUtils;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.scram.ScramCredential;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
@@ -328,6 +332,31 @@ class ServerMechanismsTest {
                 .hasMessageContaining("set sasl.oauthbearer.jwks.endpoint.url");
         ServerMechanisms unsecured = offered("sasl.enabled.mechanisms=OAUTHBEARER", handler);
         assertThat(unsecured.labels()).containsExactly("OAUTHBEARER");
+    }
+
+    @Test
+    void theOptionsForTokensMayComeFromTheJaasFile(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("jaas");
+        String modules = " { %s; %s required unsecuredValidatorRequiredScope=admin; };".formatted(PLAIN,
+                OAuthBearerLoginModule.class.getName());
+
+        assertThatThrownBy(() -> tokenOptions(file)).isInstanceOf(ConfigException.class)
+                .hasMessageContaining(file.toString());
+        assertThat(tokenOptions(Files.writeString(file, "KafkaServer" + modules)))
+                .containsExactly("unsecuredValidatorRequiredScope");
+        assertThat(tokenOptions(Files.writeString(file, "KafkaClient" + modules))).isEmpty();
+    }
+
+    private static Set<String> tokenOptions(Path jaasFile) throws ConfigException {
+        System.setProperty(JaasUtils.JAVA_LOGIN_CONFIG_PARAM, jaasFile.toString());
+        Configuration.setConfiguration(null);
+        try {
+            return JaasLine.optional(new DynamicBrokerConfig(config(), Map.of(), Map.of()), LISTENER,
+                    SaslMechanism.OAUTHBEARER).getFirst().getOptions().keySet();
+        } finally {
+            System.clearProperty(JaasUtils.JAVA_LOGIN_CONFIG_PARAM);
+            Configuration.setConfiguration(null);
+        }
     }
 
     // ---- settings

@@ -13,6 +13,11 @@ public interface FeatureKeys {
     /** The keys of nodes and of groups. Tables with the same title form one section of the reference page. */
     List<KeyTable> tables();
 
+    /** The keys that restrict access: a misspelling of one stops the start. */
+    default List<ConfigKey<?>> restrictions() {
+        return List.of();
+    }
+
     /** The constraints between the keys of a node. */
     default List<Order> orders() {
         return List.of();

@@ -25,6 +25,7 @@ final class AuditLog {
     static final String LOGGER = "io.tidemark.audit";
 
     static final int REPEAT_S = 60;
+    private static final int REPEAT_DELEGATION_S = 3_600;
 
     /** The most different refusals that are counted apart; further ones are only counted together. */
     static final int MAX_APART = 1_000;
@@ -41,8 +42,9 @@ final class AuditLog {
     private final Consumer<String> changes;
     private final LogLimiter<Refusal> limiter;
     private final Clock clock;
-    /** The last period in which each line about a read was logged. */
-    private final Map<String, Long> reads = new ConcurrentHashMap<>();
+    private final long startMs;
+    /** The last period in which each line about a read or a delegation was logged. */
+    private final Map<String, Long> periods = new ConcurrentHashMap<>();
 
     AuditLog(Clock clock) {
         this(clock, LOG::warn, LOG::info);
@@ -52,6 +54,7 @@ final class AuditLog {
         this.refusals = refusals;
         this.changes = changes;
         this.clock = clock;
+        startMs = clock.monotonicMs();
         limiter = new LogLimiter<>(clock, TimeUnit.SECONDS.toMillis(REPEAT_S), MAX_APART);
     }
 
@@ -72,14 +75,24 @@ final class AuditLog {
         });
     }
 
-    /** Logs that a client searches a topic, once per period. Many readers cause more lines, never fewer. */
+    /** Logs that a client searches a topic, once per period. */
     void read(ClientAccess client, String topic) {
-        String line = Printable.of(actor(client.principal(), client.host()) + ": Search reads topic " + topic,
+        oncePerPeriod(client, "Search reads topic " + topic, REPEAT_S);
+    }
+
+    /** Logs that a broker acts for a user of its console, which opens many connections, once per hour. */
+    void delegated(ClientAccess broker, String request, String user) {
+        oncePerPeriod(broker, request + " acts for " + user, REPEAT_DELEGATION_S);
+    }
+
+    /** Many different events cause more lines, never fewer. */
+    private void oncePerPeriod(ClientAccess client, String event, int lengthS) {
+        String line = Printable.of(actor(client.principal(), client.host()) + ": " + event,
                 MAX_REFUSAL_CHARS);
-        Long period = clock.monotonicMs() / TimeUnit.SECONDS.toMillis(REPEAT_S);
-        if (reads.size() >= MAX_APART)
-            reads.clear();
-        if (!period.equals(reads.put(line, period)))
+        Long period = (clock.monotonicMs() - startMs) / TimeUnit.SECONDS.toMillis(lengthS);
+        if (periods.size() >= MAX_APART)
+            periods.clear();
+        if (!period.equals(periods.put(line, period)))
             changes.accept(line);
     }
 

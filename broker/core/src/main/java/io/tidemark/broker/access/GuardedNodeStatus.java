@@ -164,8 +164,7 @@ final class GuardedNodeStatus implements NodeStatusHandler {
     }
 
     private void logDelegation(Delegation user, ClientAccess client) {
-        audit.changed(client, NAME,
-                Stream.of("acts for " + user.getPrincipalType() + ":" + user.getPrincipalName()));
+        audit.delegated(client, NAME, user.getPrincipalType() + ":" + user.getPrincipalName());
     }
 
     private void logScrub(ScrubRequest scrub, ClientAccess client) {

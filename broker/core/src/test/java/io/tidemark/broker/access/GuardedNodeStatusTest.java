@@ -31,6 +31,7 @@ import io.tidemark.sim.SimulatedClock;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
@@ -59,6 +60,8 @@ class GuardedNodeStatusTest {
     private final NodeStatusResponse.Builder complete = NodeStatusResponse.newBuilder().setReady(true)
             .setNodeId(3).setVersion("1.0").addVoterIds(1);
     private final List<String> audited = new ArrayList<>();
+    private final SimulatedClock clock = new SimulatedClock();
+    private final AuditLog audit = new AuditLog(clock, audited::add, audited::add);
 
     private NodeStatusResponse ask(NodeStatusRequest request, AccessRight... rights) {
         AtomicReference<ApiMessage> response = new AtomicReference<>();
@@ -67,7 +70,7 @@ class GuardedNodeStatusTest {
             responder.respond(new NodeStatusBody(complete.build()));
         }, _ -> TestAccess.of(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(),
                 GrantedRights.of(rights)), () -> IMAGE,
-                new AuditLog(new SimulatedClock(), audited::add, audited::add))
+                audit)
                 .handle(SimulatedClient.connection(), request, new Responder<>() {
                     @Override
                     public void respond(ApiMessage message) {
@@ -102,6 +105,13 @@ class GuardedNodeStatusTest {
         ask(request, asBroker, alter);
         assertThat(handled).isEqualTo(request);
         assertThat(audited).singleElement().asString().contains("acts for User:ann");
+
+        clock.advanceMs(TimeUnit.MINUTES.toMillis(59));
+        ask(request, asBroker, alter);
+        assertThat(audited).hasSize(1);
+        clock.advanceMs(TimeUnit.MINUTES.toMillis(1));
+        ask(request, asBroker, alter);
+        assertThat(audited).hasSize(2);
     }
 
     @Test

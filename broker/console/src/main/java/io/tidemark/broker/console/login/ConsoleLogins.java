@@ -17,6 +17,7 @@ import io.tidemark.broker.http.RequestLogin;
 import io.tidemark.cli.CommandException;
 import io.tidemark.common.port.Clock;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,7 @@ public final class ConsoleLogins {
             .compile("(?!log(in|out))[a-z-]{1,40}(\\?[\\w%&=.*-]{0,2000})?");
     private static final Pattern VERIFIER_AND_PAGE = Pattern.compile("(\\p{XDigit}{64}):(.*)");
     private static final String BEARER = "Bearer ";
+    private static final Duration TIME_AT_PROVIDER = Duration.ofMinutes(15);
 
     private final ConsoleApplication pages;
     private final Optional<OidcFlow> oidc;
@@ -45,8 +47,8 @@ public final class ConsoleLogins {
         sessions = new SessionStore(clock);
         boolean isSecure = endpoint.hasTls() || oidc.filter(OidcFlow::isBehindTls).isPresent();
         // Nodes on one host get each other's cookies.
-        sessionCookie = new LoginCookie("tidemark-" + Href.encode(nodeName), isSecure);
-        oidcCookie = new LoginCookie("tidemark-oidc", isSecure);
+        sessionCookie = new LoginCookie("tidemark-" + Href.encode(nodeName), isSecure, Optional.empty());
+        oidcCookie = new LoginCookie("tidemark-oidc", isSecure, Optional.of(TIME_AT_PROVIDER));
     }
 
     public CompletableFuture<AdmittedRequest> admit(RequestHead request, RequestLogin login) {
@@ -119,15 +121,17 @@ public final class ConsoleLogins {
         if (oidc.isEmpty() || !begun.matches()
                 || !OidcFlow.challenge(begun.group(1)).equals(first(request.query(), "state")))
             return completedFuture(form(login, ownPage(""), 403,
-                    "This login was begun in another tab, or at another address; try again."));
+                    "This login was begun long ago, in another tab, or at another address; try again"
+                            + oidc.map(flow -> " at " + flow.consoleUrl()).orElse("")));
         String next = ownPage(begun.group(2));
         if (!request.query().containsKey("code"))
             return completedFuture(form(login, next, 403,
-                    "The identity provider has refused the login: " + first(request.query(), "error")));
+                    "The identity provider has refused the login: " + first(request.query(), "error") + " "
+                            + first(request.query(), "error_description")));
         return oidc.get().redeem(first(request.query(), "code"), begun.group(1), login.loop())
                 .thenCompose(token -> open(request, login, next, BEARER + token))
                 .exceptionally(failure -> form(login, next, 502,
-                        "Failed to get a token from console.oidc.token.url: " + failure.getCause()));
+                        "Failed to get a token from console.oidc.token.url: " + OidcFlow.reason(failure)));
     }
 
     private CompletableFuture<HttpReply> open(RequestHead request, RequestLogin login, String next,

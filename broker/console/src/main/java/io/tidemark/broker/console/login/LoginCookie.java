@@ -6,10 +6,12 @@ import io.tidemark.broker.console.web.Replies;
 import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.http.RequestHead;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /** A cookie without a path, so that a browser sends it to the console's pages, behind whichever prefix. */
-record LoginCookie(String name, boolean isSecure) {
+record LoginCookie(String name, boolean isSecure, Optional<Duration> lifetime) {
     /** Returns its value in a request; empty if it is missing. */
     String read(RequestHead request) {
         return ServerCookieDecoder.LAX.decodeAll(request.headers().getOrDefault("cookie", "")).stream()
@@ -19,7 +21,8 @@ record LoginCookie(String name, boolean isSecure) {
     HttpReply setAndRedirect(RequestHead request, String value, String location) {
         boolean isBehindTls = request.headers().getOrDefault("origin", "").startsWith("https:");
         String cookie = name + "=" + value + "; HttpOnly; SameSite=Lax"
-                + (isSecure || isBehindTls ? "; Secure" : "") + (value.isEmpty() ? "; Max-Age=0" : "");
+                + (isSecure || isBehindTls ? "; Secure" : "") + (value.isEmpty() ? "; Max-Age=0"
+                        : lifetime.map(each -> "; Max-Age=" + each.toSeconds()).orElse(""));
         return Replies.of(303, Map.of("Location", location, "Set-Cookie", cookie), ByteBuffer.allocate(0));
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.broker.console.web.Href;
 import io.tidemark.cli.registry.RestJson;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -11,10 +12,12 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Gets an access token by an authorization code with PKCE (RFC 6749, 7636). The browser keeps the verifier meanwhile. */
 public final class OidcFlow {
@@ -28,6 +31,10 @@ public final class OidcFlow {
 
     public OidcFlow(OidcProvider provider) {
         this.provider = provider;
+    }
+
+    String consoleUrl() {
+        return provider.consoleUrl();
     }
 
     boolean isBehindTls() {
@@ -57,14 +64,7 @@ public final class OidcFlow {
     CompletableFuture<String> redeem(String code, String verifier, Executor loop) {
         if (exchanges == MAX_EXCHANGES)
             return CompletableFuture.failedFuture(new IOException("too many logins are in progress"));
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(provider.tokenUrl()))
-                .headers("Content-Type", "application/x-www-form-urlencoded", "Accept", "application/json")
-                .POST(HttpRequest.BodyPublishers
-                        .ofString(parameters().with("grant_type", "authorization_code").with("code", code)
-                                .with("code_verifier", verifier).query()));
-        provider.clientSecret().ifPresent(secret -> request.header("Authorization",
-                basic(Href.encode(provider.clientId()), Href.encode(secret.reveal()))));
-        var response = http.sendAsync(request.build(),
+        var response = http.sendAsync(tokenRequest(code, verifier),
                 BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
         exchanges++;
         return response.thenApply(OidcFlow::accessToken).orTimeout(TIMEOUT_S, TimeUnit.SECONDS)
@@ -72,6 +72,29 @@ public final class OidcFlow {
                     response.cancel(true);
                     exchanges--;
                 }, loop);
+    }
+
+    private HttpRequest tokenRequest(String code, String verifier) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(provider.tokenUrl()))
+                .headers("Content-Type", "application/x-www-form-urlencoded", "Accept", "application/json");
+        Href form = parameters().with("grant_type", "authorization_code").with("code", code)
+                .with("code_verifier", verifier);
+        if (provider.clientSecret().isPresent()) {
+            request.header("Authorization", basic(Href.encode(provider.clientId()),
+                    Href.encode(provider.clientSecret().get().reveal())));
+            // Some providers refuse it as a second method of authentication (RFC 6749, 2.3).
+            form = form.without("client_id");
+        }
+        return request.POST(HttpRequest.BodyPublishers.ofString(form.query())).build();
+    }
+
+    /** Describes why a stage after {@link #redeem} has failed. */
+    static String reason(Throwable failure) {
+        return switch (Objects.requireNonNullElse(failure.getCause(), failure)) {
+            case ConnectException _ -> "this node cannot connect to it";
+            case TimeoutException _ -> "it has not answered within " + TIMEOUT_S + " s";
+            case Throwable other -> Objects.requireNonNullElseGet(other.getMessage(), other::toString);
+        };
     }
 
     private static String accessToken(HttpResponse<byte[]> response) {
@@ -83,7 +106,8 @@ public final class OidcFlow {
         }
         if (response.statusCode() != 200 || !body.path("access_token").isTextual())
             throw new CompletionException(new IOException(
-                    "HTTP status " + response.statusCode() + " " + body.path("error").asText()));
+                    "HTTP status " + response.statusCode() + " " + body.path("error").asText() + " "
+                            + body.path("error_description").asText()));
         return body.path("access_token").asText();
     }
 

@@ -3,7 +3,7 @@
 @import io.tidemark.cli.acls.AclList
 @import io.tidemark.common.access.AclNames
 @param AclPages.AclTable view
-@template.ui.heading(title = "ACLs", actions = @`@if(view.hasAuthorizer())<a class="button primary change" href="acl-add">Add ACLs</a>@endif`)
+@template.ui.heading(title = "ACLs", actions = @`@if(view.hasAuthorizer())<a class="button primary change needs-cluster-alter" href="acl-add">Add ACLs</a>@endif`)
 @if(!view.hasAuthorizer())<p class="note warn">This cluster has no <code>authorizer.class.name</code>, so every client may do everything.</p>@endif
 @template.ui.filter(here = view.acls().here(), label = "Filter by principal or resource")
 <div id="results" class="card table">
@@ -17,7 +17,7 @@
           <td>${AclNames.of(acl.entry().operation())}</td>
           <td class="wrap">${Formats.name(AclList.resource(acl.pattern()))}</td>
           <td class="mono">${Formats.name(acl.entry().host())}</td>
-          <td class="number"><a class="button small change" href="${AclPages.removal(acl).url()}">Remove</a></td>
+          <td class="number"><a class="button small change needs-cluster-alter" href="${AclPages.removal(acl).url()}">Remove</a></td>
         </tr>
       @endfor
     </tbody>

@@ -3,7 +3,7 @@
 @import io.tidemark.cli.quotas.QuotaEntities
 @import io.tidemark.cli.quotas.QuotaValue
 @param QuotaList view
-@template.ui.heading(title = "Quotas", actions = @`<a class="button primary change" href="quota-set">Set quota</a>`)
+@template.ui.heading(title = "Quotas", actions = @`<a class="button primary change needs-cluster-alter-configs" href="quota-set">Set quota</a>`)
 @template.ui.filter(here = view.quotas().here())
 <div id="results" class="card table">
   <table>
@@ -14,7 +14,7 @@
           <td class="name">${Formats.name(QuotaEntities.describe(row.entity()))}</td>
           <td class="mono">${row.key()}</td>
           <td class="number">${QuotaValue.format(row.key(), row.value())}</td>
-          <td class="number"><a class="button small change" href="${row.removal().url()}">Remove</a></td>
+          <td class="number"><a class="button small change needs-cluster-alter-configs" href="${row.removal().url()}">Remove</a></td>
         </tr>
       @endfor
     </tbody>

@@ -2,7 +2,7 @@
 @import io.tidemark.broker.console.web.Formats
 @import io.tidemark.broker.console.web.Href
 @param UserList view
-@template.ui.heading(title = "Users", actions = @`<a class="button primary change" href="user-add">Add user</a>`)
+@template.ui.heading(title = "Users", actions = @`<a class="button primary change needs-cluster-alter" href="user-add">Add user</a>`)
 @template.ui.filter(here = view.users().here())
 <div id="results" class="card table">
   <table>
@@ -14,8 +14,8 @@
           <td>@for(var each : user.credentialInfos())<span class="badge">${each.mechanism().mechanismName()}</span> @endfor</td>
           <td class="number">
             <a class="button small" href="${Href.to("acls").with("q", "User:" + user.name()).url()}">Rights</a>
-            <a class="button small change" href="${Href.to("user-password").with("name", user.name()).url()}">Set password</a>
-            <a class="button small change" href="${Href.to("user-remove").with("name", user.name()).url()}">Remove</a>
+            <a class="button small change needs-cluster-alter" href="${Href.to("user-password").with("name", user.name()).url()}">Set password</a>
+            <a class="button small change needs-cluster-alter" href="${Href.to("user-remove").with("name", user.name()).url()}">Remove</a>
           </td>
         </tr>
       @endfor

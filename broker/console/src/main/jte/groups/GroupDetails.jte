@@ -9,10 +9,10 @@
 !{var group = view.membership();}
 @template.ui.chartScripts()
 @template.ui.heading(title = view.name(), parent = MenuItem.GROUPS, actions = @`
-  <a class="button" href="${Href.to("explain").with("group", view.name()).url()}">Explain</a>
-  @if(group.isShareGroup())<a class="button" href="${Href.to("group-letters").with("name", view.name()).url()}">Dead letters</a>@endif
-  <a class="button change" href="${Href.to("group-reset").with("name", view.name()).url()}">Reset</a>
-  <a class="button change" href="${Href.to("group-delete").with("name", view.name()).url()}">Delete</a>
+  <a class="button needs-cluster-describe" href="${Href.to("explain").with("group", view.name()).url()}">Explain</a>
+  @if(group.isShareGroup())<a class="button needs-group-describe-configs" href="${Href.to("group-letters").with("name", view.name()).url()}">Dead letters</a>@endif
+  <a class="button change needs-group-read" href="${Href.to("group-reset").with("name", view.name()).url()}">Reset</a>
+  <a class="button change needs-group-delete" href="${Href.to("group-delete").with("name", view.name()).url()}">Delete</a>
 `)
 @template.ui.live(id = "group", source = view.positions().here().with("trend", view.trend().encode()), content = @`
   <dl class="stats">

@@ -8,7 +8,7 @@
 @template.ui.live(id = "mirror", source = view.partitions().here(), content = @`
   @template.ui.heading(title = mirror.name(), parent = MenuItem.MIRRORS, actions = @`
     @if(!mirror.state().equals("promoted"))
-      <a class="button change" href="${Href.to("mirror-pause").with("name", mirror.name()).url()}">${mirror.state().equals("paused") ? "Resume" : "Pause"}</a>
+      <a class="button change needs-cluster-alter" href="${Href.to("mirror-pause").with("name", mirror.name()).url()}">${mirror.state().equals("paused") ? "Resume" : "Pause"}</a>
     @endif
   `)
   <p class="muted">${mirror.definition().text()}</p>

@@ -40,7 +40,7 @@
   </table>
   @template.ui.pager(view.moves(), "move")
 </div>
-<div class="change">
+<div class="change needs-cluster-alter-configs">
   @template.ui.form(action = Href.to(view.isAutomatic() ? "balance-stop" : "balance-start"), button = view.isAutomatic() ? "Stop balancing" : "Balance automatically", content = @`
     <p>With the automatic balance, the controllers make such a plan every ${view.intervalSeconds()} s, and move a few partitions at a time. Copying slows down when clients do. <code>tidemark balance --yes</code> balances once, now.</p>
     @if(!view.drainedBrokers().isEmpty())<p class="note warn">They also move everything off the brokers ${view.drainedBrokers()}, as <code>replica.rebalance.drained.brokers</code> says.</p>@endif

@@ -21,7 +21,7 @@
             <td class="number">${Formats.bytes(move.bytes())}</td>
             <td>${BrokerIdList.text(move.from())}</td>
             <td>${BrokerIdList.text(move.to())}</td>
-            <td class="number"><a class="button small change" href="${Href.to("reassignments-cancel").with("topic", topic).url()}">Cancel</a></td>
+            <td class="number"><a class="button small change needs-cluster-alter" href="${Href.to("reassignments-cancel").with("topic", topic).url()}">Cancel</a></td>
           </tr>
         @endfor
       </tbody>

@@ -46,4 +46,4 @@
   </div>
 `)
 <p class="muted">The sums count each partition once. With compaction or transactions there are fewer records than offsets.</p>
-<a class="button change" href="${Href.to("topic-grow").with("name", topic).url()}">Add partitions</a>
+<a class="button change needs-topic-alter" href="${Href.to("topic-grow").with("name", topic).url()}">Add partitions</a>

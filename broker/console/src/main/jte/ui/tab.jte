@@ -2,4 +2,5 @@
 @param String label
 @param Href target
 @param String current
-<a href="${target.url()}" aria-current="${label.equals(current) ? "page" : null}">${label}</a>
+@param String classes = null
+<a class="${classes}" href="${target.url()}" aria-current="${label.equals(current) ? "page" : null}">${label}</a>

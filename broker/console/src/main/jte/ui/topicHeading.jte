@@ -3,14 +3,14 @@
 @param String topic
 @param String tab
 @template.ui.heading(title = topic, parent = MenuItem.TOPICS, actions = @`
-  <a class="button" href="${Href.to("explain").with("topic", topic).url()}">Explain</a>
-  <a class="button change" href="${Href.to("topic-delete").with("name", topic).url()}">Delete</a>
-  <a class="button primary change" href="${Href.to("produce").with("topic", topic).url()}">Produce</a>
+  <a class="button needs-cluster-describe" href="${Href.to("explain").with("topic", topic).url()}">Explain</a>
+  <a class="button change needs-topic-delete" href="${Href.to("topic-delete").with("name", topic).url()}">Delete</a>
+  <a class="button primary change needs-topic-write" href="${Href.to("produce").with("topic", topic).url()}">Produce</a>
 `)
 <nav class="tabs" aria-label="Topic">
   @template.ui.tab("Partitions", Href.topic(topic), tab)
-  @template.ui.tab("Records", Href.to("records").with("topic", topic), tab)
+  @template.ui.tab("Records", Href.to("records").with("topic", topic), tab, "needs-topic-read")
   @template.ui.tab("Groups", Href.to("topic-groups").with("name", topic), tab)
-  @template.ui.tab("Clients", Href.to("topic-clients").with("name", topic), tab)
-  @template.ui.tab("Settings", Href.to("topic-configs").with("name", topic), tab)
+  @template.ui.tab("Clients", Href.to("topic-clients").with("name", topic), tab, MenuItem.CLIENTS.classes())
+  @template.ui.tab("Settings", Href.to("topic-configs").with("name", topic), tab, "needs-topic-describe-configs")
 </nav>

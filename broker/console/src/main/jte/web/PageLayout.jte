@@ -4,14 +4,14 @@
 @import io.tidemark.broker.console.web.Replies
 @param PageLayout page
 @template.ui.document(title = page.title(), content = @`
-<div class="shell ${page.isReadOnly() ? "read-only" : ""}">
+<div class="shell ${page.isReadOnly() ? "read-only" : ""} ${page.missingRights()}">
   <a class="skip" href="#main">Skip to content</a>
   <aside>
     <a class="brand" href="overview"><img src="assets/logo.svg" alt="" width="28" height="28">Tidemark</a>
     <nav aria-label="Sections">
       @for(MenuItem item : MenuItem.values())
-        @if(item == MenuItem.NODES)<span>Cluster</span>@elseif(item == MenuItem.USERS)<span>Access</span>@endif
-        <a href="${item.path()}" aria-current="${item == page.section() ? "page" : null}">@template.ui.icon(item)${item.label()}</a>
+        @if(item == MenuItem.NODES)<span class="${item.classes()}">Cluster</span>@elseif(item == MenuItem.USERS)<span class="${item.classes()}">Access</span>@endif
+        <a class="${item.classes()}" href="${item.path()}" aria-current="${item == page.section() ? "page" : null}">@template.ui.icon(item)${item.label()}</a>
       @endfor
     </nav>
     <footer>

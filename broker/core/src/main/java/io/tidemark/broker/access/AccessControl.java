@@ -24,6 +24,7 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -109,6 +110,11 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
     <R extends ApiMessage> Responder<R> completing(ApiRequest<?> request, Responder<R> responder,
             UnaryOperator<R> completion) {
         return new CompletingResponder<>(responder, completion);
+    }
+
+    @Override
+    public Optional<Authorizer> acls() {
+        return Optional.of(authorizer);
     }
 
     @Override

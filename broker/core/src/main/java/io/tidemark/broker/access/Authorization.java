@@ -7,6 +7,7 @@ import io.tidemark.broker.api.RequestFilter;
 import io.tidemark.broker.api.TopicRights;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.AccessSettings;
+import io.tidemark.common.access.Authorizer;
 import io.tidemark.common.access.AuthorizerPlugin;
 import io.tidemark.common.access.StandardAuthorizer;
 import io.tidemark.common.config.NodeConfig;
@@ -46,6 +47,11 @@ public interface Authorization extends RequestFilter {
 
     /** Returns the authorizer if it is a plug-in. Then {@link #isAllowed} allows nothing outside its evaluations. */
     default Optional<AuthorizerPlugin> plugin() {
+        return Optional.empty();
+    }
+
+    /** Returns the authorizer if it is the node's own, which answers at once. */
+    default Optional<Authorizer> acls() {
         return Optional.empty();
     }
 

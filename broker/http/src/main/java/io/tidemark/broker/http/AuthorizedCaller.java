@@ -2,7 +2,9 @@ package io.tidemark.broker.http;
 
 import io.tidemark.broker.access.Authorization;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.access.Authorizer;
 import java.net.InetAddress;
+import java.util.Optional;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** A client with the rights that the newest ACLs give it. */
@@ -12,6 +14,11 @@ record AuthorizedCaller(KafkaPrincipal principal, InetAddress host,
     @Override
     public boolean has(AccessRight right) {
         return authorization.isAllowed(principal, host, right);
+    }
+
+    @Override
+    public Optional<Authorizer> acls() {
+        return authorization.acls();
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.tidemark.broker.console.cluster;
 
+import io.tidemark.broker.console.web.Href;
 import io.tidemark.broker.console.web.MenuItem;
 import io.tidemark.broker.console.web.PageResult;
 import io.tidemark.broker.console.web.PageResult.FullPage;
 import io.tidemark.broker.console.web.PageResult.PagePart;
+import io.tidemark.broker.console.web.PageRight;
 import io.tidemark.broker.console.web.Paged;
 import io.tidemark.broker.console.web.Routes;
 import io.tidemark.broker.console.web.View;
@@ -60,6 +62,9 @@ public final class OverviewPages {
     }
 
     private static PageResult overview(Visit visit) throws CommandException {
+        // Each user arrives here first. The reloads of an open page have parameters, and show the refusal.
+        if (visit.here().parameters().isEmpty() && visit.lacks(PageRight.CLUSTER_DESCRIBE))
+            return new PageResult.SeeOther(Href.to(MenuItem.TOPICS.path()), "");
         OwnView own = OwnView.read(visit);
         return new FullPage(MenuItem.OVERVIEW, "Overview",
                 new Overview(own, visit.flag("seen") && !visit.text("seen").equals(own.fingerprint())));

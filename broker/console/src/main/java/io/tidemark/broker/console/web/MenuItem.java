@@ -19,6 +19,17 @@ public enum MenuItem {
         return label;
     }
 
+    /** Returns the classes of the {@link PageRight}s that it needs. */
+    public String classes() {
+        return switch (this) {
+            case TOPICS, GROUPS, SCHEMAS -> "";
+            case OVERVIEW, NODES, PARTITIONS, REASSIGNMENTS, MIRRORS, CHANGES, USERS, ACLS ->
+                "needs-cluster-describe";
+            case CLIENTS -> "needs-cluster-describe needs-cluster-describe-configs";
+            case QUOTAS -> "needs-cluster-describe-configs";
+        };
+    }
+
     /** Returns the name of its route, and of its icon. */
     public String path() {
         return name().toLowerCase(Locale.ROOT);

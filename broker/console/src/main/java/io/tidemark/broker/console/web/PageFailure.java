@@ -26,8 +26,9 @@ public record PageFailure(int status, String message) implements View {
                     || cause instanceof GroupIdNotFoundException)
                 return new PageFailure(404, message);
             if (cause instanceof TimeoutException)
-                return new PageFailure(504, "The cluster did not answer in time; the overview shows its state"
-                        + (isChange ? ". The change may still take effect" : ""));
+                return new PageFailure(504,
+                        "The cluster did not answer in time, or a quota delays this user; the overview shows its state"
+                                + (isChange ? ". The change may still take effect" : ""));
         }
         return new PageFailure(400, message);
     }

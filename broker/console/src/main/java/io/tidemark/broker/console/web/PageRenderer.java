@@ -39,7 +39,7 @@ record PageRenderer(HttpCall call, ConsoleSetup setup, boolean hasSession) {
 
     private View layout(@Nullable MenuItem section, String title, View view) {
         return new PageLayout(section, title, view, call.caller().principal().getName(), setup.nodeId(),
-                setup.isReadOnly(), hasSession);
+                setup.isReadOnly(), hasSession, PageRight.missingClasses(call));
     }
 
     private boolean isFromHtmx() {

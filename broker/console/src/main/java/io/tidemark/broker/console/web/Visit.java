@@ -90,6 +90,11 @@ public final class Visit implements AutoCloseable {
         throw new CommandException("This node did not answer in time");
     }
 
+    /** Returns whether the ACLs deny a right on this page; false under another authorizer. */
+    public boolean lacks(PageRight right) {
+        return right.isMissing(call);
+    }
+
     public Clock clock() {
         return setup.clock();
     }

@@ -1,6 +1,13 @@
 package io.tidemark.testing.system.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.broker.console.web.Href;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 
 class AccessPageCases extends PageCases {
@@ -44,5 +51,25 @@ class AccessPageCases extends PageCases {
 
         browser.clickInRow(entity, "Remove").confirm(entity).click("Remove quota").await("Removed")
                 .open(Href.to("quotas").with("q", entity)).reloadUntil("No quotas");
+    }
+
+    @Test
+    void aUserWithFewRightsBeginsAtTheTopicsAndIsOfferedOnlyWhatIsPermitted() throws Exception {
+        cluster.createTopic("few", 1);
+        cluster.admin.alterConsumerGroupOffsets("few",
+                Map.of(new TopicPartition("few", 0), new OffsetAndMetadata(0))).all().get();
+        cluster.addUser("fay");
+        cluster.grant("fay", AclOperation.READ, ResourceType.GROUP, "few");
+        cluster.grant("fay", AclOperation.READ, ResourceType.TOPIC, "few");
+
+        assertThat(browser.logIn("fay").open("./").reloadUntil("1 topic").text()).doesNotContain("Overview",
+                "Quotas", "Create topic");
+        assertThat(browser.click("few").await("Records").text()).doesNotContain("Delete", "Produce",
+                "Settings", "Clients", "Explain", "Add partitions");
+        assertThat(browser.open(Href.group("few")).await("Reset").text()).doesNotContain("Delete");
+
+        cluster.grant("fay", AclOperation.WRITE, ResourceType.TOPIC, "few");
+        cluster.grant("fay", AclOperation.CREATE, ResourceType.TOPIC, "fewer");
+        browser.open("topics").reloadUntil("Create topic").click("few").click("Records").await("Produce");
     }
 }

@@ -11,6 +11,8 @@ import io.tidemark.broker.net.DelegatedUser;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.cluster.ClusterClient;
+import io.tidemark.cli.cluster.NodeStatusResult;
+import io.tidemark.cli.redrive.BoundedRedrive;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.NodeConfig;
@@ -18,6 +20,7 @@ import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.common.status.HostedLog;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.sim.FailingFaultHandler;
 import java.net.InetAddress;
@@ -31,7 +34,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
@@ -41,6 +47,7 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
@@ -94,6 +101,7 @@ class ConsoleDelegationTest {
                                 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
                                 super.users=User:admin;User:ANONYMOUS
                                 transaction.state.log.num.partitions=1
+                                offsets.topic.num.partitions=1
                                 log.dirs=%4$s
                                 """
                                 .formatted(clientPort, brokerPort, controllerPort, root.resolve("data"))))
@@ -193,6 +201,39 @@ class ConsoleDelegationTest {
                     Collections.nCopies(20_000, new RecordHeader("", null)))).get();
 
             assertThatThrownBy(() -> firstValue(cluster, "headers")).isInstanceOf(LinkRefusal.class);
+        }
+    }
+
+    @Test
+    void deadLettersAreFetchedInPiecesWithinTheLimit() throws Exception {
+        admin.createTopics(List.of(new NewTopic("dlq.jobs", 1, (short) 1)
+                .configs(Map.of("errors.deadletterqueue.group.enable", "true")))).all().get();
+        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "jobs"),
+                List.of(new AlterConfigOp(new ConfigEntry("errors.deadletterqueue.topic.name", "dlq.jobs"),
+                        AlterConfigOp.OpType.SET))))
+                .all().get();
+        try (ClusterClient cluster = clients.connect(user("admin", OFFICE));
+                Producer<byte[], byte[]> producer = cluster.producer(Map.of(), Map.of())) {
+            for (int i = 0; i < 3; i++)
+                producer.send(new ProducerRecord<>("dlq.jobs", new byte[MAX_RESPONSE_BYTES / 2])).get();
+
+            assertThat(BoundedRedrive.run(cluster, "jobs", 1, false, SystemClock.INSTANCE).isCut()).isFalse();
+        }
+    }
+
+    @Test
+    void aNodeDescribesTheLogsOfTheNamedTopicsOnce() throws Exception {
+        create("named");
+        create("unnamed");
+        admin.listOffsets(Map.of(new TopicPartition("named", 0), OffsetSpec.latest())).all().get();
+        NodeStatusRequest request = NodeStatusRequest.newBuilder()
+                .addAllLogTopics(List.of("named", "missing", "named")).build();
+        try (ClusterClient cluster = clients.connect(user("admin", OFFICE))) {
+            assertThat(cluster.nodeStatusClient()
+                    .ask(List.of(clients.self()), request, Duration.ofSeconds(30)).values()).singleElement()
+                    .isInstanceOfSatisfying(NodeStatusResult.Answered.class,
+                            answer -> assertThat(answer.status().getHostedLogs().getLogsList())
+                                    .extracting(HostedLog::getTopic).containsExactly("named"));
         }
     }
 

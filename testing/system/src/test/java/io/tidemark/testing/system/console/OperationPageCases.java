@@ -49,6 +49,10 @@ class OperationPageCases extends PageCases {
             new Reassignments(client).start(moves);
         }
 
+        // The form of a preview from before this move names no partition.
+        assertThat(cluster
+                .call(ConsoleCluster.ADMIN, "POST", "reassignments-cancel?topic=moving", "confirm=moving")
+                .statusCode()).isEqualTo(303);
         browser.open("reassignments").await("1 partition to go").clickInRow("moving", "Cancel")
                 .confirm("moving").click("Cancel moves").await("No moves");
         browser.open("topic-configs?name=moving").reloadUntil("leader.replication.throttled.replicas Default")

@@ -11,6 +11,7 @@ import io.tidemark.broker.console.ConsoleSections;
 import io.tidemark.broker.console.ConsoleService;
 import io.tidemark.broker.console.web.Href;
 import io.tidemark.broker.console.web.Routes.RouteName;
+import io.tidemark.cli.search.SearchCursor;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.OsDisk;
@@ -37,10 +38,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -51,6 +58,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logs in to a read-only console as a browser does, by a password and by an identity provider. */
 @Timeout(60)
@@ -197,6 +205,8 @@ class ConsoleLoginTest {
         logIn("eve", "right");
         for (int guess = 0; guess < 10; guess++)
             assertThat(logIn("eve", "wrong" + guess).statusCode()).isEqualTo(403);
+        assertThat(logIn("eve", "right").statusCode()).as("a proxy shares its connection among clients")
+                .isEqualTo(429);
 
         assertThat(get("/subjects", "Authorization", basic("eve:other")).statusCode()).isEqualTo(429);
         try (HttpClient other = HttpClient.newHttpClient()) {
@@ -215,7 +225,7 @@ class ConsoleLoginTest {
 
         assertThat(location(get(callback))).isEqualTo("topics");
         assertThat(get("topics").body()).contains("olga");
-        assertThat(get(callback).body()).contains("invalid_grant");
+        assertThat(get(callback).body()).contains("token.url: HTTP status 400 invalid_grant used");
     }
 
     @Test
@@ -230,6 +240,44 @@ class ConsoleLoginTest {
                 .hasMessageContaining("console.public.url");
         assertThatThrownBy(() -> ConsoleService.check(config(settings), null))
                 .hasMessageContaining("OAUTHBEARER");
+    }
+
+    @Test
+    void aFailedLoginAtTheProviderNamesItsCause() throws Exception {
+        assertThat(get("login-callback?code=c&state=s").body())
+                .contains("try again at " + console.resolve("/console"));
+        assertThat(
+                get(authorize(issuer).replace("code=c", "error=access_denied&error_description=not+assigned"))
+                        .body())
+                .contains("access_denied not assigned");
+    }
+
+    @Test
+    void aLoginThatWasBegunExpires() throws Exception {
+        assertThat(get("login-oidc").headers().firstValue("Set-Cookie").orElseThrow())
+                .endsWith("; Max-Age=900");
+    }
+
+    @Test
+    void recordsSayWhichPartitionsTheyLeaveOutOrTakeUpLate() throws Exception {
+        Uuid id = admin.createTopics(List.of(new NewTopic("wide", 202, (short) 1))).topicId("wide").get();
+        admin.listOffsets(IntStream.range(0, 202).boxed().collect(
+                Collectors.toMap(each -> new TopicPartition("wide", each), _ -> OffsetSpec.latest()))).all()
+                .get();
+        String ofOne = new SearchCursor(id, List.of(SearchCursor.Span.of(0, 0, 0)), 0).encode();
+        logIn("ann", "right");
+
+        assertThat(get("records?topic=wide").body()).contains("leaves out the partitions 200-201",
+                "nothing of 2 other partitions");
+        assertThat(get("records-more?topic=wide&tail=on&partition=0-1&cursor=" + ofOne).body())
+                .contains("includes more partitions from here on");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"console.readonly=true", "console.read-only=true", "console.enabled=false",
+        "http.security.listener=SASL_PLAINTEXT"})
+    void aMisspelledRestrictionStopsTheNode(String line) {
+        assertThatThrownBy(() -> config(settings + line)).hasMessageContaining("would have no effect");
     }
 
     /** Plays the provider's login page, and returns the address to which it sends the browser. */
@@ -248,12 +296,14 @@ class ConsoleLoginTest {
                 .getBytes(StandardCharsets.UTF_8);
         String token = tokens.remove(Base64.getUrlEncoder().withoutPadding()
                 .encodeToString(TokenSecret.digest(verifier).toByteArray()));
-        boolean isValid = token != null
+        // Some providers take an id in the form for a second authentication, and refuse that.
+        boolean isValid = token != null && !form.contains("client_id=")
                 && basic("console:s%3A1").equals(exchange.getRequestHeaders().getFirst("Authorization"));
         try (exchange) {
             exchange.sendResponseHeaders(isValid ? 200 : 400, 0);
             exchange.getResponseBody().write(
-                    (isValid ? "{\"access_token\":\"" + token + "\"}" : "{\"error\":\"invalid_grant\"}")
+                    (isValid ? "{\"access_token\":\"" + token + "\"}"
+                            : "{\"error\":\"invalid_grant\",\"error_description\":\"used\"}")
                             .getBytes(StandardCharsets.UTF_8));
         }
     }

@@ -47,16 +47,22 @@ public final class HealthyFacts {
 
     public static String group(ObservedShareGroup group) {
         return "Group %s is healthy: it is %s with %s, and %s.".formatted(group.groupId(), group.state(),
-                ConsoleText.count(group.members(), "member"), group.lag() == 0 ? "is done with all records"
+                ConsoleText.count(group.members(), "member"),
+                group.lag() == 0 ? withoutLag("is done with all records", group.unknownLag())
                         : Wording.waiting(group.lag()) + " or " + (group.lag() == 1 ? "is" : "are")
-                                + " with members");
+                                + " with members")
+                + group.unknownLag();
     }
 
     public static String group(ObservedGroup group) {
         return "Group %s is healthy: it is %s with %s, and %s.".formatted(group.groupId(), group.state(),
                 ConsoleText.count(group.members(), "member"),
-                group.lag() == 0 ? "has read everything"
+                group.lag() == 0 ? withoutLag("has read everything", group.unknownLag())
                         : "makes progress; " + Wording.waiting(group.lag()))
                 + group.unknownLag();
+    }
+
+    private static String withoutLag(String claim, String unknownLag) {
+        return unknownLag.isEmpty() ? claim : "no records are known to wait";
     }
 }

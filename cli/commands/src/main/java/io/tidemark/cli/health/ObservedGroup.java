@@ -61,7 +61,10 @@ public record ObservedGroup(String groupId, String state, boolean isRebalancing,
 
     /** Returns a sentence, with a space before it, about the partitions that {@link #lag} leaves out; empty for none. */
     String unknownLag() {
-        long unknown = partitions.stream().filter(each -> each.end() == null).count();
+        return unknownLag(partitions.stream().filter(each -> each.end() == null).count());
+    }
+
+    static String unknownLag(long unknown) {
         return unknown == 0 ? "" : " Its lag in " + ConsoleText.count(unknown, "partition") + " is unknown.";
     }
 

@@ -25,12 +25,16 @@ public record ObservedShareGroup(String groupId, String state, int members, List
     /**
      * The group's progress in a partition.
      *
-     * @param lag the number of records that the group is not done with; 0 if unknown
+     * @param knownLag the number of records that the group is not done with; null if unknown
      * @param hasMember whether a member has the partition
      * @param inFlight what its leader reports; null if unknown
      */
-    public record SharedPartition(String topic, int partition, long lag, boolean hasMember,
+    public record SharedPartition(String topic, int partition, @Nullable Long knownLag, boolean hasMember,
             @Nullable SharePartitionStatus inFlight) {
+        long lag() {
+            return knownLag == null ? 0 : knownLag;
+        }
+
         String name() {
             return topic + "-" + partition;
         }
@@ -62,6 +66,10 @@ public record ObservedShareGroup(String groupId, String state, int members, List
         if (letters != null && letters.obstacle().isEmpty())
             topics.add(letters.name());
         return topics;
+    }
+
+    String unknownLag() {
+        return ObservedGroup.unknownLag(partitions.stream().filter(each -> each.knownLag() == null).count());
     }
 
     long lag() {

@@ -22,7 +22,8 @@ public final class ShareGroupDiagnosis {
     public static List<HealthFinding> of(ObservedShareGroup group) {
         ShareGroupDiagnosis diagnosis = new ShareGroupDiagnosis(group);
         if (group.members() == 0)
-            diagnosis.findings.add(GroupDiagnosis.noMembers(group.groupId(), group.lag(), ""));
+            diagnosis.findings
+                    .add(GroupDiagnosis.noMembers(group.groupId(), group.lag(), group.unknownLag()));
         else
             diagnosis.findPartitionsWithoutMember();
         diagnosis.findHeldRecords();

@@ -19,12 +19,14 @@ final class PartitionSearch {
     private final Deque<ScanMatch> matches = new ArrayDeque<>();
     private final Deque<ScanGap> gaps = new ArrayDeque<>();
     private long reached;
+    private long missed;
     private String obstacle = "";
     private int failures;
 
     PartitionSearch(Span start) {
         this.start = start;
         reached = start.at();
+        missed = start.missed();
     }
 
     int partition() {
@@ -93,13 +95,16 @@ final class PartitionSearch {
     void takeGaps(Consumer<ScanGap> action) {
         long at = span().at();
         while (!gaps.isEmpty()
-                && (isNewestFirst() ? gaps.getFirst().getFrom() >= at : gaps.getFirst().getTo() <= at))
-            action.accept(gaps.removeFirst());
+                && (isNewestFirst() ? gaps.getFirst().getFrom() >= at : gaps.getFirst().getTo() <= at)) {
+            ScanGap gap = gaps.removeFirst();
+            missed += gap.getTo() - gap.getFrom();
+            action.accept(gap);
+        }
     }
 
     /** Counts as covered only what was handed out, so that a search which continues there misses nothing. */
     Span span() {
         long at = matches.isEmpty() ? reached : matches.getFirst().getOffset() + (isNewestFirst() ? 1 : 0);
-        return new Span(partition(), start.origin(), at, start.goal());
+        return new Span(partition(), start.origin(), at, start.goal(), missed);
     }
 }

@@ -50,6 +50,6 @@ public record SearchBounds(Position from, Position until, boolean isNewestFirst,
         if (later > 0 && until instanceof Position.AtTime)
             notes.accept("The range ends at each partition's first record of that time; the "
                     + ConsoleText.count(later, "offset") + " from there on may have older timestamps too");
-        return new SearchCursor(topic.topicId(), spans, 0, written.missing().size());
+        return new SearchCursor(topic.topicId(), spans, written.missing().size());
     }
 }

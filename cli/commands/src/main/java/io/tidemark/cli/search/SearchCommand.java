@@ -96,7 +96,7 @@ public final class SearchCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        ScanFilter filter = SearchFilters.of(key, isKeyHex, text, header, field);
+        ScanFilter filter = filter();
         if (filter.equals(ScanFilter.getDefaultInstance()))
             throw usageError(
                     "Name what to find with --key, --text, --header or --field; 'tidemark consume' prints all records");
@@ -117,6 +117,16 @@ public final class SearchCommand extends ConnectingCommand {
             notes.addAll(search.obstacles());
             report(search.cursor(), notes);
             return search.cursor().isComplete() || (matches == max && search.cursor().missed() == 0) ? 0 : 1;
+        }
+    }
+
+    private ScanFilter filter() {
+        if (isKeyHex && key == null)
+            throw usageError("--hex applies only to --key");
+        try {
+            return SearchFilters.of(key, isKeyHex, text, header, field);
+        } catch (CommandException e) {
+            throw usageError(String.valueOf(e.getMessage()));
         }
     }
 

@@ -44,7 +44,6 @@ public final class TopicSearch {
     private final Consumer<String> notes;
     private final Map<Integer, PartitionSearch> partitions = new TreeMap<>();
     private final Map<Integer, Node> leaders = new HashMap<>();
-    private long missed;
     private long gaps;
 
     /**
@@ -136,7 +135,6 @@ public final class TopicSearch {
     }
 
     private void note(int partition, ScanGap gap) {
-        missed += gap.getTo() - gap.getFrom();
         if (gaps++ < MAX_NAMED)
             notes.accept("Skipped %s of partition %d: %s"
                     .formatted(SearchCursor.offsets(gap.getFrom(), gap.getTo()), partition, gap.getReason()));
@@ -154,8 +152,7 @@ public final class TopicSearch {
 
     public SearchCursor cursor() {
         return new SearchCursor(start.topicId(),
-                partitions.values().stream().map(PartitionSearch::span).toList(), start.missed() + missed,
-                start.unavailable());
+                partitions.values().stream().map(PartitionSearch::span).toList(), start.unavailable());
     }
 
     /** Returns why some of the partitions make no progress. */

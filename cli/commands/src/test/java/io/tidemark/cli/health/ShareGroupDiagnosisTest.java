@@ -18,7 +18,7 @@ class ShareGroupDiagnosisTest {
 
     /** A partition with 12 records to read. */
     private static SharedPartition partition(boolean hasMember, SharePartitionStatus.Builder inFlight) {
-        return new SharedPartition("orders", 3, 12, hasMember, inFlight.build());
+        return new SharedPartition("orders", 3, 12L, hasMember, inFlight.build());
     }
 
     private static SharePartitionStatus.Builder held(long ms) {
@@ -69,5 +69,16 @@ class ShareGroupDiagnosisTest {
         assertThat(diagnose(1, new LetterTopic("dlq.billing", "does not exist", 0))).singleElement()
                 .matches(each -> each.severity() == Severity.DEGRADED)
                 .matches(each -> each.text().contains("Its dead-letter topic dlq.billing does not exist."));
+    }
+
+    @Test
+    void anUnknownLagIsNotStatedAsNone() {
+        SharedPartition unknown = new SharedPartition("orders", 3, null, true, null);
+
+        assertThat(List.of(diagnose(0, null, unknown).getFirst().text(),
+                HealthyFacts.group(
+                        new ObservedShareGroup("billing", "Stable", 1, List.of(unknown), null, null, null))))
+                .allSatisfy(each -> assertThat(each).contains("lag in 1 partition is unknown")
+                        .doesNotContain("read everything", "done with all"));
     }
 }

@@ -55,7 +55,7 @@ final class RecordExport {
             for (ConsumerRecord<byte[], byte[]> each : search.next(RECORDS_AT_ONCE, false))
                 add(each);
         }
-        if (search.cursor().missed() - range.missed() > shown.missed())
+        if (search.cursor().missed() > shown.missed())
             throw new CommandException("Some of these records have been deleted meanwhile; show them again");
         return finish();
     }

@@ -99,7 +99,7 @@ public final class RecordListPages {
         for (Span each : visit.flag("stopped") ? List.<Span>of() : ends.spans())
             spans.merge(each.partition(), each, (before, now) -> Span.of(now.partition(), now.origin(),
                     Math.min(before.origin(), now.origin())));
-        RecordRows rows = read(visit, new SearchCursor(ends.topicId(), List.copyOf(spans.values()), 0, 0),
+        RecordRows rows = read(visit, new SearchCursor(ends.topicId(), List.copyOf(spans.values()), 0),
                 new ArrayList<>());
         rows.obstacles().addAll(problems);
         if (rows.cursor().left() > 0)

@@ -94,7 +94,7 @@ public final class RecordPages {
         TopicSearch search = new TopicSearch(visit.cluster(),
                 ScanRequest.newBuilder().setTopic(visit.require("topic")).build(),
                 new SearchCursor(source(visit),
-                        List.of(Span.of(partition, offset, offset < end ? offset + 1 : offset)), 0, 0),
+                        List.of(Span.of(partition, offset, offset < end ? offset + 1 : offset)), 0),
                 reasons::add);
         long deadlineMs = visit.clock().monotonicMs() + READ_TIMEOUT_MS;
         while (search.cursor().left() > 0 && visit.clock().monotonicMs() < deadlineMs) {

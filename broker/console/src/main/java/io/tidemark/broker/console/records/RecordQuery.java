@@ -63,7 +63,7 @@ record RecordQuery(Visit visit) {
         SearchCursor start = new SearchBounds(from, until, !isOldestFirst,
                 visit.flag("uncommitted") ? IsolationLevel.READ_UNCOMMITTED : IsolationLevel.READ_COMMITTED)
                 .resolve(visit.cluster(), topic, wanted.subList(0, wanted.size() - leftOut), notes);
-        return new SearchCursor(start.topicId(), start.spans(), 0, start.unavailable() + leftOut);
+        return new SearchCursor(start.topicId(), start.spans(), start.unavailable() + leftOut);
     }
 
     private List<TopicPartition> partitions(List<TopicPartition> all)

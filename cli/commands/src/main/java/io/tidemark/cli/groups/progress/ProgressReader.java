@@ -18,6 +18,7 @@ import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
@@ -109,24 +110,35 @@ public final class ProgressReader {
 
     /** Asks the leaders about all positions, and returns what adds their answers to one. */
     private UnaryOperator<ReadPosition> completion(List<ReadPosition> stored) throws CommandException {
-        Map<TopicPartition, Long> ends = new LogOffsets(cluster)
-                .available(stored.stream().map(ReadPosition::partition).distinct().toList(),
-                        OffsetSpec.latest())
-                .offsets();
+        Map<TopicPartition, Long> ends = offsets(stored.stream(), OffsetSpec.latest());
+        Map<TopicPartition, Long> starts = offsets(
+                stored.stream().filter(each -> each.offset() < ends.getOrDefault(each.partition(), 0L)),
+                OffsetSpec.earliest());
         Function<ReadPosition, UnreadRange> range = each -> UnreadRange.newBuilder()
                 .setTopic(each.partition().topic()).setPartition(each.partition().partition())
-                .setFrom(each.offset()).setTo(ends.getOrDefault(each.partition(), 0L)).build();
+                .setFrom(Math.max(each.offset(), starts.getOrDefault(each.partition(), 0L)))
+                .setTo(ends.getOrDefault(each.partition(), 0L)).build();
         Map<UnreadRange, UnreadRange> answers = NextRecords.read(cluster,
                 stored.stream().map(range).filter(each -> each.getFrom() < each.getTo()).distinct().toList());
-        return each -> {
-            UnreadRange unread = answers.getOrDefault(range.apply(each), range.apply(each));
-            long lag = unread.getWithoutRecords() ? 0
-                    : each.lag().orElse(Math.max(0, unread.getTo() - unread.getFrom()));
-            Optional<Long> behindMs = lag == 0 ? Optional.of(0L)
-                    : Optional.of(Math.max(0, clock.wallMs() - unread.getNextRecordMs()))
-                            .filter(_ -> unread.hasNextRecordMs());
-            return ends.containsKey(each.partition()) ? new ReadPosition(each.partition(), each.offset(),
-                    Optional.of(unread.getTo()), Optional.of(lag), behindMs) : each;
-        };
+        return each -> ends.containsKey(each.partition())
+                ? complete(each, answers.getOrDefault(range.apply(each), range.apply(each))) : each;
+    }
+
+    private Map<TopicPartition, Long> offsets(Stream<ReadPosition> positions, OffsetSpec spec)
+            throws CommandException {
+        return new LogOffsets(cluster)
+                .available(positions.map(ReadPosition::partition).distinct().toList(), spec).offsets();
+    }
+
+    /** Offsets that were deleted before the group read them count as lag, but have no age. */
+    private ReadPosition complete(ReadPosition stored, UnreadRange unread) {
+        long lag = unread.getWithoutRecords() && unread.getFrom() == stored.offset() ? 0
+                : stored.lag().orElse(Math.max(0, unread.getTo() - stored.offset()));
+        boolean isNothingLeft = lag == 0 || unread.getWithoutRecords() || unread.getFrom() >= unread.getTo();
+        Optional<Long> behindMs = isNothingLeft ? Optional.of(0L)
+                : Optional.of(Math.max(0, clock.wallMs() - unread.getNextRecordMs()))
+                        .filter(_ -> unread.hasNextRecordMs());
+        return new ReadPosition(stored.partition(), stored.offset(), Optional.of(unread.getTo()),
+                Optional.of(lag), behindMs);
     }
 }

@@ -55,7 +55,7 @@ public final class ShareGroupReader {
                         .sorted(TopicPartitions.BY_NAME)
                         .map(each -> new SharedPartition(each.topic(), each.partition(),
                                 offsets.getOrDefault(each, Optional.empty())
-                                        .flatMap(SharePartitionOffsetInfo::lag).orElse(0L),
+                                        .flatMap(SharePartitionOffsetInfo::lag).orElse(null),
                                 assigned.contains(each), inFlight.partitions().get(each)))
                         .toList(),
                 lockMs == null ? null : Long.valueOf(lockMs),

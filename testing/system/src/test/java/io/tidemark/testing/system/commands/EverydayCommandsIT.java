@@ -118,6 +118,44 @@ class EverydayCommandsIT {
     }
 
     @Test
+    void aMalformedFilterIsAUsageError() {
+        for (String filter : List.of("--field id", "--key zz --hex", "--text 00ff --hex"))
+            assertThat(run("search any " + filter).exitCode()).as(filter).isEqualTo(2);
+    }
+
+    @Test
+    void aSearchCountsWhatItSkipsInEachPartitionAndFailsEvenAtItsMax() throws Exception {
+        output("topics create mixed --partitions 2");
+        try (Producer<String, String> producer = producer("acks", "all")) {
+            for (int i = 0; i < 14; i++)
+                producer.send(
+                        new ProducerRecord<>("mixed", 0, "k", i % 2 == 0 ? "text" : "{\"id\":" + i + "}"))
+                        .get();
+        }
+
+        Command.Ended search = run("search mixed --field id=13 --max 1");
+
+        assertThat(search.exitCode()).isOne();
+        assertThat(search.err()).contains("Found 1 record", "Skipped further offsets",
+                "partition 0: offsets 0 to 13, except 7 skipped\n", "partition 1: no offsets\n");
+    }
+
+    @Test
+    void aGroupBelowTheLogStartIsAsFarBehindAsTheOldestRecordThatIsLeft() throws Exception {
+        output("topics create trimmed --partitions 1");
+        try (Producer<String, String> producer = producer("acks", "all")) {
+            for (int hours : List.of(9, 5))
+                producer.send(new ProducerRecord<>("trimmed", 0,
+                        SystemClock.INSTANCE.wallMs() - Duration.ofHours(hours).toMillis(), "k", "v")).get();
+        }
+        output("groups reset late --topic trimmed --to earliest");
+        output("records delete trimmed --before 1 --yes");
+
+        InProcessCommand.await(cluster, ended -> ended.out().matches("(?s).*late .* 2 +5h.*"), "groups",
+                "list", "--lag");
+    }
+
+    @Test
     void aMoveKeepsTheNumberOfReplicasUnlessTold() {
         output("topics create moved --partitions 1 --replicas 2");
 

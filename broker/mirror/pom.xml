@@ -41,6 +41,20 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>io.tidemark</groupId>
+          <artifactId>tidemark-log</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.tidemark</groupId>
+          <artifactId>tidemark-partition</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>io.netty</groupId>
           <artifactId>netty-pkitesting</artifactId>
           <scope>test</scope>

@@ -273,7 +273,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     }
 
     /** Lets the replica lead a mirrored partition, with all replicas in sync. */
-    void lead(int leaderEpoch, Mirroring mirroring) {
+    public void lead(int leaderEpoch, Mirroring mirroring) {
         PartitionRegistration next = new PartitionRegistration(SELF, leaderEpoch, ++partitionEpoch,
                 BrokerIds.of(1, 2, 3), BrokerIds.of(1, 2, 3), mirroring);
         run(() -> partition.assign(next));

@@ -53,6 +53,8 @@ final class CopySession {
         this.leader = leader;
         this.source = source;
         askedEpoch = leader.log().epochOfLastRecord();
+        if (copy.isCompacted())
+            askedEpoch = Math.max(askedEpoch, copy.verifiedEpoch());
         step = hasRecords() ? Step.FIND_EPOCH_END : Step.COPY;
         checkedMs = clock.monotonicMs();
     }
@@ -104,8 +106,22 @@ final class CopySession {
 
     // ---- responses
 
-    /** Goes back to an epoch that both logs have, as a follower does (KIP-279), but truncates nothing. */
+    /**
+     * A replica that has copied a compacted log has inexact ends for the epochs in its gaps. So a compacted copy first
+     * asks for its verified epoch: a log that has that epoch continues the log of its leader, and so this one.
+     */
     void onEpochEnd(EpochEndOffset theirs) {
+        int lastEpoch = leader.log().epochOfLastRecord();
+        if (askedEpoch <= lastEpoch)
+            findCommonEpoch(theirs);
+        else if (theirs.leaderEpoch() == askedEpoch && theirs.endOffset() >= end())
+            step = Step.COMPARE;
+        else
+            askedEpoch = lastEpoch;
+    }
+
+    /** Goes back to an epoch that both logs have, as a follower does (KIP-279), but truncates nothing. */
+    private void findCommonEpoch(EpochEndOffset theirs) {
         if (theirs.endOffset() < 0 || theirs.leaderEpoch() < 0 || theirs.leaderEpoch() > askedEpoch
                 || !hasRecords()) {
             step = Step.COMPARE;
@@ -144,7 +160,7 @@ final class CopySession {
                 || (step == Step.COMPARE ? compare(batches, isAll) : joinStart(batches))) {
             step = Step.COPY;
             batches.skipBelow(end());
-            copy.append(batches, fetchedMs);
+            copy.append(batches, source.epoch(), fetchedMs);
         }
     }
 

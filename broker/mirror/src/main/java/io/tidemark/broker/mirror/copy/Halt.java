@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param resumption the bounds with which it can; null if there are none
  */
 record Halt(CopyState state, String problem, @Nullable MirrorBounds resumption) {
-    private static final String KEEP_OR_COPY = " Keep this copy with 'tidemark mirror failover', or delete the topic here to copy it again.";
+    private static final String KEEP_OR_COPY = " Keep this copy with 'tidemark mirror failover --topics', or delete the topic here to copy it again.";
 
     static final Halt DELETED = new Halt(CopyState.DELETED,
             "The source no longer has the partition. Keep this copy"
-                    + " with 'tidemark mirror failover', or delete the topic here.",
+                    + " with 'tidemark mirror failover --topics', or delete the topic here.",
             null);
     static final Halt RECREATED = new Halt(CopyState.RECREATED,
             "The topic was deleted and created again at the source." + KEEP_OR_COPY, null);

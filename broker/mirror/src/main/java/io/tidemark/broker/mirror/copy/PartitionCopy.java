@@ -46,6 +46,7 @@ final class PartitionCopy {
 
     /** Why the last session has ended; null once the next one copies. */
     private @Nullable String interruption = "";
+    private int verifiedEpoch = -1;
     private int failures;
     private long retryMs = Long.MIN_VALUE;
     private long sourceLogStart;
@@ -153,12 +154,23 @@ final class PartitionCopy {
 
     // ---- two histories
 
-    /** Called when epochs show that the source does not have this log's records from an offset on. */
+    /** Whether any replica may have compacted the log; each does so on its own. */
+    boolean isCompacted() {
+        return leader.log().config().compaction().isOn() || leader.log().cleanedUpTo() > 0;
+    }
+
+    /** The epoch of the source's last leader that had all of this log; -1 if none is known. */
+    int verifiedEpoch() {
+        return verifiedEpoch;
+    }
+
+    /**
+     * Called when epochs show that the source does not have this log's records from an offset on. A compacted log is
+     * not truncated, since a replica may have removed earlier values in favour of these records.
+     */
     void diverged(long offset) {
         PartitionLog log = leader.log();
-        boolean mayBeCompacted = (log.config().compaction().isOn() || log.cleanedUpTo() > 0)
-                && !log.isInActiveSegment(offset);
-        halt(Halt.diverged(offset, log.logEndOffset(), mayBeCompacted || offset < log.logStartOffset() ? null
+        halt(Halt.diverged(offset, log.logEndOffset(), isCompacted() || offset < log.logStartOffset() ? null
                 : leader.bounds().toBuilder().setTruncationOffset(offset).build()));
     }
 
@@ -213,9 +225,10 @@ final class PartitionCopy {
     /**
      * Appends the batches that follow this log, if there are any.
      *
+     * @param sourceEpoch that of the leader which has sent them
      * @param sentMs when their fetch was sent
      */
-    void append(SourceBatches batches, long sentMs) {
+    void append(SourceBatches batches, int sourceEpoch, long sentMs) {
         lag.update();
         if (!batches.isEmpty() && !(mayAppend(batches) && store(batches)))
             return;
@@ -224,6 +237,7 @@ final class PartitionCopy {
         halt = null;
         interruption = null;
         failures = 0;
+        verifiedEpoch = sourceEpoch;
         sourceLogStart = batches.logStartOffset();
         lag.observed(batches.highWatermark(), sentMs);
     }

@@ -1,0 +1,91 @@
+package io.tidemark.broker.mirror.copy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.common.id.Era;
+import io.tidemark.common.metadata.record.MirrorBounds;
+import io.tidemark.common.mirror.CopyProgress;
+import io.tidemark.common.mirror.CopyState;
+import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.metadata.Mirroring;
+import io.tidemark.replication.partition.OneReplica;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+
+/** A copy has the offsets 0 and 1 of epoch 1, from a leader of epoch 3. Then the source elects another leader. */
+class CopySessionTest {
+    private static final int OWN_EPOCH = Era.firstEpoch(1);
+
+    private final OneReplica replica = new OneReplica(
+            LogConfig.DEFAULT.with(new LogConfig.Compaction(true, 0.5, 0, Long.MAX_VALUE, 1_000)), 2);
+    private final PartitionCopy copy;
+
+    CopySessionTest() {
+        replica.lead(OWN_EPOCH, new Mirroring(true, 1, MirrorBounds.getDefaultInstance()));
+        copy = new PartitionCopy(replica.scheduler.clock(),
+                new CopyAssignment(OneReplica.id(), OWN_EPOCH, Uuid.ONE_UUID, false),
+                Objects.requireNonNull(replica.partition.mirroring()));
+        CopySession first = connect(3, Map.of());
+        fetch(first, 0, 1);
+        fetch(first, 1, 1);
+    }
+
+    /** A replica that has copied a compacted log lets an epoch end at its last remaining record. */
+    @Test
+    void aGapAtTheEndOfAnEpochIsNoDivergenceIfTheSourceContinuesTheFormerLeader() {
+        CopySession session = connect(4, Map.of(1, new EpochEndOffset(1, 1), 3, new EpochEndOffset(3, 9)));
+        assertThat(progress().getState()).isEqualTo(CopyState.CONNECTING);
+
+        fetch(session, 8, 3);
+
+        assertThat(progress().getState()).isEqualTo(CopyState.COPYING);
+        assertThat(progress().getLogEndOffset()).isEqualTo(9);
+    }
+
+    @Test
+    void aSourceWithoutTheFormerLeadersEpochIsComparedByTheLastRecord() {
+        connect(4, Map.of(1, new EpochEndOffset(1, 1), 3, new EpochEndOffset(2, 9)));
+
+        assertThat(progress().getState()).isEqualTo(CopyState.DIVERGED);
+    }
+
+    /** The records are in the leader's active segment, but a follower may have rolled and compacted them. */
+    @Test
+    void aCompactedCopyIsNeverTruncated() {
+        connect(4, Map.of(1, new EpochEndOffset(1, 1), 3, new EpochEndOffset(1, 1)));
+
+        assertThat(progress().hasResumption()).isFalse();
+        assertThat(progress().getProblem()).contains("offsets 1 to 1", "failover --topics");
+    }
+
+    private CopySession connect(int sourceEpoch, Map<Integer, EpochEndOffset> epochEnds) {
+        return replica.call(() -> {
+            CopySession session = Objects.requireNonNull(
+                    copy.located(
+                            new SourceLeader(new SourceAddress("source", 1), sourceEpoch, Uuid.ONE_UUID)));
+            while (session.confirm() && session.step() == CopySession.Step.FIND_EPOCH_END)
+                session.onEpochEnd(Objects.requireNonNull(epochEnds.get(session.askedEpoch())));
+            return session;
+        });
+    }
+
+    private void fetch(CopySession session, long offset, int epoch) {
+        ByteBuffer batch = MemoryRecords.withRecords(offset, Compression.NONE, epoch,
+                new SimpleRecord(replica.scheduler.clock().wallMs(), new byte[1], new byte[1])).buffer();
+        replica.run(() -> {
+            session.beginFetch(true);
+            session.onFetched(new SourceBatches(batch, 0, 9), false);
+        });
+    }
+
+    private CopyProgress progress() {
+        return replica.call(() -> copy.progress(false));
+    }
+}

@@ -4,6 +4,7 @@ import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.access.AclValidation;
 import io.tidemark.common.access.StandardAcl;
 import io.tidemark.common.config.key.SecurityKeys;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.ClientQuotaChanged;
 import io.tidemark.common.metadata.record.QuotaEntityPart;
@@ -60,13 +61,22 @@ record AccessSync(SyncRound round) {
         round.report().setAclCount(acls.size());
         if (!acls.isEmpty())
             requireAuthorizer();
-        if (here.isPresent() && here.get().allowsWithoutAcl())
+        boolean allowsWithoutAcl = here.isPresent() && here.get().allowsWithoutAcl();
+        if (allowsWithoutAcl)
             compareAllowEveryone();
         acls.removeIf(this::isOmitted);
+        apply(acls, allowsWithoutAcl);
+        listOwnAcls(acls);
+    }
+
+    private void apply(Set<AclAdded> source, boolean allowsWithoutAcl) {
+        ClusterImage image = round.here().image();
+        String mirror = round.source().mirror().getName();
+        Set<AclAdded> acls = new DetachedTopics(image, mirror, round.metadata()).wantedAcls(source,
+                CopiedAcls.copiedBy(image, mirror), allowsWithoutAcl, round.findings());
         if (differs(acls) && !round
                 .apply(SourceMetadata.newBuilder().setAcls(SourceAcls.newBuilder().addAllAcls(acls))))
             throw new SyncFailure("No topic is created while ACLs of the source are missing here.");
-        listOwnAcls(acls);
     }
 
     private void requireAuthorizer() {

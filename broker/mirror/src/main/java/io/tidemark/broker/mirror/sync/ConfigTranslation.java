@@ -31,6 +31,8 @@ final class ConfigTranslation {
 
     /** Kafka before 3.6 has this one limit for both directions. */
     private static final String TIMESTAMP_DIFFERENCE = "message.timestamp.difference.max.ms";
+    private static final String TIERED = "a copy has no remote storage. The disks here need room for the remote"
+            + " records too, which the size and time of a check leave out";
 
     private final TopicConfig defaults;
     private final Map<String, String> own;
@@ -69,6 +71,9 @@ final class ConfigTranslation {
                 translate(TopicKeys.MESSAGE_TIMESTAMP_AFTER_MAX_MS, each);
             } else if (key.isPresent() && !OF_CLUSTER.matcher(each.name()).matches()) {
                 translate(key.get(), each);
+            } else if (each.name().equals(TopicKeys.REMOTE_STORAGE_ENABLE.name())
+                    && Boolean.parseBoolean(each.value())) {
+                omitted.accept(each.name(), TIERED);
             } else if (each.configSource() != BUILT_IN) {
                 omitted.accept(each.name(),
                         key.isEmpty() ? "Tidemark has no such key" : "it belongs to a cluster");

@@ -65,10 +65,14 @@ final class MirrorScope {
             return image.topics().topic(topic.name()) == null ? Relation.MISSING : Relation.CONFLICTING;
         if (state.getPromoted())
             return Relation.PROMOTED;
+        return isOriginal(topic, state) ? Relation.MIRRORED : Relation.RECREATED;
+    }
+
+    /** Returns whether a topic of the source is the one that was copied, as far as ids show. */
+    static boolean isOriginal(MetadataResponseTopic topic, MirroredTopicChanged state) {
         Uuid copied = UuidValues.toUuid(state.getSourceTopicId());
         return copied.equals(topic.topicId()) || copied.equals(Uuid.ZERO_UUID)
-                || topic.topicId().equals(Uuid.ZERO_UUID)
-                        ? Relation.MIRRORED : Relation.RECREATED;
+                || topic.topicId().equals(Uuid.ZERO_UUID);
     }
 
     private @Nullable MirroredTopicChanged stateOf(String name, ClusterImage image) {

@@ -166,6 +166,10 @@ final class SyncRound {
         return source;
     }
 
+    MetadataResponseData metadata() {
+        return metadata;
+    }
+
     SyncFindings findings() {
         return findings;
     }

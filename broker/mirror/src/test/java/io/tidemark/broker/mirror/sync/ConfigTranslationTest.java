@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.TopicDefaults;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +21,7 @@ class ConfigTranslationTest {
     private static final byte BUILT_IN = 5;
 
     private final Map<String, DescribeConfigsResourceResult> source = new TreeMap<>();
-    private final List<String> omitted = new ArrayList<>();
+    private final Map<String, String> omitted = new TreeMap<>();
 
     @BeforeEach
     void reportDefaults() {
@@ -37,7 +36,7 @@ class ConfigTranslationTest {
 
     private List<String> changes(Map<String, String> own) {
         TopicConfig defaults = new TopicDefaults(NodeConfigs.of(), Map.of(), Map.of()).forTopic(Map.of());
-        return new ConfigTranslation(defaults, own, 3, (key, _) -> omitted.add(key))
+        return new ConfigTranslation(defaults, own, 3, omitted::put)
                 .changes(List.copyOf(source.values()))
                 .stream().map(each -> each.getKey() + (each.hasValue() ? "=" + each.getValue() : " removed"))
                 .toList();
@@ -66,7 +65,8 @@ class ConfigTranslationTest {
         report("message.downconversion.enable", "true", BUILT_IN);
         report("leader.replication.throttled.replicas", "", BUILT_IN);
         assertThat(changes(Map.of("leader.replication.throttled.replicas", "*"))).isEmpty();
-        assertThat(omitted).containsExactly("remote.storage.enable", "segment.bytes", "vendor.key");
+        assertThat(omitted).containsOnlyKeys("remote.storage.enable", "segment.bytes", "vendor.key");
+        assertThat(omitted.get("remote.storage.enable")).contains("need room for the remote records");
     }
 
     @ParameterizedTest

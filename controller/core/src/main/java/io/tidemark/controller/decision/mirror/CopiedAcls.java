@@ -68,6 +68,13 @@ public final class CopiedAcls {
         return present.equals(source);
     }
 
+    /** Returns the ACLs that a mirror has added, without their ids. */
+    public static List<AclAdded> copiedBy(ClusterImage image, String mirror) {
+        long own = mark(mirror);
+        return image.access().acls().stream().filter(each -> each.getId().getHigh() == own)
+                .map(each -> each.toBuilder().clearId().build()).toList();
+    }
+
     /** Returns the ACLs that no present mirror has added, and so none removes. */
     public static Stream<StandardAcl> uncopied(ClusterImage image) {
         Set<Long> marks = marks(image);

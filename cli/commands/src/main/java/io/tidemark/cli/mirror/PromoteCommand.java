@@ -6,8 +6,10 @@ import io.tidemark.cli.show.ConsoleText;
 import io.tidemark.cli.show.JsonLines;
 import io.tidemark.cli.show.Progress;
 import io.tidemark.cli.show.Table;
+import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.port.SystemClock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
@@ -54,6 +56,7 @@ final class PromoteCommand extends MirrorChangeCommand {
                 .sorted(Comparator.comparing(each -> !each.isLasting()))
                 .limit(MAX_SHOWN_OBSTACLES)
                 .forEach(each -> note((each.isLasting() ? "Blocked: " : "Would wait: ") + each.text()));
+        warnOfDeletedRecords(wait);
         if (dryRun) {
             print(wait);
             return obstacles.stream().anyMatch(PromotionObstacle::isLasting) ? 1 : 0;
@@ -84,6 +87,23 @@ final class PromoteCommand extends MirrorChangeCommand {
                     "Nothing was promoted: %s would become writable, and no longer be copied; add --yes to confirm"
                             .formatted(ConsoleText.count(view.readOnlyTopics().size(), "topic")));
         return view;
+    }
+
+    /** No obstacle, since equal retention settings do not delete at the same moment. */
+    private void warnOfDeletedRecords(PromotionWait wait) {
+        List<String> missing = new ArrayList<>();
+        for (CopiedPartition copy : wait.view().partitions()) {
+            long here = copy.progress().map(CopyProgress::getLogStartOffset).orElse(0L);
+            long there = wait.source().starts().getOrDefault(copy.id(), here);
+            if (there < here)
+                missing.add(
+                        "Only the source has offsets %d to %d of %s".formatted(there, here - 1, copy.id()));
+        }
+        missing.stream().limit(MAX_SHOWN_OBSTACLES).forEach(this::note);
+        if (!missing.isEmpty())
+            note("WARNING: retention has deleted more here than at the source in "
+                    + ConsoleText.count(missing.size(), "partition")
+                    + "; if you need those records, delete their topics here before the promotion, to copy them again");
     }
 
     private void print(PromotionWait wait) {

@@ -23,7 +23,7 @@ final class PromotionWait {
     private final Predicate<Discrepancy> isAccepted;
 
     private MirrorView view;
-    private SourceEnds source = new SourceEnds(Map.of());
+    private SourceEnds source = new SourceEnds(Map.of(), Map.of());
     private long unchangedSinceMs;
     private List<TopicPartition> lastWritten = List.of();
 
@@ -100,7 +100,7 @@ final class PromotionWait {
     private boolean readSource() throws CommandException {
         SourceEnds earlier = source;
         source = mirrors.sourceEnds(view.name(), topics).of(view.readOnlyNames());
-        if (source.equals(earlier))
+        if (source.partitions().equals(earlier.partitions()))
             return false;
         unchangedSinceMs = transport.monotonicMs();
         lastWritten = earlier.partitions().isEmpty() ? List.of() : source.changedSince(earlier);

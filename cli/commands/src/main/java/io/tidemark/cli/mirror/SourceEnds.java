@@ -4,6 +4,7 @@ import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.mirror.SourceReport;
 import io.tidemark.common.mirror.SourceTopic;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,24 +15,32 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
-/** Where the source's partitions ended at one moment. Their starts are left out, since retention moves them. */
-record SourceEnds(Map<TopicPartition, SourceEnd> partitions) {
+/**
+ * Where the source's partitions ended at one moment.
+ *
+ * @param starts their log start offsets, which retention moves without any write
+ */
+record SourceEnds(Map<TopicPartition, SourceEnd> partitions, Map<TopicPartition, Long> starts) {
     record SourceEnd(UuidValue topicId, long highWatermark, boolean hasOpenTransaction) {}
 
     static SourceEnds of(SourceReport report) {
         Map<TopicPartition, SourceEnd> ends = new TreeMap<>(TopicPartitions.BY_NAME);
-        for (SourceTopic topic : report.getTopicsList())
-            for (int number = 0; number < topic.getHighWatermarksCount(); number++)
-                ends.put(new TopicPartition(topic.getName(), number),
-                        new SourceEnd(topic.getId(), topic.getHighWatermarks(number),
-                                topic.getLastStableOffsets(number) < topic.getHighWatermarks(number)));
-        return new SourceEnds(ends);
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        for (SourceTopic topic : report.getTopicsList()) {
+            for (int number = 0; number < topic.getHighWatermarksCount(); number++) {
+                TopicPartition id = new TopicPartition(topic.getName(), number);
+                long end = topic.getHighWatermarks(number);
+                ends.put(id, new SourceEnd(topic.getId(), end, topic.getLastStableOffsets(number) < end));
+                starts.put(id, topic.getLogStartOffsets(number));
+            }
+        }
+        return new SourceEnds(ends, starts);
     }
 
     SourceEnds of(Set<String> topics) {
         Map<TopicPartition, SourceEnd> selected = new LinkedHashMap<>(partitions);
         selected.keySet().removeIf(each -> !topics.contains(each.topic()));
-        return new SourceEnds(selected);
+        return new SourceEnds(selected, starts);
     }
 
     /** Returns the partitions that are different, new or gone. */

@@ -55,7 +55,8 @@ class PromoteCommandTest {
                         each -> each.first.getPartitionsBuilder(0).setState(CopyState.CONNECTING)),
                 obstacle("a transaction is open", each -> each.source.setLastStableOffsets(1, 9)),
                 obstacle("orders-2 does not exist here",
-                        each -> each.source.addHighWatermarks(0).addLastStableOffsets(0)),
+                        each -> each.source.addLogStartOffsets(0).addHighWatermarks(0)
+                                .addLastStableOffsets(0)),
                 obstacle("has recreated", each -> each.source.getIdBuilder().setLow(8)),
                 obstacle("has not reported", each -> each.source.setName("another")),
                 obstacle("orders-1 is unknown", each -> each.isSecondDown = true),
@@ -94,6 +95,14 @@ class PromoteCommandTest {
         };
         assertThatThrownBy(() -> promote("--yes")).hasMessageContaining("LATER WRITES");
         assertThat(output.toString()).contains("orders-0 was promoted at offset 10, and now ends at 11");
+    }
+
+    @Test
+    void firstRecordsThatOnlyTheSourceHasAreReported() throws Exception {
+        brokers.first.getPartitionsBuilder(0).setLogStartOffset(7);
+        brokers.source.setLogStartOffsets(0, 2).setLogStartOffsets(1, 5);
+        assertThat(promote("--dry-run")).isZero();
+        assertThat(output.toString()).contains("offsets 2 to 6 of orders-0").doesNotContain("orders-1");
     }
 
     @Test

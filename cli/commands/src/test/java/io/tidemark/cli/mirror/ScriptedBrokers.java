@@ -32,6 +32,7 @@ final class ScriptedBrokers implements MirrorTransport {
     private static final UuidValue ID = UuidValue.newBuilder().setLow(7).build();
 
     final SourceTopic.Builder source = SourceTopic.newBuilder().setName("orders").setId(ID)
+            .addAllLogStartOffsets(List.of(0L, 0L))
             .addAllHighWatermarks(List.of(10L, 10L)).addAllLastStableOffsets(List.of(10L, 10L));
     final MirrorDescription.Builder first = description(0);
     final MirrorDescription.Builder second = description(1);

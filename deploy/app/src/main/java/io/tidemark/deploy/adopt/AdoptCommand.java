@@ -10,6 +10,7 @@ import io.tidemark.common.sasl.LoginChecks;
 import io.tidemark.deploy.node.NodeProcess;
 import io.tidemark.deploy.output.FileCommand;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.inspect.IoReason;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -49,7 +50,7 @@ public final class AdoptCommand extends FileCommand {
     private boolean isJson;
 
     @Override
-    protected int run() throws CommandException, IOException {
+    protected int run() throws CommandException {
         if (isPrepare && (reports == null || isUndo))
             throw usageError("--prepare needs --reports, and cannot be combined with --undo");
         try {
@@ -68,6 +69,11 @@ public final class AdoptCommand extends FileCommand {
             return 0;
         } catch (ConfigException | CorruptStateFileException e) {
             throw new CommandException(String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw new CommandException(
+                    IoReason.of(e) + ". The step is not complete: check the log directories and"
+                            + " the folder of reports, and repeat it",
+                    e);
         }
     }
 

@@ -25,7 +25,7 @@ record Adoption(Disk disk, NodeConfig config) {
     AdoptionResult check() throws IOException, CorruptStateFileException, CommandException {
         try (NodeDirectories directories = new NodeDirectories(disk, config)) {
             NodeReport own = inspect(directories, List.of());
-            return AdoptionResult.of(own, own.image(), null,
+            return AdoptionResult.of(config, own, own.image(), null,
                     "Nothing on this node prevents an adoption. Nothing was changed.");
         }
     }
@@ -35,7 +35,7 @@ record Adoption(Disk disk, NodeConfig config) {
         try (NodeDirectories directories = new NodeDirectories(disk, config)) {
             NodeReport own = lockAndInspect(directories);
             directories.prepare();
-            return AdoptionResult.of(own, own.image(), null,
+            return AdoptionResult.of(config, own, own.image(), null,
                     "Prepared: Kafka no longer starts here. Copy " + folder.write(own.forOthers())
                             + " to all other nodes.");
         }
@@ -59,7 +59,7 @@ record Adoption(Disk disk, NodeConfig config) {
             AdoptionPlan plan = AdoptionPlan.of(reports);
             if (!isDryRun)
                 directories.adopt(plan);
-            return AdoptionResult.of(reports.source(), plan.image(), plan.id(), isDryRun
+            return AdoptionResult.of(config, reports.source(), plan.image(), plan.id(), isDryRun
                     ? "This node can be adopted. Nothing was changed."
                     : "Adopted. Once all nodes are, start them with 'tidemark node'; until then --undo goes back to Kafka.");
         }

@@ -1,6 +1,7 @@
 package io.tidemark.deploy.adopt;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.text.Printable;
 import java.io.PrintWriter;
@@ -19,7 +20,8 @@ record AdoptionResult(String clusterId, int sourceNode, int epoch, long endOffse
         int delegationTokens,
         int quotas, @Nullable String adoptionId, String outcome, List<String> warnings) {
 
-    static AdoptionResult of(NodeReport source, ClusterImage image, @Nullable String adoptionId,
+    static AdoptionResult of(NodeConfig config, NodeReport source, ClusterImage image,
+            @Nullable String adoptionId,
             String outcome) throws CommandException {
         NodeReport.Quorum quorum = source.quorum();
         return new AdoptionResult(source.clusterId(), source.nodeId(), quorum.lastEpoch(), quorum.endOffset(),
@@ -27,7 +29,7 @@ record AdoptionResult(String clusterId, int sourceNode, int epoch, long endOffse
                 image.topics().size(),
                 image.topics().partitionCount(), image.access().acls().size(), image.access().scram().size(),
                 image.access().tokens().size(), image.quotas().byEntity().size(), adoptionId, outcome,
-                AdoptionRules.warnings(source.image()));
+                AdoptionRules.warnings(source.image(), config));
     }
 
     void print(PrintWriter out) {

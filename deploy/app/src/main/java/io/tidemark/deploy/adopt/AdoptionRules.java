@@ -8,6 +8,7 @@ import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.TopicDefaults;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;
+import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
@@ -61,14 +62,19 @@ final class AdoptionRules {
         return rules.problems;
     }
 
-    /** Returns what does not prevent an adoption, but may stop clients. */
-    static List<String> warnings(ClusterImage kafka) {
-        if (kafka.features().level(KnownFeatures.METADATA_VERSION) > KAFKA_3_9
-                || kafka.access().scram().isEmpty())
-            return List.of();
-        return List
-                .of("The cluster has SCRAM users. Kafka 3.9 accepts SCRAM logins of librdkafka before 2.6.1"
-                        + " (also in kcat and confluent-kafka), but Tidemark and Kafka 4 do not: update such clients first.");
+    /** Returns what does not prevent an adoption, but may stop or admit clients. */
+    static List<String> warnings(ClusterImage kafka, NodeConfig config) {
+        List<String> warnings = new ArrayList<>();
+        if (!kafka.access().acls().isEmpty() && config.get(SecurityKeys.AUTHORIZER_CLASS_NAME).isEmpty())
+            warnings.add(
+                    "The cluster has ACLs, but this file has no authorizer.class.name, so the node would allow"
+                            + " everything. Add all settings that Kafka got from --override or its environment.");
+        if (kafka.features().level(KnownFeatures.METADATA_VERSION) <= KAFKA_3_9
+                && !kafka.access().scram().isEmpty())
+            warnings.add(
+                    "The cluster has SCRAM users. Kafka 3.9 accepts SCRAM logins of librdkafka before 2.6.1"
+                            + " (also in kcat and confluent-kafka), but Tidemark and Kafka 4 do not: update such clients first.");
+        return warnings;
     }
 
     static void requireNone(List<String> problems) throws CommandException {

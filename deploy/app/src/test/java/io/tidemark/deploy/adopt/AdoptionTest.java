@@ -146,6 +146,22 @@ class AdoptionTest {
     }
 
     @Test
+    void aclsWithoutAnAuthorizerCauseAWarning() throws Exception {
+        one.setMetadata(new KafkaHistory().acl(1, "*"));
+
+        assertThat(one.adoption().check().warnings()).singleElement().asString()
+                .contains("authorizer.class.name");
+    }
+
+    /** A disk lists a symbolic link as a file. */
+    @Test
+    void aPartitionThatIsNoDirectoryIsRefused() throws Exception {
+        one.write(Path.of("/data/1/orders-1"), "");
+
+        assertRefused(one.adoption()::check, "symbolic link");
+    }
+
+    @Test
     void aMissingFolderOfReportsNamesTheSkippedStep() throws Exception {
         assertAdoptionRefused("first run this command with --prepare");
     }

@@ -43,6 +43,12 @@ public final class KafkaLogs {
     /** Returns a sentence for each log that a node could not open as Kafka would. Kafka may be running. */
     public List<String> problems() throws IOException {
         List<String> problems = new ArrayList<>();
+        for (Disk.Entry entry : disk.list(path)) {
+            if (!entry.isDirectory() && isLog(entry.name()) && disk.exists(path.resolve(entry.name())))
+                problems.add(path.resolve(entry.name())
+                        + " is a symbolic link or a file, which Tidemark does not open as"
+                        + " a log: once Kafka has stopped, put the partition's directory in its place.");
+        }
         for (PartitionDirectoryName copy : directories(PartitionDirectoryName.Role.FUTURE))
             problems.add(copy.topicPartition() + " is being moved to " + path + ": let Kafka complete that.");
         for (PartitionDirectoryName name : directories(PartitionDirectoryName.Role.LOG)) {
@@ -52,6 +58,12 @@ public final class KafkaLogs {
                         + " has records in a format from before Kafka 0.11: delete them, or copy them to a new topic.");
         }
         return problems;
+    }
+
+    private static boolean isLog(String name) {
+        PartitionDirectoryName parsed = PartitionDirectoryName.parse(name);
+        return parsed != null && parsed.role() == PartitionDirectoryName.Role.LOG
+                && !name.equals(LogDirectoryLoader.METADATA_DIRECTORY);
     }
 
     private boolean hasOldFormat(Path log) throws IOException {

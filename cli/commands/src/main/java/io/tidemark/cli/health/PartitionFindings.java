@@ -111,8 +111,14 @@ final class PartitionFindings {
                             + ", and it cannot be removed from the ISR without a majority of the controllers.");
             case BELOW_MIN_ISR, AT_MIN_ISR, UNDER_REPLICATED, IN_SYNC -> Stream.of();
         };
-        return Stream.concat(general, longest(alike).stream().map(PartitionFindings::sentence))
+        return Stream.concat(general, longest(alike).stream().map(each -> waitsForLeader(each, first)
+                ? "Replica " + each.brokerId() + " is not known to have all acknowledged records."
+                : sentence(each)))
                 .collect(Collectors.joining(" "));
+    }
+
+    private static boolean waitsForLeader(ReplicaCause cause, PartitionHealth state) {
+        return cause instanceof Behind && state.condition() == PartitionCondition.NO_LEADER;
     }
 
     private String whyItDoesNotLead(ReplicaCause lastInSync) {
@@ -176,6 +182,7 @@ final class PartitionFindings {
         if (first.condition() == PartitionCondition.LEADER_DOWN)
             remedies.add("Another replica takes over within about two seconds if one is in sync.");
         Stream.concat(first.lastInSync().stream(), first.outOfSync().stream())
+                .filter(each -> !waitsForLeader(each, first))
                 .map(PartitionFindings::remedy).forEach(remedies::add);
         if (first.condition() == PartitionCondition.NO_LEADER)
             remedies.add(uncleanElection(alike));

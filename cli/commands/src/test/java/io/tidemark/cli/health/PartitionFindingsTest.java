@@ -92,6 +92,14 @@ class PartitionFindingsTest {
     }
 
     @Test
+    void aReplicaWithoutALeaderIsNotSaidToCatchUp() {
+        assertThat(explain(new ClusterFixture().partition(orders3(ObservedPartition.NO_LEADER, List.of(2)), 1)
+                .dead(2, 40_000)))
+                .contains("Replica 1 is not known to have all acknowledged records.")
+                .doesNotContain("behind the leader", "by itself", "to the leader");
+    }
+
+    @Test
     void anElectionThatIsDueNeedsNoCommand() {
         assertThat(
                 explain(new ClusterFixture().partition(orders3(ObservedPartition.NO_LEADER, List.of(2)), 1)))

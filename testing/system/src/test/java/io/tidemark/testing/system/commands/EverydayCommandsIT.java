@@ -198,6 +198,10 @@ class EverydayCommandsIT {
         }
 
         assertThat(output("search handles --key " + key)).contains(key);
+        assertThat(
+                shell("\"${0%/*}/kafka-topics.sh\" --bootstrap-server \"$TIDEMARK_BOOTSTRAP\" --list " + key)
+                        .err())
+                .contains(key);
     }
 
     @Test

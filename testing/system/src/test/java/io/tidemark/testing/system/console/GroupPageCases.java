@@ -125,6 +125,12 @@ class GroupPageCases extends PageCases {
         }
     }
 
+    @Test
+    void aRefusedCallOfAPageIsNoErrorInTheNodesLog() throws Exception {
+        assertThat(cluster.call(ConsoleCluster.ADMIN, "GET", "group?name=", "").statusCode()).isEqualTo(400);
+        assertThat(cluster.nodes.process(1).output()).doesNotContain("DescribeConsumerGroupsHandler");
+    }
+
     private void configure(String... words) throws IOException {
         var ended = cluster.run(ConsoleCluster.ADMIN,
                 Stream.concat(Stream.of("configs", "set"), Stream.of(words)).toArray(String[]::new));

@@ -49,6 +49,7 @@ class OperationPageCases extends PageCases {
             new Reassignments(client).start(moves);
         }
 
+        browser.open("reassignments").await("1 partition to go");
         // The form of a preview from before this move names no partition.
         assertThat(cluster
                 .call(ConsoleCluster.ADMIN, "POST", "reassignments-cancel?topic=moving", "confirm=moving")

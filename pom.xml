@@ -68,47 +68,50 @@
     <!-- Longer campaigns are asked for with -Dcampaign=NAME; see docs/internals/testing.md. -->
     <campaign></campaign>
 
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <kafka.version>4.4.0</kafka.version>
-    <!-- protoc 4.36.2 is not published for aarch64; code of an older protoc works with a newer runtime. -->
-    <protobuf.version>4.36.2</protobuf.version>
-    <protoc.version>4.36.1</protoc.version>
+    <!-- Newer than kafka-clients and protobuf-java-util ask for: they parse untrusted input. -->
+    <lz4.version>1.16.0</lz4.version>
+    <snappy.version>1.1.10.12</snappy.version>
+    <zstd.version>1.5.7-29</zstd.version>
+    <gson.version>2.15.0</gson.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <pcollections.version>5.0.0</pcollections.version>
     <hppc.version>0.13.0</hppc.version>
-    <re2j.version>1.8</re2j.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <re2j.version>1.9</re2j.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <jraft.version>1.4.1</jraft.version>
     <!-- What jraft-core 1.4.1 asks for, or later: its own POM is not read. -->
     <disruptor.version>4.0.0</disruptor.version>
-    <commons-io.version>2.20.0</commons-io.version>
-    <commons-lang3.version>3.18.0</commons-lang3.version>
-    <jctools.version>2.1.1</jctools.version>
-    <metrics.version>4.0.2</metrics.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
+    <jctools.version>4.0.7</jctools.version>
+    <metrics.version>4.2.40</metrics.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jte.version>3.2.5</jte.version>
     <htmx.version>2.0.10</htmx.version>
     <uplot.version>1.6.30</uplot.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson.version>2.22.4</jackson.version>
-    <jackson-annotations.version>2.22</jackson-annotations.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jackson-annotations.version>2.23</jackson-annotations.version>
     <avro.version>1.12.2</avro.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <wire.version>7.2.2</wire.version>
-    <common-protos.version>2.53.0</common-protos.version>
-    <jose4j.version>0.9.6</jose4j.version>
+    <common-protos.version>2.85.0</common-protos.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <awssdk.version>2.59.7</awssdk.version>
     <s3proxy.version>4.1.0</s3proxy.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <junit.version>6.1.3</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <selenium.version>4.55.0</selenium.version>
-    <kerby.version>2.1.0</kerby.version>
-    <archunit.version>1.5.0</archunit.version>
+    <kerby.version>2.1.2</kerby.version>
+    <archunit.version>1.5.1</archunit.version>
     <error-prone.version>2.50.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
   </properties>
@@ -294,6 +297,26 @@
         </exclusions>
       </dependency>
       <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>${lz4.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial.snappy</groupId>
+        <artifactId>snappy-java</artifactId>
+        <version>${snappy.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>${gson.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-java</artifactId>
         <version>${protobuf.version}</version>
@@ -439,15 +462,15 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <!-- protoc itself comes from the registry too, as a program for this machine. -->
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.0</version>
+          <version>3.10.3</version>
           <configuration>
-            <protocVersion>${protoc.version}</protocVersion>
+            <protocVersion>${protobuf.version}</protocVersion>
             <cleanOutputDirectories>true</cleanOutputDirectories>
           </configuration>
         </plugin>
@@ -457,7 +480,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <release>${java.version}</release>
           <parameters>true</parameters>

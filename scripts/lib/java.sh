@@ -68,6 +68,19 @@ make_class_cache() {
   "$distribution/bin/make-class-cache" || echo "${0##*/}: without the caches, starting takes twice as long." >&2
 }
 
+# built_version: prints the version of the distribution.
+built_version() {
+  "$distribution/bin/tidemark" --version | cut --delimiter ' ' --fields 2
+}
+
+# pack_archive FOLDER: writes the distribution to FOLDER/tidemark-VERSION.tar.gz.
+pack_archive() {
+  local name
+  name=tidemark-$(built_version)
+  tar --create --gzip --file "$1/$name.tar.gz" --directory "${distribution%/*}" \
+    --sort=name --owner=0 --group=0 --numeric-owner --transform "s,^tidemark,$name," tidemark
+}
+
 # show_progress: reduces the output of Maven to a line for each module, and its errors.
 show_progress() {
   local line module='^\[INFO\] Building ([a-z]+/[a-z-]+) [^ ]+ +\[([0-9]+/[0-9]+)\]'

@@ -2,6 +2,6 @@ apiVersion: v2
 name: tidemark
 description: A cluster of Tidemark, a broker for Kafka's clients, without an operator
 type: application
-version: 0.1.0
+version: 1.0.0-SNAPSHOT
 appVersion: 1.0.0-SNAPSHOT
 kubeVersion: ">=1.30.0-0"

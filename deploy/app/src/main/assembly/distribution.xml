@@ -25,6 +25,10 @@
       <source>../../LICENSE</source>
     </file>
     <file>
+      <source>../../LICENSE</source>
+      <destName>licenses/Apache-2.0.txt</destName>
+    </file>
+    <file>
       <source>../../README.md</source>
     </file>
     <file>
@@ -39,7 +43,9 @@
       <directory>src/main/dist/bin</directory>
       <outputDirectory>bin</outputDirectory>
       <excludes>
+        <exclude>class-cache.sh</exclude>
         <exclude>java-home.sh</exclude>
+        <exclude>jvm-memory.sh</exclude>
       </excludes>
       <fileMode>0755</fileMode>
     </fileSet>
@@ -47,13 +53,20 @@
       <directory>src/main/dist/bin</directory>
       <outputDirectory>bin</outputDirectory>
       <includes>
+        <include>class-cache.sh</include>
         <include>java-home.sh</include>
+        <include>jvm-memory.sh</include>
       </includes>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
       <directory>src/main/dist/config</directory>
       <outputDirectory>config</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>src/main/dist/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>

@@ -38,10 +38,15 @@ record KubernetesTestbed(Path directory) {
             build = build.with("--tag", name);
         output(build);
         try {
-            output(script("load").with(names));
+            copyImages(names);
         } finally {
             output(docker.with("rmi").with(names));
         }
+    }
+
+    /** Copies images from the Docker engine to the node. */
+    void copyImages(String... names) throws Exception {
+        output(script("load").with(names));
     }
 
     /** Moves the logs of the servers and pods out of the cluster's directory. */

@@ -20,7 +20,8 @@ final class SourceTree {
     private static final Pattern TEXT = Pattern.compile(
             ".*\\.(java|xml|md|txt|properties|sh|yml|yaml|proto|json|html|css|js|mjs|py)|Dockerfile|\\.gitignore");
 
-    private static final Pattern SCRIPT = Pattern.compile("(scripts|\\.ci|.*/dist/bin|deploy/(docker|debian))/[^.]*");
+    private static final Pattern SCRIPT = Pattern
+            .compile("(scripts|\\.ci|.*/dist/bin|deploy/(docker|debian))/[^.]*");
 
     private SourceTree() {}
 

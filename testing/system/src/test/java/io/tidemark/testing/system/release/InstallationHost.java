@@ -8,9 +8,11 @@ import io.tidemark.testing.cluster.Command;
 record InstallationHost(String id) {
     static InstallationHost start() throws Exception {
         // The shell reaps the processes that commands leave in the background.
-        return new InstallationHost(output("docker", "run", "--detach", "--rm", "--network", "none", "--volume",
-                ReleaseFiles.folder() + ":/release:ro", "--workdir", "/release", "eclipse-temurin:25-jre", "bash",
-                "-c", "sleep 1800 & wait"));
+        return new InstallationHost(
+                output("docker", "run", "--detach", "--rm", "--network", "none", "--volume",
+                        ReleaseFiles.folder() + ":/release:ro", "--workdir", "/release",
+                        "eclipse-temurin:25-jre", "bash",
+                        "-c", "sleep 1800 & wait"));
     }
 
     /** Runs a script as root, and returns its output. Each of its commands must succeed. */

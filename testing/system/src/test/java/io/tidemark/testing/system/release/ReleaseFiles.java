@@ -45,7 +45,8 @@ public final class ReleaseFiles {
     /** Runs a command that must succeed, and may take minutes. */
     static String output(String... words) throws Exception {
         Command.Ended ended = run(words);
-        assertThat(ended.exitCode()).as("%s%n%s%s", String.join(" ", words), ended.out(), ended.err()).isZero();
+        assertThat(ended.exitCode()).as("%s%n%s%s", String.join(" ", words), ended.out(), ended.err())
+                .isZero();
         return ended.out().strip();
     }
 

@@ -69,7 +69,8 @@ class ReleaseIT {
     void theArchiveRunsTheQuickstart() throws Exception {
         host.shell(UNPACK);
 
-        assertThat(host.shell("runuser -u nobody /opt/tidemark/bin/tidemark quickstart")).contains(QUICKSTART_PASSED);
+        assertThat(host.shell("runuser -u nobody /opt/tidemark/bin/tidemark quickstart"))
+                .contains(QUICKSTART_PASSED);
         host.shell(READ_NOTICES.formatted("/opt/tidemark"));
     }
 
@@ -109,7 +110,8 @@ class ReleaseIT {
         host.shell(STOP_NODE);
         host.shell(UPGRADE);
         assertThat(host.attempt("pgrep java").out()).isEmpty();
-        assertThat(host.shell("stat --format '%U:%G %a' /etc/tidemark/{server.properties,environment} | uniq"))
+        assertThat(
+                host.shell("stat --format '%U:%G %a' /etc/tidemark/{server.properties,environment} | uniq"))
                 .isEqualTo("root:tidemark 640");
 
         host.shell("dpkg --remove tidemark");

@@ -51,7 +51,8 @@ class ReleaseMetadataIT {
 
     /** Returns the comma-separated entries in a column of the table of licences, counted from 1. */
     private static List<String> column(int number) throws IOException {
-        return Files.readAllLines(LICENCES.resolve("README.md")).stream().filter(line -> line.startsWith("| `"))
+        return Files.readAllLines(LICENCES.resolve("README.md")).stream()
+                .filter(line -> line.startsWith("| `"))
                 .flatMap(row -> Stream.of(row.split("\\|")[number].split(",")))
                 .map(entry -> entry.replace("`", "").strip()).toList();
     }

@@ -73,7 +73,6 @@
     <!-- Newer than kafka-clients and protobuf-java-util ask for: they parse untrusted input. -->
     <lz4.version>1.16.0</lz4.version>
     <snappy.version>1.1.10.12</snappy.version>
-    <zstd.version>1.5.7-29</zstd.version>
     <gson.version>2.15.0</gson.version>
     <protobuf.version>4.37.1</protobuf.version>
     <pcollections.version>5.0.0</pcollections.version>
@@ -305,11 +304,6 @@
         <groupId>org.xerial.snappy</groupId>
         <artifactId>snappy-java</artifactId>
         <version>${snappy.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.luben</groupId>
-        <artifactId>zstd-jni</artifactId>
-        <version>${zstd.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>

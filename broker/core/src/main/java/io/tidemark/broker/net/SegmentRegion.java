@@ -5,7 +5,9 @@ import io.tidemark.common.port.OsDiskFile;
 import io.tidemark.common.wire.RecordsRegion;
 import io.tidemark.replication.record.LogRegion;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.record.internal.BaseRecords;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,13 +37,16 @@ public record SegmentRegion(LogRegion region) implements RecordsRegion {
 
     /** Releases the regions of a response that will not be sent. */
     public static void releaseAll(@Nullable ApiMessage response) {
-        if (!(response instanceof FetchResponseData fetch))
-            return;
-        for (FetchResponseData.FetchableTopicResponse topic : fetch.responses()) {
-            for (FetchResponseData.PartitionData partition : topic.partitions()) {
-                if (partition.records() instanceof RecordsRegion region)
-                    region.release();
-            }
-        }
+        if (response instanceof FetchResponseData fetch)
+            fetch.responses()
+                    .forEach(topic -> topic.partitions().forEach(each -> releaseIfRegion(each.records())));
+        else if (response instanceof ShareFetchResponseData fetch)
+            fetch.responses()
+                    .forEach(topic -> topic.partitions().forEach(each -> releaseIfRegion(each.records())));
+    }
+
+    private static void releaseIfRegion(@Nullable BaseRecords records) {
+        if (records instanceof RecordsRegion region)
+            region.release();
     }
 }

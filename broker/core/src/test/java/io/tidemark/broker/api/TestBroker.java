@@ -314,6 +314,10 @@ public final class TestBroker implements AutoCloseable {
     // ---- clients
 
     /** Returns the port on which it accepts clients and other brokers. */
+    public long requestBytes() {
+        return network.requestBytes();
+    }
+
     public int port() {
         return network.listeners().getFirst().listener().port();
     }

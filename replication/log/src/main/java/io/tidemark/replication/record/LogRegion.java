@@ -43,6 +43,11 @@ public record LogRegion(SharedFile file, int position, int bytes, long endOffset
         target.position(target.position() + count);
     }
 
+    /** Returns a part of this region, which must be released too. */
+    public LogRegion retainedSlice(int from, int count) {
+        return new LogRegion(file.retain(), position + from, count, endOffset);
+    }
+
     public void release() {
         file.release();
     }

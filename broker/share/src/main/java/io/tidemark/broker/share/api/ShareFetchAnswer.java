@@ -3,6 +3,7 @@ package io.tidemark.broker.share.api;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.api.LeaderHints;
+import io.tidemark.broker.net.SegmentRegion;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.partition.AcquiredRange;
 import io.tidemark.broker.share.partition.SharePartitions;
@@ -69,7 +70,8 @@ final class ShareFetchAnswer {
                 new SharePartitionId(groupId, partition.topicId(), partition.partition()))
                 .setErrorCode(records.error().code())
                 .setErrorMessage(records.error() == Errors.UNKNOWN_SERVER_ERROR ? NO_STATE : null)
-                .setRecords(MemoryRecords.readableRecords(records.bytes()))
+                .setRecords(
+                        records.region() == null ? MemoryRecords.EMPTY : new SegmentRegion(records.region()))
                 .setAcquiredRecords(records.acquired().stream().map(ShareFetchAnswer::toResponse).toList()));
         ShareFetchResponseData response = new ShareFetchResponseData()
                 .setAcquisitionLockTimeoutMs(partitions.lockMs(groupId));

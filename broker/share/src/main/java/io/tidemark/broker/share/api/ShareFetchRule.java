@@ -7,6 +7,7 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.wire.RecordsRegion;
 import java.util.List;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ShareFetchRequestData;
@@ -51,11 +52,15 @@ final class ShareFetchRule implements AccessRule<ShareFetchRequestData, ShareFet
             Errors error = access.has(ofGroup) ? check(names.of(null, topic.topicId()), access)
                     : ofGroup.error();
             if (error != Errors.NONE)
-                topic.partitions()
-                        .forEach(each -> each.setErrorCode(error.code()).setRecords(MemoryRecords.EMPTY)
-                                .setAcquiredRecords(List.of()));
+                topic.partitions().forEach(each -> withhold(each, error));
         }
         return response;
+    }
+
+    private static void withhold(ShareFetchResponseData.PartitionData partition, Errors error) {
+        if (partition.records() instanceof RecordsRegion region)
+            region.release();
+        partition.setErrorCode(error.code()).setRecords(MemoryRecords.EMPTY).setAcquiredRecords(List.of());
     }
 
     private static Errors check(@Nullable String topic, ClientAccess access) {

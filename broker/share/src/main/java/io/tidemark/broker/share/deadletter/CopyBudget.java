@@ -6,7 +6,7 @@ import java.util.Queue;
 /** Limits the memory for the contents of records in all batches that are being built or sent. Owned by the shard. */
 final class CopyBudget {
     /** The maximum number of bytes; a single batch may exceed it. */
-    static final long MAX_BYTES = 32 << 20;
+    static final long MAX_BYTES = 8 << 20;
 
     private record Request(long bytes, Runnable granted) {}
 

@@ -10,18 +10,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the first batches of a region, in doubling steps, so that a fetch of few records reads little. Used once, on
- * the shard.
+ * Reads the headers of the first batches of a region, in doubling steps, so that a fetch of few records reads little.
+ * The records stay in the file. Used once, on the shard.
  */
 final class BatchReader implements AutoCloseable {
     static final int FIRST_READ_BYTES = 4 << 10;
+    private static final int MAX_READ_BYTES = 64 << 10;
 
     private final LogRegion region;
     private final List<AbortedTransaction> aborted;
     private final RecordBatch batch = new RecordBatch();
 
-    /** What was read of the region, up to its position. */
-    private ByteBuffer bytes = ByteBuffer.allocate(0);
+    /** The part of the region that was read last. */
+    private ByteBuffer window = ByteBuffer.allocate(0);
+    private int windowStart;
 
     /** @param region released by {@link #close} */
     BatchReader(LogRegion region, List<AbortedTransaction> aborted) {
@@ -41,28 +43,27 @@ final class BatchReader implements AutoCloseable {
                 missing -= batch.lastOffset() + 1 - Math.max(firstOffset, batch.baseOffset());
         }
         return batches.isEmpty() ? new ReadResult.Nothing()
-                : new ReadResult.Found(bytes.slice(0, position), batches);
+                : new ReadResult.Found(region.retainedSlice(0, position), batches);
     }
 
     /** Moves {@code batch} to a position; returns false if the region has no whole batch there. */
     private boolean readBatchAt(int position) throws IOException {
-        if (!readUpTo((long) position + RecordBatch.HEADER_BYTES)
-                || !readUpTo((long) position + batch.wrap(bytes, position).sizeInBytes()))
+        int left = region.bytes() - position;
+        if (left < RecordBatch.HEADER_BYTES)
             return false;
-        batch.wrap(bytes, position);
-        return true;
+        if (position + RecordBatch.HEADER_BYTES > windowStart + window.position())
+            moveWindow(position);
+        int size = batch.wrap(window, position - windowStart).sizeInBytes();
+        if (size < RecordBatch.HEADER_BYTES)
+            throw new IOException("a batch has the invalid size " + size);
+        return size <= left;
     }
 
-    private boolean readUpTo(long end) throws IOException {
-        if (end > region.bytes())
-            return false;
-        if (end > bytes.position()) {
-            int size = Math.clamp(Math.max(FIRST_READ_BYTES, 2L * bytes.position()), (int) end,
-                    region.bytes());
-            bytes = ByteBuffer.allocate(size).put(bytes.flip());
-            region.read(bytes, bytes.position(), bytes.remaining());
-        }
-        return true;
+    private void moveWindow(int position) throws IOException {
+        if (window.capacity() < MAX_READ_BYTES)
+            window = ByteBuffer.allocate(Math.max(FIRST_READ_BYTES, 2 * window.capacity()));
+        region.read(window.clear(), position, Math.min(window.capacity(), region.bytes() - position));
+        windowStart = position;
     }
 
     private boolean isAborted() {

@@ -59,7 +59,7 @@ public final class ShardSharePartitions {
             taken.put(each, found);
             if (found.isIsolated())
                 break;
-            bytes -= found.bytes().remaining();
+            bytes -= found.bytes();
             for (AcquiredRange range : found.acquired())
                 records -= (int) range.count();
         }

@@ -200,9 +200,13 @@ final class SharePartition {
             return TakenRecords.deferred();
         long offsets = records.endOfReady(wish.maxRecords(), ports.nowMs()) - from;
         return switch (log.read(from, offsets, maxBytes, ports.rules().isReadCommitted(id.groupId()))) {
-            case Found found when !wish.isFirst() && found.bytes().remaining() > maxBytes -> null;
-            case Found found ->
-                give(records.acquire(wish, from, found.batches(), ports.nowMs(), rules), found, rules);
+            case Found found -> {
+                TakenRecords taken = !wish.isFirst() && found.region().bytes() > maxBytes ? null
+                        : give(records.acquire(wish, from, found.batches(), ports.nowMs(), rules), found,
+                                rules);
+                found.region().release();
+                yield taken;
+            }
             case Nothing _ -> null;
             case OutOfRange range -> follow(range, records, from);
             case Failed(Errors error) -> TakenRecords.failed(error);
@@ -224,7 +228,7 @@ final class SharePartition {
             return laterAgain();
         long first = acquired.getFirst().first();
         long last = acquired.getLast().last();
-        int begin = found.bytes().limit();
+        int begin = found.region().bytes();
         int end = 0;
         for (ReadBatch each : found.batches()) {
             if (each.last() < first || each.first() > last)
@@ -233,7 +237,7 @@ final class SharePartition {
             end = each.position() + each.bytes();
         }
         log.sent(end - begin);
-        return new TakenRecords(Errors.NONE, found.bytes().slice(begin, end - begin), acquired,
+        return new TakenRecords(Errors.NONE, found.region().retainedSlice(begin, end - begin), acquired,
                 Delivery.isSuspect(acquired.getFirst().deliveryCount() - 1, rules.deliveryLimit()));
     }
 

@@ -1,8 +1,8 @@
 package io.tidemark.broker.share.partition;
 
+import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.request.FoundOffset;
 import io.tidemark.replication.request.OffsetQuery;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
@@ -14,10 +14,10 @@ interface SourceLog {
         /**
          * Records.
          *
-         * @param bytes whole batches
+         * @param region whole batches, which the reader releases
          * @param batches at least one
          */
-        record Found(ByteBuffer bytes, List<ReadBatch> batches) implements ReadResult {}
+        record Found(LogRegion region, List<ReadBatch> batches) implements ReadResult {}
 
         /** There are none yet. The listener is called when there may be. */
         record Nothing() implements ReadResult {}

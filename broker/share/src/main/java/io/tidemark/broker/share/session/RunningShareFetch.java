@@ -62,7 +62,7 @@ public final class RunningShareFetch {
      *
      * @param shard the connection's
      * @param wanted the partitions, in the order in which they are asked
-     * @param callback called once with what was found, unless the fetch is abandoned
+     * @param callback called once with what was found, which it takes over
      */
     public RunningShareFetch(Shard shard, SharePartitions partitions, ShareSession session,
             List<TopicIdPartition> wanted, Limits limits,
@@ -166,7 +166,7 @@ public final class RunningShareFetch {
     private ShareFetchPart part(ShardSharePartitions on, boolean isLastRound) {
         long records = taken.values().stream().flatMap(each -> each.acquired().stream())
                 .mapToLong(AcquiredRange::count).sum();
-        int bytes = taken.values().stream().mapToInt(each -> each.bytes().remaining()).sum();
+        int bytes = taken.values().stream().mapToInt(TakenRecords::bytes).sum();
         int minBytes = (limits.minBytes() + parts.size() - 1) / parts.size();
         return new ShareFetchPart(session.groupId(), session.id(), parts.getOrDefault(on, List.of()),
                 (int) Math.max(0, limits.maxRecords() - records), limits.isStrict(), limits.batchSize(),
@@ -177,10 +177,14 @@ public final class RunningShareFetch {
     private void found(Map<TopicIdPartition, TakenRecords> found, List<ShardSharePartitions> shards,
             int index,
             boolean isLastRound) {
-        taken.putAll(found);
         isRegistered |= found.isEmpty() && !isLastRound;
-        if (state == State.ASKING)
+        if (state == State.ASKING) {
+            taken.putAll(found);
             ask(shards, index + 1, isLastRound);
+        } else {
+            found.values().forEach(TakenRecords::release);
+            unregister();
+        }
     }
 
     private void asked(boolean isLastRound) {
@@ -189,24 +193,33 @@ public final class RunningShareFetch {
             session.expectLastDelivery(true);
         if (isDeferred && taken.isEmpty())
             ask();
-        else if (!taken.isEmpty() || isLastRound) {
+        else if (!taken.isEmpty() || isLastRound)
             end();
-            callback.accept(taken);
-        } else if (isWoken)
+        else if (isWoken)
             ask();
         else
             state = State.WAITING;
     }
 
-    /** Ends it; without a response if the connection is closed. What it takes meanwhile is released by the session. */
+    /**
+     * Ends it with what it has. A request on a closed connection needs that too, since it holds memory until it is
+     * answered. Records that are acquired meanwhile are released by the session.
+     */
     void end() {
+        if (state == State.DONE)
+            return;
         state = State.DONE;
         timer.cancel();
+        unregister();
+        whenDone.run();
+        callback.accept(taken);
+    }
+
+    private void unregister() {
         if (isRegistered)
             parts.keySet()
                     .forEach(on -> on.shard().dispatch(() -> on.awaitNoMore(part(on, true), waker), () -> {
                         // The shard is closed, or wakes it once more to no effect.
                     }));
-        whenDone.run();
     }
 }

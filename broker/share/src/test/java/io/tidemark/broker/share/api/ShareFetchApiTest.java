@@ -7,6 +7,7 @@ import static io.tidemark.broker.api.TestRequests.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.net.OpenPaths;
 import io.tidemark.broker.net.RawClient;
 import io.tidemark.broker.net.Waits;
 import io.tidemark.broker.share.DeliveryState;
@@ -137,6 +138,30 @@ class ShareFetchApiTest {
             assertThat(only(second).records().sizeInBytes()).as("the batches of these records alone")
                     .isEqualTo(2 * records(T0, T0).sizeInBytes());
         }
+    }
+
+    @Test
+    void aConsumerThatDisconnectsWhileItWaitsLeavesNoRequestInMemory() throws Exception {
+        send(client, request("one", 0));
+        Waits.until("the fetch waits", () -> broker.requestBytes() > 0);
+
+        client.close();
+
+        Waits.until("its memory is free", () -> broker.requestBytes() == 0);
+    }
+
+    @Test
+    void deliveredRecordsKeepNoFileOpen() throws Exception {
+        produce(3);
+        assertThat(acquired(fetch(request("one", 0).setMaxRecords(2)))).containsExactly("0-1 x 1");
+        assertThat(OpenPaths.below(root)).anyMatch(each -> each.contains(".log"));
+        send(client, request("one", 1, said(0, 1, RELEASE)));
+        client.close();
+
+        broker.delete("t", id, 2);
+
+        Waits.until("the segments are closed",
+                () -> OpenPaths.below(root).stream().noneMatch(each -> each.contains(".log")));
     }
 
     @Test

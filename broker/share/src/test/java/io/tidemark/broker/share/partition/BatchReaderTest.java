@@ -9,7 +9,6 @@ import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.SharedFile;
 import io.tidemark.sim.SimulatedDisk;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.common.compress.Compression;
@@ -47,17 +46,16 @@ class BatchReaderTest {
     }
 
     @Test
-    void readsLittleMoreThanTheWantedRecords() throws IOException {
+    void findsTheBatchesOfTheWantedRecordsAndLeavesThemInTheFile() throws IOException {
         for (int offset = 0; offset < 1_000; offset += 2)
             append(offset, 500);
 
         ReadResult.Found found = (ReadResult.Found) read(file.size(), 1, 20);
 
         assertThat(found.batches()).hasSize(11);
-        assertThat(found.bytes().array().length).isLessThan(2 * found.bytes().remaining());
-        ByteBuffer stored = ByteBuffer.allocate(found.bytes().remaining());
-        file.read(stored, 0);
-        assertThat(found.bytes()).isEqualTo(stored.flip());
+        assertThat(found.region().position()).isZero();
+        assertThat(found.region().bytes()).isEqualTo(11 * file.size() / 500);
+        assertThat(firstOffsets(read(file.size(), 0, 1_000))).hasSize(500).isSorted().endsWith(998L);
     }
 
     @Test

@@ -1,9 +1,15 @@
 package io.tidemark.broker.share.partition;
 
+import io.tidemark.common.port.Disk;
+import io.tidemark.replication.record.LogRegion;
+import io.tidemark.replication.record.SharedFile;
 import io.tidemark.replication.request.FoundOffset;
 import io.tidemark.replication.request.OffsetQuery;
+import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedShard;
-import java.nio.ByteBuffer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -69,6 +75,7 @@ final class ModelSourceLog {
 
     /** What one leader knows. */
     final class View implements SourceLog {
+        private final SharedFile file = emptyFile();
         private final int leaderEpoch;
         private Runnable listener = () -> {};
         private boolean isCutOff;
@@ -135,14 +142,15 @@ final class ModelSourceLog {
                 missing -= each.isDeliverable() ? each.last() + 1 - Math.max(offset, each.first()) : 0;
             }
             return found.isEmpty() ? new ReadResult.Nothing()
-                    : new ReadResult.Found(ByteBuffer.allocate(found.size() * BATCH_BYTES), found);
+                    : new ReadResult.Found(
+                            new LogRegion(file.retain(), 0, found.size() * BATCH_BYTES, endOffset), found);
         }
 
         @Override
         public int size(long offset, int maxBytes) {
             return read(offset, Long.MAX_VALUE, maxBytes,
-                    false) instanceof ReadResult.Found(ByteBuffer bytes, _)
-                            ? bytes.remaining()
+                    false) instanceof ReadResult.Found(LogRegion region, _)
+                            ? region.bytes()
                             : 0;
         }
 
@@ -162,6 +170,14 @@ final class ModelSourceLog {
         @Override
         public void close() {
             isClosed = true;
+        }
+    }
+
+    private static SharedFile emptyFile() {
+        try {
+            return new SharedFile(new SimulatedDisk(1).open(Path.of("/log"), Disk.Mode.APPEND));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.tidemark.broker.net;
 
-import io.netty.buffer.PooledByteBufAllocator;
 import io.tidemark.broker.net.admission.AddressQuotas;
 import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.broker.net.admission.ConnectionQuota;
+import io.tidemark.broker.net.frame.ResponseBuffers;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.common.config.DynamicBrokerConfig;
@@ -114,7 +114,7 @@ public final class ClientNetwork implements AutoCloseable {
             Supplier<ApiVersionsResponseData> unserved) throws IOException {
         NetLimits limits = NetLimits.of(config);
         RequestDecoder decoder = decoder(limits, served);
-        ResponseEncoder encoder = new ResponseEncoder(PooledByteBufAllocator.DEFAULT);
+        ResponseEncoder encoder = new ResponseEncoder(ResponseBuffers::allocate);
         for (ClientListener clientListener : ports)
             clientListener.accept(context(clientListener, limits, decoder, encoder, requests, unserved));
         if (health.isPresent())

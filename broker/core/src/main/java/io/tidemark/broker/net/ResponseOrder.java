@@ -2,6 +2,7 @@ package io.tidemark.broker.net;
 
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.net.NetCounters.CloseReason;
+import io.tidemark.broker.net.frame.NoMemoryForFrame;
 import io.tidemark.common.wire.DecodedRequest;
 import io.tidemark.common.wire.OutgoingFrame;
 import java.io.IOException;
@@ -115,6 +116,8 @@ final class ResponseOrder {
         try {
             if (response != null)
                 unsent.add(encode(request, response));
+        } catch (NoMemoryForFrame e) {
+            connection.close(CloseReason.NO_MEMORY, e.getMessage());
         } catch (IOException e) {
             LOG.error("Failed to read the records for {}", connection.socketAddress(), e);
             connection.close(CloseReason.NO_ANSWER, request.toString());

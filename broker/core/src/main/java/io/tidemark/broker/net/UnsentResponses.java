@@ -2,8 +2,10 @@ package io.tidemark.broker.net;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.handler.ssl.SslHandler;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.wire.OutgoingFrame;
@@ -69,8 +71,9 @@ final class UnsentResponses {
                     case SendPart.Records records -> writeRecords((SegmentRegion) records.region());
                 }
             }
-            recount();
         }
+        // At once, since one append can complete the fetches of thousands of connections in this turn.
+        recount();
     }
 
     private static boolean hasRecords(OutgoingFrame frame) {
@@ -114,7 +117,7 @@ final class UnsentResponses {
 
     private void flush() {
         boolean wasWaiting = encrypted != null && !encrypted.isEmpty();
-        if (encrypted != null)
+        if (encrypted != null && !context.unsent().isExceeded())
             writePiece(encrypted);
         isFlushDue = false;
         channel.flush();
@@ -134,11 +137,21 @@ final class UnsentResponses {
         }
     }
 
-    /** Writes the next piece of waiting responses, if the socket has taken those before and others had their turn. */
+    /**
+     * Writes the next piece of waiting responses, if the socket has taken those before, others had their turn, and there
+     * is memory for it.
+     */
     private void continueSoon() {
         if (isFlushDue || encrypted == null || encrypted.isEmpty() || !channel.isWritable())
             return;
         isFlushDue = true;
+        if (context.unsent().isExceeded())
+            context.unsent().whenAvailable(() -> shard.dispatch(this::flushNextTurn, () -> {}));
+        else
+            flushNextTurn();
+    }
+
+    private void flushNextTurn() {
         // A timer, since the shard would run a task before it polls its sockets again.
         shard.schedule(0, this::flush);
     }
@@ -176,11 +189,17 @@ final class UnsentResponses {
     private void evict() {
         long before = held.bytes();
         recount();
-        if (before == 0 || held.bytes() != before)
+        if (before == 0 || held.bytes() != before) {
             held.cancelClose();
-        else
-            connection.close(CloseReason.NOT_READING,
-                    before + " bytes of responses, and request memory is low");
+            // The limit may be exceeded again, and then no connection writes what would start the next check.
+            shard.execute(() -> context.unsent().closeStalled(shard, context.clock().monotonicNanos()));
+            return;
+        }
+        connection.close(CloseReason.NOT_READING, before + " bytes of responses, and request memory is low");
+        // Past the handler of TLS, which would keep the responses for seconds while it tries to send close_notify.
+        ChannelHandlerContext tls = channel.pipeline().context(SslHandler.class);
+        if (tls != null)
+            tls.close();
     }
 
     /** Stops counting, since the connection has closed. */

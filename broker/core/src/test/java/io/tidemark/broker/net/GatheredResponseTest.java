@@ -118,6 +118,63 @@ class GatheredResponseTest {
     }
 
     @Test
+    void aCopyCountsBeforeTheEndOfItsTurn() throws Exception {
+        try (StandaloneLog log = written(20);
+                TestNetwork network = network();
+                RawClient client = network.client()) {
+            client.send(fetch(0));
+            TestNetwork.ReceivedRequest request = network.request(0);
+            FetchResponseData response = response(region(log));
+
+            long counted = CompletableFuture.supplyAsync(() -> {
+                request.responder().respond(response);
+                return network.unsent.total();
+            }, request.connection().shard()).get();
+
+            assertThat(counted).isGreaterThan(20L * BATCH_BYTES);
+        }
+    }
+
+    @Test
+    void recordsAreNotEncryptedWhileOthersHoldAllMemoryForResponses() throws Exception {
+        TestAuthority authority = new TestAuthority("authority");
+        try (StandaloneLog log = written(100);
+                TestNetwork network = encrypted(authority);
+                RawClient client = new TlsClient(authority, null).connect(network.port())) {
+            client.send(fetch(0));
+            TestNetwork.ReceivedRequest request = network.request(0);
+            ClientMemoryLimit.Share others = network.unsent.share(() -> {});
+            others.set(MAX_BYTES, SystemClock.INSTANCE.monotonicNanos());
+
+            request.responder().respond(response(region(log)));
+
+            assertThat(client.staysSilentFor(50)).isTrue();
+            others.set(0, 0);
+            assertThat(receive(client).responses().getFirst().partitions()).hasSize(1);
+        }
+    }
+
+    @Test
+    void anEncryptedConnectionThatIsEvictedClosesInThatTurn() throws Exception {
+        TestAuthority authority = new TestAuthority("authority");
+        try (TestNetwork network = encrypted(authority);
+                RawClient client = new TlsClient(authority, null).connect(network.port())) {
+            client.send(fetch(0));
+            TestNetwork.ReceivedRequest request = network.request(0);
+            FetchResponseData response = response();
+            response.responses().getFirst().partitions().add(
+                    new PartitionData()
+                            .setRecords(MemoryRecords.readableRecords(ByteBuffer.allocate(MAX_BYTES))));
+
+            request.responder().respond(response);
+
+            Waits.until("it is evicted", () -> network.counters.count(CloseReason.NOT_READING) == 1);
+            assertThat(CompletableFuture.supplyAsync(network::connectionCount, request.connection().shard())
+                    .get()).isZero();
+        }
+    }
+
+    @Test
     void unreadableRecordsCloseAnEncryptedConnectionAndTheFile() throws Exception {
         TestAuthority authority = new TestAuthority("authority");
         try (StandaloneLog log = written(100);
@@ -213,15 +270,7 @@ class GatheredResponseTest {
         return ((LogRead.Records) log.log().read(0, Long.MAX_VALUE, MAX_BYTES, true)).region();
     }
 
-    private List<Path> openFiles() throws IOException {
-        try (Stream<Path> open = Files.list(Path.of("/proc/self/fd"))) {
-            return open.filter(Files::exists).map(each -> {
-                try {
-                    return each.toRealPath();
-                } catch (IOException gone) {
-                    return each;
-                }
-            }).filter(each -> each.startsWith(directory)).toList();
-        }
+    private List<String> openFiles() {
+        return OpenPaths.below(directory);
     }
 }

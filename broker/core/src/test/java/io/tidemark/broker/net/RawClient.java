@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -75,6 +76,20 @@ public final class RawClient implements AutoCloseable {
             return in.read() < 0;
         } catch (EOFException | SocketException reset) {
             return true;
+        }
+    }
+
+    /** Returns whether nothing arrives in this time. */
+    boolean staysSilentFor(int ms) throws IOException {
+        int usualMs = socket.getSoTimeout();
+        socket.setSoTimeout(ms);
+        try {
+            in.readByte();
+            return false;
+        } catch (SocketTimeoutException silent) {
+            return true;
+        } finally {
+            socket.setSoTimeout(usualMs);
         }
     }
 

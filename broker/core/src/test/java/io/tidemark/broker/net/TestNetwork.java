@@ -138,6 +138,10 @@ final class TestNetwork implements AutoCloseable {
         return new RawClient(port());
     }
 
+    int connectionCount() {
+        return clientListener.connectionCount();
+    }
+
     int port() {
         return clientListener.listener().port();
     }

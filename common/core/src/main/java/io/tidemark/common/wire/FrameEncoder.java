@@ -1,7 +1,7 @@
 package io.tidemark.common.wire;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
+import java.util.function.IntFunction;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchSnapshotResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -15,12 +15,12 @@ final class FrameEncoder {
     private FrameEncoder() {}
 
     static OutgoingFrame encode(Message header, short headerVersion, Message body, short version,
-            ByteBufAllocator allocator) {
+            IntFunction<ByteBuf> buffers) {
         ObjectSerializationCache cache = new ObjectSerializationCache();
         MessageSizeAccumulator size = new MessageSizeAccumulator();
         header.addSize(size, cache, headerVersion);
         body.addSize(size, cache, version);
-        ByteBuf head = allocator.ioBuffer(Framer.PREFIX_BYTES + headSize(body, size));
+        ByteBuf head = buffers.apply(Framer.PREFIX_BYTES + headSize(body, size));
         try {
             head.writeInt(size.totalSize());
             ByteBufWritable out = new ByteBufWritable(head);

@@ -31,6 +31,6 @@ public final class RequestEncoder {
     public OutgoingFrame encode(RequestHeaderData header, ApiMessage body) {
         short version = header.requestApiVersion();
         short headerVersion = ApiKeys.forId(body.apiKey()).requestHeaderVersion(version);
-        return FrameEncoder.encode(header, headerVersion, body, version, allocator);
+        return FrameEncoder.encode(header, headerVersion, body, version, allocator::ioBuffer);
     }
 }

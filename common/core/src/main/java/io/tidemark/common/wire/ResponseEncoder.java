@@ -1,7 +1,9 @@
 package io.tidemark.common.wire;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.tidemark.common.status.NodeStatusApi;
+import java.util.function.IntFunction;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -13,10 +15,15 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * yet which versions are served (KIP-511).
  */
 public final class ResponseEncoder {
-    private final ByteBufAllocator allocator;
+    private final IntFunction<ByteBuf> buffers;
 
     public ResponseEncoder(ByteBufAllocator allocator) {
-        this.allocator = allocator;
+        this(bytes -> allocator.ioBuffer(bytes));
+    }
+
+    /** @param buffers returns a buffer of a size, or throws */
+    public ResponseEncoder(IntFunction<ByteBuf> buffers) {
+        this.buffers = buffers;
     }
 
     /**
@@ -29,12 +36,12 @@ public final class ResponseEncoder {
      */
     public OutgoingFrame encode(ApiKeys apiKey, short version, int correlationId, ApiMessage body) {
         ResponseHeaderData header = new ResponseHeaderData().setCorrelationId(correlationId);
-        return FrameEncoder.encode(header, apiKey.responseHeaderVersion(version), body, version, allocator);
+        return FrameEncoder.encode(header, apiKey.responseHeaderVersion(version), body, version, buffers);
     }
 
     /** Writes the response to a NodeStatus request. */
     public OutgoingFrame encode(int correlationId, NodeStatusBody body) {
         return FrameEncoder.encode(new ResponseHeaderData().setCorrelationId(correlationId),
-                NodeStatusApi.RESPONSE_HEADER_VERSION, body, NodeStatusApi.VERSION, allocator);
+                NodeStatusApi.RESPONSE_HEADER_VERSION, body, NodeStatusApi.VERSION, buffers);
     }
 }

@@ -3,13 +3,9 @@ package io.tidemark.broker.net.frame;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.tidemark.common.port.DirectMemory;
-import io.tidemark.common.port.LogLimiter;
-import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.wire.Framer;
 import io.tidemark.common.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Assembles frames from the bytes of one connection. A large frame is read directly into a buffer of its own, which
@@ -32,12 +28,6 @@ public final class FrameReceiver {
 
     private static final int REQUEST_UPFRONT_BYTES = 64 << 10;
     private static final short TLS_HANDSHAKE = 0x1603;
-    private static final int WARN_EVERY_MS = 60_000;
-    private static final Logger LOG = LoggerFactory.getLogger(FrameReceiver.class);
-
-    /** For the whole process, like the direct memory. */
-    private static final LogLimiter<Class<?>> WARNINGS = new LogLimiter<>(SystemClock.INSTANCE, WARN_EVERY_MS,
-            1);
 
     private final ByteBufAllocator allocator;
 
@@ -184,24 +174,13 @@ public final class FrameReceiver {
         int wanted = whole > received ? whole : 2 * received;
         int capacity = Math.max(firstBytes, Math.min(wanted, Math.max(upfrontBytes, 2 * received)));
         if (!DirectMemory.hasRoomFor(capacity))
-            throw refuse(whole);
+            throw NoMemoryForFrame.logged(whole);
         ByteBuf larger = allocator.directBuffer(capacity, capacity);
         larger.writeBytes(full, full.readerIndex(), received);
         full.release();
         buffer = larger;
         isContinued = true;
         return larger;
-    }
-
-    private static NoMemoryForFrame refuse(int frameBytes) {
-        String why = "no room for a frame of %d bytes in %d MiB of direct memory".formatted(frameBytes,
-                DirectMemory.maxBytes() >> 20);
-        if (WARNINGS.admit(NoMemoryForFrame.class).isPresent())
-            LOG.warn(
-                    "Closing a connection: {}. Raise -XX:MaxDirectMemorySize in TIDEMARK_OPTS if such frames are"
-                            + " expected",
-                    why);
-        return new NoMemoryForFrame(why);
     }
 
     public void release() {

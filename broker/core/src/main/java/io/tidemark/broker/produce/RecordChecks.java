@@ -18,6 +18,7 @@ import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -238,10 +239,10 @@ public final class RecordChecks {
         if (isRight || !batch.isIntact())
             return unchanged();
         batch.correctProducerHeader(maxTimestampMs);
-        return isRebuilt() ? new BatchValidation.Valid(rebuilt()) : unchanged();
+        return isRebuilt() ? rebuilt() : unchanged();
     }
 
-    private ByteBuffer rebuilt() {
+    private BatchValidation rebuilt() {
         Compression wanted = rules.compression();
         Compression codec = wanted == null ? Compression.of(codec()).build() : wanted;
         DefaultRecordBatch packed = (DefaultRecordBatch) MemoryRecords.readableRecords(bytes.slice())
@@ -249,11 +250,17 @@ public final class RecordChecks {
         try (MemoryRecordsBuilder builder = MemoryRecords.builder(ByteBuffer.allocate(packed.sizeInBytes()),
                 RecordBatch.MAGIC, codec, TimestampType.CREATE_TIME, 0, RecordBatch.NO_TIMESTAMP,
                 packed.producerId(), packed.producerEpoch(), packed.baseSequence(), packed.isTransactional(),
-                packed.partitionLeaderEpoch())) {
-            long offset = 0;
-            for (Record each : packed)
-                builder.appendWithOffset(offset++, each);
-            return builder.build().buffer();
+                packed.partitionLeaderEpoch());
+                CloseableIterator<Record> records = packed
+                        .streamingIterator(DecompressionBuffers.ofThread().buffers())) {
+            for (long offset = 0; records.hasNext(); offset++) {
+                builder.appendWithOffset(offset, records.next());
+                if (builder.buffer().position() > acceptance.maxMessageBytes())
+                    return new BatchValidation.Invalid(Errors.MESSAGE_TOO_LARGE,
+                            "With the topic's compression (%s), the batch exceeds max.message.bytes, which is %d."
+                                    .formatted(codec.type().name, acceptance.maxMessageBytes()));
+            }
+            return new BatchValidation.Valid(builder.build().buffer());
         }
     }
 }

@@ -177,6 +177,16 @@ class RecordChecksTest {
     }
 
     @Test
+    void recompressionEndsAtTheTopicsLimit() {
+        SimpleRecord large = new SimpleRecord(NOW, new byte[600_000]);
+        Invalid invalid = bad(RecordChecks.check(batch(Compression.zstd().build(), large, large, large),
+                config(new RecordRules(false, Integer.MAX_VALUE, Compression.NONE)), NOW));
+
+        assertThat(invalid.error()).isEqualTo(Errors.MESSAGE_TOO_LARGE);
+        assertThat(invalid.why()).contains("compression (none)", "max.message.bytes");
+    }
+
+    @Test
     void uncompressedRecordsWithACodecAreRefused() {
         for (int codec = 1; codec < CODECS.size(); codec++) {
             ByteBuffer batch = withAttributes(batch(Compression.NONE, record(NOW, "k", "value")), codec);

@@ -29,6 +29,7 @@ final class LogAppender {
 
     private static final ByteBuffer[] NONE = {};
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
+    private static final ByteBuffer BLANK_HEADER = ByteBuffer.allocate(RecordBatch.HEADER_BYTES);
     private static final int FIRST_CAPACITY = 8;
     private static final long UNKNOWN = -1;
 
@@ -71,6 +72,15 @@ final class LogAppender {
     }
 
     AppendOutcome appendAsLeader(ByteBuffer bytes, int leaderEpoch, AppendOrigin origin)
+            throws IOException {
+        try {
+            return checkAndAppend(bytes, leaderEpoch, origin);
+        } finally {
+            batch.wrap(BLANK_HEADER, 0); // Otherwise each partition would keep its last batch in memory.
+        }
+    }
+
+    private AppendOutcome checkAndAppend(ByteBuffer bytes, int leaderEpoch, AppendOrigin origin)
             throws IOException {
         Refused refused = BatchChecks.checkFrame(bytes);
         if (refused != null)

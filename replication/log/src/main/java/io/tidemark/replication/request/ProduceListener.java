@@ -1,7 +1,14 @@
 package io.tidemark.replication.request;
 
-/** Callback of a produce request to one partition. Called on the shard, each method exactly once. */
+import java.nio.ByteBuffer;
+
+/** Callback of a produce request to one partition. Called on the shard, each notification exactly once. */
 public interface ProduceListener {
+    /** Whether the batch is in memory that no limit covers. It is then written at once, and not kept. */
+    default boolean isUnbudgeted(ByteBuffer records) {
+        return false;
+    }
+
     /** Called when the partition no longer uses the batch's buffer, before {@link #answered}. */
     default void recordsDone() {}
 

@@ -25,6 +25,11 @@ public record ProduceRequest(ByteBuffer records, AppendOrigin origin, int acks, 
             throw new IllegalArgumentException("acks " + acks);
     }
 
+    /** Returns this request for the time after its batch has been written. */
+    public ProduceRequest withoutRecords() {
+        return new ProduceRequest(ByteBuffer.allocate(0), origin, acks, timeoutMs, leaderEpoch, listener);
+    }
+
     public void refuse(ProduceResult result) {
         listener.recordsDone();
         listener.answered(result);

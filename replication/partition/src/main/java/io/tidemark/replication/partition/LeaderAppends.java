@@ -154,7 +154,11 @@ final class LeaderAppends {
         Errors error = first < 0 ? Errors.DUPLICATE_SEQUENCE_NUMBER : Errors.NONE;
         ProduceResult success = new ProduceResult(error, null, first, last, timeMs,
                 local.log().logStartOffset());
-        appendedThisTurn.add(new PendingProduce(request, success, context.nowMs()));
+        boolean isUnbudgeted = request.listener().isUnbudgeted(request.records());
+        if (isUnbudgeted)
+            local.log().write();
+        appendedThisTurn.add(new PendingProduce(isUnbudgeted ? request.withoutRecords() : request, success,
+                context.nowMs()));
     }
 
     /** Writes all batches of the turn at once, then answers their requests or adds them to the pending ones. */

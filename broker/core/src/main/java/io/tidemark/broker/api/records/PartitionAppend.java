@@ -112,6 +112,13 @@ final class PartitionAppend implements ProduceListener {
         answered(result(invalid, logStartOffset));
     }
 
+    /** A batch that was compressed again can be a thousand times as large as the one in the request. */
+    @Override
+    @SuppressWarnings("ReferenceEquality")
+    public boolean isUnbudgeted(ByteBuffer records) {
+        return records != batch;
+    }
+
     /** Does nothing: the request's frame is kept until all partitions are done. */
     @Override
     public void recordsDone() {}

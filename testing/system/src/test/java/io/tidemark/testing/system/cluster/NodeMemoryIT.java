@@ -22,16 +22,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,6 +130,32 @@ class NodeMemoryIT {
             }
             assertThat(node.output()).doesNotContain("OutOfMemoryError");
             CreatedTopics.createUnreplicated(address(), TOPIC);
+        }
+    }
+
+    /** One small request becomes more bytes than the heap has. */
+    @Test
+    void recompressedBatchesDoNotStayInTheHeap() throws Exception {
+        int partitions = 80;
+        try (ServerProcess node = start(AotCache.environment(LAUNCHER, "-Xmx64m"))) {
+            awaitServing(node);
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", address()))) {
+                admin.createTopics(List.of(new NewTopic(TOPIC, partitions, (short) 1)
+                        .configs(Map.of("compression.type", "uncompressed")))).all().get();
+            }
+            try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
+                    Map.of("bootstrap.servers", address(), "compression.type", "zstd", "linger.ms", 30_000,
+                            "batch.size", 1 << 20, "buffer.memory", 100L << 20),
+                    new ByteArraySerializer(), new ByteArraySerializer())) {
+                List<Future<RecordMetadata>> sent = IntStream.range(0, partitions)
+                        .mapToObj(each -> producer
+                                .send(new ProducerRecord<>(TOPIC, each, null, new byte[900_000])))
+                        .toList();
+                producer.flush();
+
+                for (Future<RecordMetadata> each : sent)
+                    assertThat(each.get().offset()).isZero();
+            }
         }
     }
 

@@ -28,6 +28,11 @@ public interface ApiHandler<Q extends ApiMessage, R extends ApiMessage> extends 
         return false;
     }
 
+    /** Returns whether the response can have all of the broker's state of some kind. Such requests take turns. */
+    default boolean isListing(ApiRequest<Q> request) {
+        return false;
+    }
+
     /** Returns the oldest version that is served; by default the oldest that kafka-clients supports. */
     default short oldestVersion() {
         return key().oldestVersion();

@@ -29,7 +29,7 @@ public final class ApiRouter implements RequestListener, ServedVersions {
             RequestHandler<Q, R> entry) {
         static <Q extends ApiMessage, R extends ApiMessage> Route<Q, R> of(ApiHandler<Q, R> api,
                 List<RequestFilter> filters) {
-            RequestHandler<Q, R> entry = api;
+            RequestHandler<Q, R> entry = new SerialListings<>(api);
             for (RequestFilter each : filters.reversed())
                 entry = each.before(api, entry);
             return new Route<>(api, entry);

@@ -81,6 +81,11 @@ public final class DescribeLogDirsApi
     }
 
     @Override
+    public boolean isListing(ApiRequest<DescribeLogDirsRequestData> request) {
+        return true;
+    }
+
+    @Override
     public void handle(ApiRequest<DescribeLogDirsRequestData> request,
             Responder<DescribeLogDirsResponseData> responder) {
         Selection selection = new Selection(request.body());

@@ -61,6 +61,11 @@ public final class DescribeProducersApi
     }
 
     @Override
+    public boolean isListing(ApiRequest<DescribeProducersRequestData> request) {
+        return true;
+    }
+
+    @Override
     public void handle(ApiRequest<DescribeProducersRequestData> request,
             Responder<DescribeProducersResponseData> responder) {
         ClusterImage image = images.get();

@@ -15,6 +15,7 @@ import io.tidemark.broker.fetch.FetchSessionFactory;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.port.AsyncSemaphore;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.fetch.ShardFetchSession.FetchParams;
 import io.tidemark.replication.request.ConsumerLocation;
@@ -63,10 +64,14 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
     /** How long a consumer's fetch is put off if the memory budget has no room for it to wait on its partitions. */
     private static final long POLL_MS = 100;
 
+    /** How many of those fetches read at a time, for which each exceeds the budget. */
+    static final int MAX_READS_OVER_BUDGET = 8;
+
     private final Supplier<ClusterImage> images;
     private final FetchSessionFactory factory;
     private final FetchConnections connections;
     private final FetchRule rule;
+    private final AsyncSemaphore readsOverBudget = new AsyncSemaphore(MAX_READS_OVER_BUDGET);
     private final int maxBytes;
     private final boolean looksAtRacks;
 
@@ -127,6 +132,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
         private @Nullable FetchSession session;
         private boolean isSessionless;
         private boolean isAnswered;
+        private boolean hasPermit;
         private Shard.@Nullable Timer poll;
 
         FetchTask(ConnectionFetches fetches, ApiRequest<FetchRequestData> request,
@@ -176,7 +182,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             putAll(started);
             if (!fitsBudget(started)) {
                 poll = request.connection().shard().schedule(Math.clamp(body.maxWaitMs(), 0, POLL_MS),
-                        this::readOnce);
+                        () -> readsOverBudget.acquire(request.connection().shard(), this::readOnce));
                 return;
             }
             RegisteredSession registeredSession = wantsSession && !started.isEmpty()
@@ -196,10 +202,21 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
         /** Responds with the records that are available now, and keeps nothing. */
         private void readOnce() {
             poll = null;
+            if (isAnswered) {
+                readsOverBudget.release();
+                return;
+            }
+            hasPermit = true;
             FetchSession once = factory.create(request.connection().shard());
             putAll(once);
             isSessionless = true;
             fetch(once, FetchMetadata.INVALID_SESSION_ID, 0);
+        }
+
+        private void markAnswered() {
+            isAnswered = true;
+            if (hasPermit)
+                readsOverBudget.release();
         }
 
         private void resume(int epoch) {
@@ -229,7 +246,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
 
         private void complete(FetchResponseData response) {
             // A response that cannot be written closes the connection, which abandons this task.
-            isAnswered = true;
+            markAnswered();
             responder.respond(response);
             fetches.done();
         }
@@ -307,8 +324,10 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
                 poll.cancel();
             if (session != null)
                 session.close();
-            if (!isAnswered)
-                responder.respondNothing();
+            if (isAnswered)
+                return;
+            markAnswered();
+            responder.respondNothing();
         }
     }
 }

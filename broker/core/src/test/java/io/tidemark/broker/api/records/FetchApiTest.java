@@ -212,6 +212,15 @@ class FetchApiTest {
     }
 
     @Test
+    void fetchesBeyondTheMemoryBudgetPassTheirTurnOn() throws Exception {
+        fillBudget();
+        writeTo(0);
+
+        for (int i = 0; i <= FetchApi.MAX_READS_OVER_BUDGET; i++)
+            assertThat(bytes(only(fetch(request(0, FIRST, at(0, 0)).setMaxWaitMs(0))))).isPositive();
+    }
+
+    @Test
     void fullMemoryBudgetEndsAConsumersSessionThatGrows() throws Exception {
         int session = fetch(request(0, FIRST, at(0, 0))).sessionId();
         long filled = fillBudget();

@@ -47,6 +47,11 @@ public final class ListGroupsApi implements ApiHandler<ListGroupsRequestData, Li
     }
 
     @Override
+    public boolean isListing(ApiRequest<ListGroupsRequestData> request) {
+        return true;
+    }
+
+    @Override
     public void handle(ApiRequest<ListGroupsRequestData> request,
             Responder<ListGroupsResponseData> responder) {
         groups.list(each -> matches(each, request.body()), (listed, error) -> responder

@@ -50,6 +50,11 @@ public final class OffsetFetchApi implements ApiHandler<OffsetFetchRequestData, 
     }
 
     @Override
+    public boolean isListing(ApiRequest<OffsetFetchRequestData> request) {
+        return request.body().groups().size() > 1;
+    }
+
+    @Override
     public void handle(ApiRequest<OffsetFetchRequestData> request,
             Responder<OffsetFetchResponseData> responder) {
         ClusterImage image = images.get();

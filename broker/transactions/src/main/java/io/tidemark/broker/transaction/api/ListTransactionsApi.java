@@ -58,6 +58,11 @@ public final class ListTransactionsApi
     }
 
     @Override
+    public boolean isListing(ApiRequest<ListTransactionsRequestData> request) {
+        return true;
+    }
+
+    @Override
     public void handle(ApiRequest<ListTransactionsRequestData> request,
             Responder<ListTransactionsResponseData> responder) {
         ListTransactionsRequestData body = request.body();

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -21,13 +22,24 @@ public final class CacheFiles {
     /** Smaller chunks get new memory, which is too little to keep the garbage collector busy. */
     private static final int SMALL_BYTES = 128 << 10;
 
+    private static final int OVERSIZED_ONE_IN = 16;
+
     /** The buffers that are not in use; there are never more than threads that download. */
     private final Queue<ByteBuffer> buffers = new ConcurrentLinkedQueue<>();
+    /** The heap for all chunks that exceed a reused buffer. One that needs more is alone there. */
+    private final int maxOversizedBytes;
+    private final Semaphore oversized;
     private final Disk disk;
     private final Path directory;
     private final AtomicLong files = new AtomicLong();
 
     public CacheFiles(Disk disk, Path directory) {
+        this(disk, directory, Runtime.getRuntime().maxMemory());
+    }
+
+    CacheFiles(Disk disk, Path directory, long heapBytes) {
+        this.maxOversizedBytes = Math.clamp(heapBytes / OVERSIZED_ONE_IN, 1, Integer.MAX_VALUE);
+        this.oversized = new Semaphore(maxOversizedBytes, true);
         this.disk = disk;
         this.directory = directory;
     }
@@ -78,6 +90,8 @@ public final class CacheFiles {
 
     /** Returns memory for a chunk on its way into a file; the collections for new arrays would pause all shards. */
     ByteBuffer borrowBuffer(int bytes) {
+        if (bytes > BUFFER_BYTES)
+            oversized.acquireUninterruptibly(Math.min(bytes, maxOversizedBytes));
         if (bytes < SMALL_BYTES || bytes > BUFFER_BYTES)
             return ByteBuffer.allocate(bytes);
         ByteBuffer free = buffers.poll();
@@ -87,6 +101,8 @@ public final class CacheFiles {
     void giveBack(ByteBuffer buffer) {
         if (buffer.isDirect())
             buffers.add(buffer);
+        else if (buffer.capacity() > BUFFER_BYTES)
+            oversized.release(Math.min(buffer.capacity(), maxOversizedBytes));
     }
 
     /** The free space for them in bytes. */

@@ -14,6 +14,8 @@ import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
+import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -163,10 +165,15 @@ final class RemoteChunk {
                 continue;
             ByteBuffer batch = ByteBuffer.allocate(scanner.batch().sizeInBytes());
             file().file().read(batch, scanner.position());
-            for (Record each : MemoryRecords.readableRecords(batch.flip()).records()) {
-                if (each.offset() >= offset && each.timestamp() >= timestampMs)
-                    return new TimestampedOffset(each.timestamp(), each.offset(),
-                            scanner.batch().leaderEpoch());
+            try (CloseableIterator<Record> records = MemoryRecords.readableRecords(batch.flip())
+                    .batchIterator()
+                    .next().skipKeyValueIterator(BufferSupplier.NO_CACHING)) {
+                while (records.hasNext()) {
+                    Record each = records.next();
+                    if (each.offset() >= offset && each.timestamp() >= timestampMs)
+                        return new TimestampedOffset(each.timestamp(), each.offset(),
+                                scanner.batch().leaderEpoch());
+                }
             }
         }
         return null;

@@ -19,7 +19,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,9 +41,6 @@ import org.slf4j.LoggerFactory;
 public final class RemoteReads {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteReads.class);
 
-    /** How many indexes of segments are kept: some 10 KiB each. */
-    private static final int MAX_INDEXES = 1_000;
-
     /** How many downloads run or wait at a time; other readers ask again later. */
     private static final int MAX_DOWNLOADS = 32;
 
@@ -54,8 +50,6 @@ public final class RemoteReads {
     /** How many chunks are downloaded ahead of a reader, as far as the cache has room for that. */
     private static final int READ_AHEAD = 4;
     private static final int SCRATCH_BYTES = 6 << 10;
-    private static final int LOAD_FACTOR_ENTRIES = 16;
-    private static final float LOAD_FACTOR = 0.75f;
 
     /**
      * The node's parts that all shards share.
@@ -120,8 +114,8 @@ public final class RemoteReads {
     private final Settings settings;
     private final Transfers transfers;
     private final ByteBuffer scratch = ByteBuffer.allocateDirect(SCRATCH_BYTES);
-    private final Map<Source, SegmentIndex> indexes = new LinkedHashMap<>(LOAD_FACTOR_ENTRIES, LOAD_FACTOR,
-            true);
+    /** Keeps the result of each download that can run, so that its readers find it. */
+    private final IndexCache<Source> indexes = new IndexCache<>(MAX_DOWNLOADS);
     private final ChunkCache<Source> chunks;
     private final Map<Source, Download> downloads = new HashMap<>();
 
@@ -298,14 +292,8 @@ public final class RemoteReads {
         SegmentIndex known = indexes.get(source);
         if (known == null)
             download(source, 0, reader, () -> SegmentIndex.read(settings.store, folder, segment),
-                    read -> add(source, read));
+                    read -> indexes.add(source, read));
         return known;
-    }
-
-    private void add(Source source, SegmentIndex index) {
-        indexes.put(source, index);
-        if (indexes.size() > MAX_INDEXES)
-            indexes.remove(indexes.keySet().iterator().next());
     }
 
     /** Returns a chunk, or null if it must be downloaded first. */

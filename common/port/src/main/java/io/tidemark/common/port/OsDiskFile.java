@@ -7,6 +7,12 @@ import java.nio.channels.WritableByteChannel;
 
 /** A file of the operating system. The network layer uses its {@link #channel} for sendfile. */
 public final class OsDiskFile implements DiskFile {
+    /**
+     * The most bytes of a heap buffer in one call. The JDK copies them through native memory of their size, which the
+     * thread then keeps, and which no limit of the JVM covers.
+     */
+    private static final int MAX_COPIED_BYTES = 1 << 20;
+
     private final FileChannel channel;
 
     /**
@@ -44,18 +50,25 @@ public final class OsDiskFile implements DiskFile {
     @Override
     public void append(ByteBuffer buffer) throws IOException {
         while (buffer.hasRemaining())
-            channel.write(buffer);
+            buffer.position(buffer.position() + channel.write(piece(buffer)));
     }
 
     @Override
     public int read(ByteBuffer target, long position) throws IOException {
         int start = target.position();
         while (target.hasRemaining()) {
-            int read = channel.read(target, position + target.position() - start);
+            int read = channel.read(piece(target), position + target.position() - start);
             if (read < 0)
                 break;
+            target.position(target.position() + read);
         }
         return target.position() - start;
+    }
+
+    /** Returns the part of a buffer for the next call. */
+    private static ByteBuffer piece(ByteBuffer buffer) {
+        return buffer.isDirect() ? buffer.slice()
+                : buffer.slice(buffer.position(), Math.min(buffer.remaining(), MAX_COPIED_BYTES));
     }
 
     @Override

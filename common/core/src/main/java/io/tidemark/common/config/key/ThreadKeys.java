@@ -6,7 +6,7 @@ public final class ThreadKeys {
     private static final int MAX_DEFAULT_SHARDS = 32;
 
     /** Each shard has buffers and caches, which a small container on a large machine has no room for. */
-    private static final long HEAP_BYTES_PER_SHARD = 32L << 20;
+    private static final long HEAP_BYTES_PER_SHARD = 128L << 20;
 
     private static final int MIN_DEFAULT_DISK_THREADS = 4;
     private static final int DISK_THREADS_PER_SHARD = 2;
@@ -16,7 +16,7 @@ public final class ThreadKeys {
     static final KeyTable TABLE = KeyTable.ofNode("Threads");
 
     public static final ConfigKey<Integer> NUM_SHARDS = TABLE.count("num.shards", 1)
-            .derived("half the cores, at most 32 and one for each 32 MiB of heap",
+            .derived("half the cores, at most 32 and one for each 128 MiB of heap",
                     _ -> defaultShards(Runtime.getRuntime().availableProcessors(),
                             Runtime.getRuntime().maxMemory()))
             .between(1, MAX_SHARDS).served().own()

@@ -12,6 +12,7 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.MetricKeys;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.DirectMemory;
 import io.tidemark.common.port.MemoryBudget;
 import io.tidemark.common.port.ShardGroup;
 import io.tidemark.common.quota.RateWindows;
@@ -35,7 +36,8 @@ public final class ClientNetwork implements AutoCloseable {
     private final ConnectionSecurity security;
     private final NetCounters counters = new NetCounters();
     private final RequestMemory memory;
-    private final ClientMemoryLimit unsent = new ClientMemoryLimit(NetLimits.UNSENT_BYTES,
+    private final ClientMemoryLimit unsent = new ClientMemoryLimit(
+            NetLimits.unsentBytes(DirectMemory.maxBytes()),
             NetLimits.UNREAD_GRACE_MS);
     private final AddressQuotas addressQuotas;
     private final ConnectionQuota quota;

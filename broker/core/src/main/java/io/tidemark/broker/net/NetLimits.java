@@ -26,12 +26,10 @@ public record NetLimits(int maxFrameBytes, long requestMemoryBytes, long maxIdle
      */
     static final long LONG_TURN_NANOS = 500_000;
 
-    /**
-     * The most bytes of responses in memory that clients have not read, of all connections. File regions do not count.
-     */
-    static final long UNSENT_BYTES = 32L << 20;
+    static final long MIN_UNSENT_BYTES = 32L << 20;
+    private static final int UNSENT_ONE_IN = 16;
 
-    /** Unsent bytes per connection that do not count towards {@link #UNSENT_BYTES}. */
+    /** Unsent bytes per connection that do not count towards {@link #unsentBytes}. */
     static final long FREE_UNSENT_BYTES = 8 << 10;
 
     /**
@@ -41,7 +39,7 @@ public record NetLimits(int maxFrameBytes, long requestMemoryBytes, long maxIdle
      */
     static final long UNSENT_IN_KERNEL_BYTES = 128 << 10;
 
-    /** How long a client may read nothing while {@link #UNSENT_BYTES} is exceeded. */
+    /** How long a client may read nothing while {@link #unsentBytes} is exceeded. */
     static final long UNREAD_GRACE_MS = 200;
 
     /**
@@ -61,6 +59,14 @@ public record NetLimits(int maxFrameBytes, long requestMemoryBytes, long maxIdle
                 || maxLoginMs < 1)
             throw new IllegalArgumentException("invalid network limits: " + maxFrameBytes + ", "
                     + requestMemoryBytes + ", " + maxIdleMs + ", " + maxFrameMs);
+    }
+
+    /**
+     * Returns the most bytes of responses in memory that clients have not read, of all connections. File regions do not
+     * count.
+     */
+    static long unsentBytes(long directMemoryBytes) {
+        return Math.max(MIN_UNSENT_BYTES, directMemoryBytes / UNSENT_ONE_IN);
     }
 
     /** Returns how often a connection is checked for being idle or slow. */

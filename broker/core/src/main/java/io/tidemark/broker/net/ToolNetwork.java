@@ -54,7 +54,7 @@ public final class ToolNetwork {
                 node.maxFrameMs(), node.maxLoginMs());
         ListenerContext context = new ListenerContext(connections.listener().name(), clock, limits,
                 new RequestMemory(limits.requestMemoryBytes()),
-                new ClientMemoryLimit(NetLimits.UNSENT_BYTES, NetLimits.UNREAD_GRACE_MS),
+                new ClientMemoryLimit(NetLimits.MIN_UNSENT_BYTES, NetLimits.UNREAD_GRACE_MS),
                 ClientNetwork.decoder(limits, served), new ResponseEncoder(PooledByteBufAllocator.DEFAULT),
                 requests,
                 new NetCounters(), unserved, security);

@@ -81,8 +81,6 @@ public final class ClusterDiagnosis {
 
     /** Whether the findings about brokers and directories explain all that is wrong with a partition. */
     private boolean isExplainedByBroker(PartitionHealth state) {
-        if (state.canNeverBeWritten())
-            return false;
         return switch (state.condition()) {
             case LEADER_DOWN, WRITES_WAIT -> true;
             case NO_LEADER, BELOW_MIN_ISR, AT_MIN_ISR, UNDER_REPLICATED, IN_SYNC ->

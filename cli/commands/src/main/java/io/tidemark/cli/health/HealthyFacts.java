@@ -29,7 +29,7 @@ public final class HealthyFacts {
     }
 
     public static String partition(ObservedPartition partition, ObservedCluster cluster) {
-        Integer required = cluster.minInsyncReplicas().get(partition.topic());
+        Integer required = cluster.requiredInSync(partition);
         return "%s is healthy: broker %d leads it, and all its replicas (%s) are in sync%s.".formatted(
                 partition.name(), partition.leader(), Wording.list(partition.replicas()),
                 required == null ? "" : "; acks=all requires " + required);

@@ -4,6 +4,7 @@ import io.tidemark.cli.cluster.BrokerPlacements;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What was read from a cluster at about the same time.
@@ -51,5 +52,11 @@ public record ObservedCluster(String clusterId, List<ObservedNode> nodes, Observ
     /** Whether no majority of the controllers is there, so that the metadata is that of an earlier time. */
     public boolean isMetadataOld() {
         return quorum instanceof ObservedQuorum.Lost;
+    }
+
+    /** Returns {@code min.insync.replicas} as leaders apply it: at most the number of replicas. Null if it was not read. */
+    public @Nullable Integer requiredInSync(ObservedPartition partition) {
+        Integer configured = minInsyncReplicas.get(partition.topic());
+        return configured == null ? null : Math.min(configured, partition.replicas().size());
     }
 }

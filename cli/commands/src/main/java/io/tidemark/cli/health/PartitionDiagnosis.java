@@ -56,7 +56,7 @@ final class PartitionDiagnosis {
     }
 
     private PartitionHealth state(ObservedPartition partition) {
-        Integer required = cluster.minInsyncReplicas().get(partition.topic());
+        Integer required = cluster.requiredInSync(partition);
         boolean hasLeader = partition.hasLeader();
         return new PartitionHealth(partition, condition(partition, required), required,
                 hasLeader ? null

@@ -97,10 +97,6 @@ final class PartitionFindings {
 
     private String cause(List<PartitionHealth> alike) {
         PartitionHealth first = alike.getFirst();
-        if (first.canNeverBeWritten())
-            return "The topic has " + first.partition().replicas().size()
-                    + (first.partition().replicas().size() == 1 ? " replica" : " replicas")
-                    + " of each partition, and its min.insync.replicas is " + first.minInsyncReplicas() + ".";
         Stream<String> general = switch (first.condition()) {
             case NO_LEADER -> first.lastInSync().stream().map(this::whyItDoesNotLead);
             case LEADER_DOWN -> Stream.of("The leader is broker " + first.partition().leader() + ", and "
@@ -173,9 +169,6 @@ final class PartitionFindings {
 
     private String remedy(List<PartitionHealth> alike) {
         PartitionHealth first = alike.getFirst();
-        if (first.canNeverBeWritten())
-            return "Add replicas, or lower it: 'tidemark topics alter " + first.partition().topic()
-                    + " --config min.insync.replicas=" + first.partition().replicas().size() + "'.";
         if (isMetadataOld)
             return "Start the missing controllers first; see 'tidemark explain cluster'.";
         List<String> remedies = new ArrayList<>();

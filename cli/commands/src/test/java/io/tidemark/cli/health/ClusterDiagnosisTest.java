@@ -229,17 +229,14 @@ class ClusterDiagnosisTest {
     }
 
     @Test
-    void aTopicWithTooFewReplicasForItsConfigIsFoundAndOneWithoutReserveNoticed() {
-        HealthFinding impossible = only(new ClusterFixture()
-                .partition(new ObservedPartition("orders", 0, 1, List.of(1), List.of(1)), 2).findings());
-        assertThat(impossible.severity()).isEqualTo(Severity.OUTAGE);
-        assertThat(impossible.text()).contains(
-                "1 replica of each partition, and its min.insync.replicas is 2",
-                "min.insync.replicas=1");
-        HealthFinding tight = only(new ClusterFixture()
-                .partition(new ObservedPartition("orders", 0, 1, List.of(1, 2), List.of(1, 2)), 2)
-                .findings());
-        assertThat(tight.severity()).isEqualTo(Severity.NOTICE);
+    void aTopicWithNoMoreReplicasThanItsMinimumTakesWritesButHasNoReserve() {
+        for (int minimum : List.of(2, 3)) {
+            HealthFinding tight = only(new ClusterFixture()
+                    .partition(new ObservedPartition("orders", 0, 1, List.of(1, 2), List.of(1, 2)), minimum)
+                    .findings());
+            assertThat(tight.severity()).isEqualTo(Severity.NOTICE);
+            assertThat(tight.text()).contains("no more replicas than min.insync.replicas");
+        }
     }
 
     @Test

@@ -21,6 +21,7 @@ final class AvroTexts {
 
     /** Refuses texts that are not JSON, or that would exhaust the stack or the heap in the library. */
     static void check(SchemaSource source) {
+        JsonTrees.checkSize(source);
         long chars = Stream.concat(Stream.of(source.text()), source.dependencies().values().stream())
                 .mapToLong(text -> namespaceChars(
                         JsonTrees.readSchema(text, JsonParser.Feature.ALLOW_COMMENTS), 0))

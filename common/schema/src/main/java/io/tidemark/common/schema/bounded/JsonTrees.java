@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,6 +14,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.SchemaLimits;
+import io.tidemark.common.schema.SchemaSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.regex.Pattern;
@@ -25,6 +27,8 @@ public final class JsonTrees {
     /** The most digits of a number, and its largest exponent. Arithmetic on 1e999999999 would exhaust the heap. */
     public static final int MAX_DIGITS = 1_000;
 
+    /** The most values of a schema together with its references, whose trees are all in memory at once. */
+    private static final int MAX_SCHEMA_VALUES = 200_000;
     private static final int MAX_EXCERPT_CHARS = 200;
     private static final Pattern LIBRARY_DETAILS = Pattern.compile(", from `[^`]*`|Source: REDACTED[^;]*; ");
     private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder()
@@ -37,12 +41,32 @@ public final class JsonTrees {
 
     private JsonTrees() {}
 
+    /** Refuses a source whose trees would take too much memory, without building them. */
+    public static void checkSize(SchemaSource source) {
+        StepBudget values = new StepBudget(MAX_SCHEMA_VALUES, () -> new InvalidSchemaException(
+                "The schema and its references have more than " + MAX_SCHEMA_VALUES
+                        + " JSON values. Remove unused definitions, or examples."));
+        count(source.text(), values);
+        source.dependencies().values().forEach(text -> count(text, values));
+    }
+
+    private static void count(String text, StepBudget values) {
+        try (JsonParser parser = MAPPER.createParser(text).enable(JsonParser.Feature.ALLOW_COMMENTS)) {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token.isScalarValue() || token.isStructStart())
+                    values.spend(1);
+            }
+        } catch (IOException e) {
+            throw unreadableSchema(e);
+        }
+    }
+
     /** Returns the tree of a schema, or throws {@link InvalidSchemaException}. */
     public static JsonNode readSchema(String text, JsonParser.Feature... features) {
         try {
             return read(text, features);
         } catch (IOException | NumberFormatException e) {
-            throw new InvalidSchemaException("Cannot read the schema as JSON: " + describe(e), e);
+            throw unreadableSchema(e);
         }
     }
 
@@ -78,6 +102,10 @@ public final class JsonTrees {
                 throw new JsonParseException(parser, "expected exactly one value");
             return tree;
         }
+    }
+
+    private static InvalidSchemaException unreadableSchema(Exception cause) {
+        return new InvalidSchemaException("Cannot read the schema as JSON: " + describe(cause), cause);
     }
 
     private static String describe(Exception failure) {

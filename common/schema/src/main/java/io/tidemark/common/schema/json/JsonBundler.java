@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.bounded.JsonTrees;
+import io.tidemark.common.schema.bounded.StepBudget;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -18,6 +19,10 @@ import java.util.stream.Stream;
 /** Checks the keywords of a schema, and translates it into a {@link JsonBundle}. */
 final class JsonBundler {
 
+    /** Each takes some hundred bytes, in the bundle and in its validator. */
+    private static final int MAX_SUBSCHEMAS = 50_000;
+    /** A compiled pattern takes up to 250 bytes for each character. */
+    private static final int MAX_PATTERN_CHARS = 100_000;
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final Set<String> TYPES = Set.of("null", "boolean", "integer", "number", "string", "array",
             "object");
@@ -27,6 +32,8 @@ final class JsonBundler {
     private final IdentityHashMap<JsonNode, JsonNode> pointers = new IdentityHashMap<>();
     private final List<JsonNode> referenced = new ArrayList<>();
     private final Map<String, MeteredPattern> patterns = new HashMap<>();
+    private final StepBudget subschemas = limit(MAX_SUBSCHEMAS, "subschemas");
+    private final StepBudget patternChars = limit(MAX_PATTERN_CHARS, "characters of patterns");
 
     private JsonBundler(RefResolver resolver) {
         this.resolver = resolver;
@@ -62,6 +69,7 @@ final class JsonBundler {
     }
 
     private JsonNode schema(String name, JsonNode source) {
+        subschemas.spend(1);
         JsonNode known = source.isBoolean() ? source : translations.get(source);
         if (known != null)
             return known;
@@ -128,7 +136,7 @@ final class JsonBundler {
         if (checked != null && !(keyword.equals("prefixItems") && checked.isEmpty()))
             out.set(keyword, checked);
         if (keyword.equals("pattern"))
-            patterns.computeIfAbsent(value.asText(), MeteredPattern::new);
+            patterns.computeIfAbsent(value.asText(), this::compile);
     }
 
     private ArrayNode schemas(String keyword, JsonNode value) {
@@ -143,7 +151,7 @@ final class JsonBundler {
         require(keyword, value, value.isObject(), "an object").forEachEntry((name, member) -> {
             out.set(name, schema(name, member));
             if (keyword.equals("patternProperties"))
-                patterns.computeIfAbsent(name, MeteredPattern::new);
+                patterns.computeIfAbsent(name, this::compile);
         });
         return out;
     }
@@ -155,6 +163,17 @@ final class JsonBundler {
             else
                 out.withObjectProperty("dependentSchemas").set(name, schema(name, member));
         });
+    }
+
+    private MeteredPattern compile(String pattern) {
+        patternChars.spend(pattern.length());
+        return new MeteredPattern(pattern);
+    }
+
+    private static StepBudget limit(int max, String unit) {
+        return new StepBudget(max, () -> new InvalidSchemaException(
+                "The schema uses more than " + max + " " + unit
+                        + ". Share repeated parts by $ref, or split it."));
     }
 
     private static JsonNode types(JsonNode value) {

@@ -33,6 +33,7 @@ public final class JsonSchema implements ParsedSchema {
 
     /** Parses a source, as draft 7 unless its {@code $schema} names another draft. */
     public static JsonSchema parse(SchemaSource source) {
+        JsonTrees.checkSize(source);
         JsonNode document = JsonTrees.readSchema(source.text());
         return new JsonSchema(document, JsonBundler.bundle(document, source.dependencies()));
     }

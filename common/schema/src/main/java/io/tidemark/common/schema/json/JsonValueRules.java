@@ -3,7 +3,6 @@ package io.tidemark.common.schema.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.common.schema.bounded.JsonTrees;
 import io.tidemark.common.schema.bounded.PairComparison;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -71,13 +70,8 @@ record JsonValueRules(PairComparison<JsonNode> pairs) {
     }
 
     private boolean isMultiple(JsonNode multiple, JsonNode factor) {
-        if (!multiple.isNumber() || !factor.isNumber())
-            return false;
-        int scale = Math.max(multiple.decimalValue().scale(), factor.decimalValue().scale());
-        BigInteger dividend = multiple.decimalValue().setScale(scale).unscaledValue();
-        BigInteger divisor = factor.decimalValue().setScale(scale).unscaledValue();
-        pairs.budget().spend((long) dividend.bitLength() + divisor.bitLength());
-        return dividend.mod(divisor).signum() == 0;
+        return multiple.isNumber() && factor.isNumber()
+                && JsonNumbers.isMultiple(multiple.decimalValue(), factor.decimalValue(), pairs.budget());
     }
 
     private static int order(String keyword, JsonNode reader, JsonNode writer) {

@@ -53,6 +53,8 @@ record MeteredKeyword(Keyword keyword) implements Keyword {
                 switch (getValue()) {
                     case "uniqueItems" -> checkUnique(argument.booleanValue(), execution, value, path);
                     case "propertyNames" -> checkNames(validator, execution, value, path);
+                    case "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf" ->
+                        checkNumber(argument, execution, value, path);
                     default -> validator.validate(execution, value, root, path);
                 }
                 keepDeepest(execution.getErrors());
@@ -82,6 +84,14 @@ record MeteredKeyword(Keyword keyword) implements Keyword {
             return 0;
         long searched = execution.getAnnotations().asMap().getOrDefault(path, List.of()).size();
         return STEPS_PER_ANNOTATION + STEPS_PER_KEYWORD * (searched + value.size());
+    }
+
+    private void checkNumber(JsonNode argument, ExecutionContext execution, JsonNode value, NodePath path) {
+        if (value.isNumber()
+                && !JsonNumbers.satisfies(value.decimalValue(), getValue(), argument.decimalValue(),
+                        BUDGET.get()))
+            execution.addError(Error.builder().instanceLocation(path)
+                    .messageSupplier(() -> "must satisfy " + getValue() + " " + argument).build());
     }
 
     /** The library's own check takes quadratic time on items whose hashes collide. */

@@ -25,11 +25,9 @@ final class MeteredPattern {
             (?<opening> \\| | \\( (?: \\? (?: <?[=!] | > | <\\w++> | [imsuU-]*+[:)] ) | (?!\\?) ) )
             | (?: (?<assertion> [$^] | \\\\ (?: [bBAZzG] | [1-9]\\d*+ | k<\\w++> ) )
                 | \\[ (?<set> (?: [^\\]\\\\] | \\\\c[a-zA-Z] | \\\\[^cQ] )*+ ) \\]
-                | (?<atom> \\\\ (?: [pPx]\\{[\\w=]++\\} | c[a-zA-Z] | [^cQ] ) | [^\\\\(\\[*+?] )
+                | (?<atom> %s | [^\\\\(\\[*+?] )
               ) (?<quantifier> (?: [*+?] | \\{\\d++,?\\d*+\\} ) [?+]? | )
-            """, Pattern.COMMENTS);
-    /** An escape, or a character that only Java treats as an operator in a class. */
-    private static final Pattern SET_ESCAPE = Pattern.compile("\\\\(.)|([\\[&])", Pattern.DOTALL);
+            """.formatted(PatternEscapes.ESCAPE), Pattern.COMMENTS);
 
     private final String source;
     private final Pattern pattern;
@@ -84,14 +82,10 @@ final class MeteredPattern {
         if (assertion != null)
             return "(?:" + PROBE + (assertion.equals("$") ? "\\z" : assertion) + ")";
         String set = token.group("set");
-        if (set != null) {
-            return switch (set) {
-                case "" -> "[^\\s\\S]";
-                case "^" -> "[\\s\\S]";
-                default -> "[" + SET_ESCAPE.matcher(set).replaceAll("\\\\$1$2") + "]";
-            };
-        }
-        return token.group("atom").equals("{") ? "\\{" : token.group("atom");
+        if (set != null)
+            return PatternEscapes.set(set);
+        String atom = token.group("atom");
+        return atom.startsWith("\\") ? PatternEscapes.escape(atom) : atom.replace("{", "\\{");
     }
 
     private static InvalidSchemaException invalid(String source, String cause) {

@@ -32,6 +32,11 @@ class JsonPayloadTest {
             {} | 1 | 1 2 | exactly one value
             {} | {'a':1} | {'a':1,'a':2} | Duplicate
             {'multipleOf':3} | 6 | 1e999999999 | exponent
+            {'multipleOf':3} | 9007199254740993 | 9007199254740995 | multipleOf 3
+            {'multipleOf':0.01} | 19.99 | 19.995 | multipleOf 0.01
+            {'type':'integer','maximum':5} | 5.0 | 18446744073709551616.0 | maximum
+            {'type':'integer','exclusiveMinimum':0} | 1E+70 | 0 | exclusiveMinimum
+            {'minimum':1,'exclusiveMaximum':2} | 1 | 2 | exclusiveMaximum
             """)
     void validValuesStayExactAndOthersAreRefused(String text, String valid, String invalid, String message) {
         ParsedSchema schema = json(text);

@@ -16,6 +16,8 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +87,30 @@ class SchemaParserTest {
         assertThatThrownBy(() -> json("{'$ref':'" + address + "'}"))
                 .hasMessageContaining("Nothing is fetched");
         assertThat(json("{'$schema':'" + address + "'}").fromJson("1", null)).containsExactly('1');
+    }
+
+    @Test
+    void jsonValuesAreLimitedTogetherWithThoseOfTheReferences() {
+        String half = "{'type':'string','x':[" + "{},".repeat(100_000) + "{}]}";
+
+        assertThat(json(half).canonicalText()).hasSameSizeAs(half);
+        assertThatThrownBy(() -> json(half, "other", half)).hasMessageContaining("200000 JSON values");
+        assertThatThrownBy(() -> avro(half, "other", half)).hasMessageContaining("200000 JSON values");
+    }
+
+    @Test
+    void subschemasAreLimited() {
+        assertThatThrownBy(() -> json("{'anyOf':[" + "true,".repeat(50_000) + "{}]}"))
+                .hasMessageContaining("50000 subschemas");
+    }
+
+    @Test
+    void distinctPatternsAreLimitedTogether() {
+        String patterns = IntStream.range(0, 20).mapToObj(i -> "{'pattern':'^" + i + "a".repeat(5_000) + "'}")
+                .collect(Collectors.joining(","));
+
+        assertThatThrownBy(() -> json("{'anyOf':[" + patterns + "]}"))
+                .hasMessageContaining("100000 characters of patterns");
     }
 
     @Test

@@ -192,6 +192,25 @@ groups:
           summary: "The group {{ $labels.consumergroup }} is {{ $value | humanizeDuration }} late with {{ $labels.topic }}"
           description: "'tidemark explain group GROUP' says whether it has no members, rebalances, or does not make progress."
 
+  - name: tidemark-registry
+    rules:
+      - alert: TidemarkRegistryUnavailable
+        expr: tidemark_registry_up_to_date{job="tidemark"} == 0 or tidemark_registry_topic_problems{job="tidemark"} > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The schema registry of {{ $labels.instance }} accepts no changes, and may lack schemas"
+          description: "Clients that need a new schema fail. Look for _schemas in 'tidemark cluster status', and in the node's log."
+
+      - alert: TidemarkRegistryInvalidRecords
+        expr: increase(tidemark_registry_invalid_records_total{job="tidemark"}[1h]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has read malformed or conflicting records in _schemas"
+          description: "Another registry or a producer has written to the topic; stop it. The node's log names the records."
+
   - name: tidemark-mirrors
     rules:
       - alert: TidemarkMirrorHalted

@@ -220,6 +220,32 @@ tests:
       - expr: ALERTS{alertname=~"TidemarkCertificate.*", instance="a"}
         eval_time: 15m
 
+  # A registry that loads for a moment is well, and so is one whose invalid records are old.
+  - interval: 1m
+    input_series:
+      - series: 'tidemark_registry_up_to_date{job="tidemark", instance="well"}'
+        values: 1 1 1 0 0
+      - series: 'tidemark_registry_topic_problems{job="tidemark", instance="well"}'
+        values: 0x4
+      - series: 'tidemark_registry_invalid_records_total{job="tidemark", instance="well"}'
+        values: 3x4
+      - series: 'tidemark_registry_up_to_date{job="tidemark", instance="stale"}'
+        values: 0x4
+      - series: 'tidemark_registry_topic_problems{job="tidemark", instance="retention"}'
+        values: 1x4
+      - series: 'tidemark_registry_invalid_records_total{job="tidemark", instance="shared"}'
+        values: 0 0 1 1 1
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertname=~"TidemarkRegistry.*", alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - labels: '{alertname="TidemarkRegistryUnavailable", instance="stale"}'
+            value: 1
+          - labels: '{alertname="TidemarkRegistryUnavailable", instance="retention"}'
+            value: 1
+          - labels: '{alertname="TidemarkRegistryInvalidRecords", instance="shared"}'
+            value: 1
+
   # An unknown lag counts as a long one, unless the mirror is paused.
   - interval: 4m
     input_series:

@@ -76,7 +76,7 @@ public final class RegistryService implements BrokerService {
 
     @Override
     public List<MetricSource> metrics() {
-        return List.of(store::addMetrics);
+        return List.of(store::addMetrics, page -> StoreProblems.addMetrics(page, store, log));
     }
 
     @Override

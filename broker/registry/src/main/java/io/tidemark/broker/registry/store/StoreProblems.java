@@ -1,6 +1,7 @@
 package io.tidemark.broker.registry.store;
 
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.status.RegistryProblem;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +50,14 @@ public final class StoreProblems {
         if (store.invalidRecords() > 0)
             problems.add(INVALID_RECORDS);
         return problems;
+    }
+
+    /** Adds their metric, if this node uses the registry. */
+    public static void addMetrics(MetricPage page, SchemaStore store, ReplicatedSchemaLog log) {
+        if (store.isStarted())
+            page.gauge("tidemark_registry_topic_problems",
+                    "Settings and missing rights of _schemas that prevent changes.")
+                    .add(of(store, log).stream().filter(RegistryProblem::getRefusesChanges).count());
     }
 
     private static RegistryProblem problem(String cause, String effect, String remedy,

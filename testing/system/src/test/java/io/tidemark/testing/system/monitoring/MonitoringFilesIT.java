@@ -55,9 +55,11 @@ class MonitoringFilesIT {
         used.addAll(metricsOf("grafana-dashboard.json"));
         assertThat(used).hasSizeGreaterThan(20);
         TestAuthority authority = new TestAuthority("authority");
-        int port = FreePorts.take(1).getFirst();
+        List<Integer> ports = FreePorts.take(2);
+        int port = ports.getFirst();
         try (TidemarkCluster cluster = TidemarkCluster.create(home, LAUNCHER, 1,
-                "metrics.listener=127.0.0.1:" + port + "\nremote.log.storage.url=" + home.toUri() + "\n"
+                "metrics.listener=127.0.0.1:" + port + "\nhttp.listener=http://127.0.0.1:" + ports.getLast()
+                        + "\nremote.log.storage.url=" + home.toUri() + "\n"
                         + authority.settings(home, authority.issue("CN=node")) + SETTINGS);
                 TidemarkCluster source = TidemarkCluster.create(Files.createDirectory(home.resolve("source")),
                         LAUNCHER, 1, "")) {

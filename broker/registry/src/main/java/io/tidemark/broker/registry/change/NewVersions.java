@@ -48,8 +48,9 @@ final class NewVersions {
                 .anyMatch(other -> !other.content().text().equals(added.content().text())))
             throw RegistryError.NOT_PERMITTED.exception("Another schema has the GUID " + added.guid() + ".");
         List<RegistryRecord> records = new ArrayList<>();
-        if (!image.maxIds().containsKey(added.context()))
-            records.add(new RegistryRecord.ReserveIds(added.context(), 0));
+        // A producer's tombstone may remove the version's own record, and with it the only trace of its id.
+        records.add(new RegistryRecord.ReserveIds(added.context(),
+                Math.max(added.id(), image.maxId(added.context()))));
         records.add(new RegistryRecord.PutVersion(added));
         return records;
     }

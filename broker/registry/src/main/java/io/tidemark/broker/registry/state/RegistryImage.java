@@ -102,6 +102,12 @@ public record RegistryImage(VersionIndex versions, TreePMap<SubjectName, Subject
                 .reserving(key.subject().context(), id);
     }
 
+    /** Returns an empty registry that does not give out the ids of this one. */
+    public RegistryImage emptied() {
+        return EMPTY.after(maxIds.entrySet().stream()
+                .<RegistryRecord>map(each -> new ReserveIds(each.getKey(), each.getValue())).toList());
+    }
+
     private RegistryImage with(VersionIndex changed) {
         return new RegistryImage(changed, configs, modes, maxIds, unreadable, settingsBytes);
     }

@@ -100,7 +100,8 @@ public final class ReplicatedSchemaLog implements SchemaLog {
                     .thenApply(_ -> new Chunk(MemoryRecords.EMPTY, Place.NO_TOPIC, false, true));
         }
         if (cursor != null)
-            LOG.warn("The topic {} was deleted; the schema registry is empty, and its ids begin at 1 again",
+            LOG.warn("The topic {} was deleted, and the schema registry is empty; restore it with"
+                    + " 'tidemark schemas import' before a broker restarts, or ids may be given out again",
                     SchemaTopic.NAME);
         cursor = startingAt(Place.NO_TOPIC);
         return CompletableFuture.completedFuture(empty);

@@ -52,7 +52,8 @@ final class SchemaLoader {
         backoff.reset();
         if (chunk.isFirst()) {
             loaded = null;
-            image = RegistryImage.EMPTY;
+            // If the log has lost schemas, records with their ids must not be read with other ones.
+            image = image.emptied();
             replay.reset();
             loadStartMs = context.clock().monotonicMs();
         }

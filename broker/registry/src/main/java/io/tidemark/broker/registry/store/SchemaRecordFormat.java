@@ -118,6 +118,10 @@ final class SchemaRecordFormat {
         };
     }
 
+    static boolean isVersionKey(JsonNode key) {
+        return key.path("keytype").asText().equals("SCHEMA");
+    }
+
     /** Returns the version that a key names; its number is 0 if there is none. */
     static VersionKey versionKey(JsonNode key) {
         return new VersionKey(scope(key), key.path("version").asInt());

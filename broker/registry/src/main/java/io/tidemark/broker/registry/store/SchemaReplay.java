@@ -8,13 +8,15 @@ import io.tidemark.broker.registry.state.RegistryJson;
 import io.tidemark.broker.registry.state.RegistryRecord;
 import io.tidemark.broker.registry.state.SubjectVersion;
 import io.tidemark.common.text.Printable;
+import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.RecordInput;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,32 +44,56 @@ final class SchemaReplay {
 
     RegistryImage apply(RegistryImage before, MemoryRecords records) {
         RegistryImage image = before;
-        for (RecordBatch batch : records.batches()) {
-            if (batch.isControlBatch())
-                continue;
-            try (CloseableIterator<Record> each = batch.streamingIterator(BufferSupplier.NO_CACHING)) {
-                while (each.hasNext())
-                    image = apply(image, each.next());
-            }
+        ByteBuffer bytes = records.buffer();
+        RecordBatch batch = new RecordBatch();
+        for (int at = bytes.position(); at < bytes.limit(); at += batch.sizeInBytes()) {
+            if (!batch.wrap(bytes, at).isControl() && batch.recordCount() > 0)
+                image = apply(image, batch);
         }
         return image;
     }
 
-    private RegistryImage apply(RegistryImage image, Record stored) {
+    private RegistryImage apply(RegistryImage before, RecordBatch batch) {
+        RegistryImage image = before;
+        try (RecordInput in = new RecordInput(batch)) {
+            for (int i = 0; i < batch.recordCount(); i++) {
+                in.next(Long.MAX_VALUE);
+                long offset = batch.baseOffset() + in.offsetDelta();
+                long timestampMs = batch.isLogAppendTime() ? batch.maxTimestamp()
+                        : batch.baseTimestamp() + in.timestampDelta();
+                // A compressed record can be large enough to exhaust the heap of every node, at every start.
+                if (in.remaining() > SchemaTopic.MAX_MESSAGE_BYTES)
+                    report(offset,
+                            "It has more than " + SchemaTopic.MAX_MESSAGE_BYTES + " bytes. It is skipped.");
+                else
+                    image = apply(image, offset,
+                            new SimpleRecord(timestampMs, in.bytes(in.number()), in.bytes(in.number())));
+                in.skipRemaining();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return image;
+    }
+
+    private RegistryImage apply(RegistryImage image, long offset, SimpleRecord stored) {
         JsonNode key = null;
         JsonNode value = null;
         try {
-            key = RegistryJson.parse(stored.hasKey() ? Utils.utf8(stored.key()) : "");
-            value = stored.hasValue() ? RegistryJson.parse(Utils.utf8(stored.value())) : null;
+            key = RegistryJson.parse(stored.key() == null ? "" : Utils.utf8(stored.key()));
+            value = stored.value() == null ? null : RegistryJson.parse(Utils.utf8(stored.value()));
             RegistryRecord record = SchemaRecordFormat.decode(key, value, stored.timestamp());
             if (record instanceof RegistryRecord.PutVersion(SubjectVersion version))
-                checkConflicts(image, version, stored.offset());
+                checkConflicts(image, version, offset);
             return record == null ? image : image.after(record);
         } catch (RegistryException e) {
-            report(stored.offset(), e.getMessage() + " It is skipped.");
-            return key == null ? image
-                    : image.afterUnreadable(SchemaRecordFormat.versionKey(key),
-                            value == null ? 0 : value.path("id").asInt());
+            // A tombstone is how an operator removes an invalid record.
+            if (stored.value() != null)
+                report(offset, e.getMessage() + " It is skipped.");
+            if (key == null || !SchemaRecordFormat.isVersionKey(key))
+                return image;
+            return image.afterUnreadable(SchemaRecordFormat.versionKey(key),
+                    value == null ? 0 : value.path("id").asInt());
         }
     }
 

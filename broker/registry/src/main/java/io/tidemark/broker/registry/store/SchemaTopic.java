@@ -28,7 +28,7 @@ final class SchemaTopic {
 
     static final String NAME = RegistryTopic.NAME;
 
-    private static final int MAX_MESSAGE_BYTES = 8 << 20;
+    static final int MAX_MESSAGE_BYTES = 8 << 20;
     private static final int SEGMENT_BYTES = 100 << 20;
     /** Records cannot be read without their schema, and schemas are few, so each is flushed. */
     private static final Map<String, String> CONFIGS = Map.of(

@@ -25,6 +25,7 @@ class RegistryStorageTest {
         registry.call("PUT /mode/s", "{'mode':'READONLY'}");
 
         assertThat(registry.topic.records()).map(each -> each.replace('"', '\'')).containsExactly(
+                "{'keytype':'CONTEXT','tenant':'default','context':'.','magic':0} {'tenant':'default','context':'.','maxId':1}",
                 "{'keytype':'SCHEMA','subject':'s','version':1,'magic':1} {'subject':'s','version':1,'id':1,'guid':'"
                         + guid + "','schema':'\\'int\\'','deleted':false}",
                 "{'keytype':'CONFIG','subject':null,'magic':0} {'subject':null,'compatibilityLevel':'FULL'}",
@@ -84,6 +85,32 @@ class RegistryStorageTest {
 
         assertThat(registry.topic.records()).hasSize(1);
         assertThat(registry.register("s", "'string'")).isEqualTo("2 v1");
+    }
+
+    @Test
+    void anIdIsNotUsedAgainAfterAProducerHasRemovedItsRecord() {
+        registry.register("s", "'int'");
+        registry.store("{'keytype':'SCHEMA','subject':'s','version':1,'magic':1}", null);
+        registry.restart(Long.MAX_VALUE);
+
+        assertThat(registry.register("s", "'string'")).isEqualTo("2 v1");
+    }
+
+    @Test
+    void recordsThatWereMeantForAnotherTopicTakeNeitherIdsNorMemory() {
+        for (int i = 0; i < 20; i++)
+            registry.store("{'order':" + i + "}", "{'id':2147483647}");
+        registry.restart(2_000);
+
+        assertThat(registry.register("s", "'int'")).isEqualTo("1 v1");
+    }
+
+    @Test
+    void aRecordThatIsLargerThanAnySchemaIsSkipped() {
+        registry.storeVersion("huge", 1, body("x".repeat(9 << 20), "'id':1"));
+        registry.storeVersion("s", 1, body("'int'", "'id':2"));
+
+        assertThat(registry.call("GET /subjects")).isEqualTo("['s']");
     }
 
     @Test

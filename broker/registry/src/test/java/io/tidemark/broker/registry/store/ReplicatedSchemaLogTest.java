@@ -111,6 +111,18 @@ class ReplicatedSchemaLogTest {
     }
 
     @Test
+    void theIdsOfADeletedTopicAreNotGivenOutAgain() throws Exception {
+        Uuid first = broker.topic(SchemaTopic.NAME, 1, COMPACT);
+        SchemaStore store = newStore();
+        store.submit(SchemaStoreTest.register("s", "lost")).join();
+        broker.delete(SchemaTopic.NAME, first, 1);
+        broker.topic(SchemaTopic.NAME, 1, COMPACT);
+        context.metadataShard().execute(logs.getFirst()::onMetadataChange);
+
+        assertThat(store.submit(SchemaStoreTest.register("s", "next")).join().id()).isEqualTo(2);
+    }
+
+    @Test
     void nothingIsWrittenToATopicWithRetention() throws Exception {
         broker.topic(SchemaTopic.NAME, 1, Map.of("cleanup.policy", "compact,delete"));
 

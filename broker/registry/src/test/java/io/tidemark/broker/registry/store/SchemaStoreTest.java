@@ -83,6 +83,17 @@ class SchemaStoreTest {
     }
 
     @Test
+    void aTombstoneRemovesAnInvalidRecordWithoutCountingAsOne() {
+        SimulatedSchemaTopic topic = new SimulatedSchemaTopic(1);
+        topic.produce("hello", "world");
+        topic.produce("hello", null);
+        SchemaStore node = topic.newNode(MemoryBudget.unlimited());
+        topic.await(node.latest());
+
+        assertThat(node.invalidRecords()).isEqualTo(1);
+    }
+
+    @Test
     void aDeletionWhoseOutcomeIsUnknownIsNotRepeated() {
         SimulatedSchemaTopic topic = new SimulatedSchemaTopic(1);
         SchemaStore node = topic.newNode(MemoryBudget.unlimited());

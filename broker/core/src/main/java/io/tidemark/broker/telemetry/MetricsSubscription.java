@@ -1,10 +1,12 @@
 package io.tidemark.broker.telemetry;
 
+import com.google.re2j.PatternSyntaxException;
 import io.tidemark.common.config.key.ClientMetricsKeys;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DefaultValue;
 import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.metadata.image.ConfigImage;
+import io.tidemark.common.text.ClientPattern;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,16 +45,19 @@ record MetricsSubscription(List<String> metrics, int intervalMs, Map<String, Pre
      */
     private static Predicate<String> matcher(String regularExpression) {
         try {
-            com.google.re2j.Pattern linear = com.google.re2j.Pattern.compile(regularExpression);
-            return linear::matches;
-        } catch (com.google.re2j.PatternSyntaxException unsupported) {
+            return ClientPattern.compile(regularExpression)::matches;
+        } catch (PatternSyntaxException unsupported) {
             return Pattern.compile(regularExpression).asMatchPredicate();
         }
     }
 
     /** Returns whether it selects a client with these properties. */
     boolean selects(Map<String, String> properties) {
-        return match.entrySet().stream()
-                .allMatch(each -> each.getValue().test(properties.getOrDefault(each.getKey(), "")));
+        try {
+            return match.entrySet().stream()
+                    .allMatch(each -> each.getValue().test(properties.getOrDefault(each.getKey(), "")));
+        } catch (PatternSyntaxException tooComplex) {
+            return false;
+        }
     }
 }

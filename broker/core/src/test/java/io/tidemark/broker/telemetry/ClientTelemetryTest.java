@@ -87,6 +87,18 @@ class ClientTelemetryTest {
     }
 
     @Test
+    void aSubscriptionWithHugeRepetitionsIsNotExpanded() {
+        subscribe("huge", Map.of("metrics", "*", "match", "client_id=b|((a{1000}){1000}){1000}"));
+        assertThat(ask(NEW, "b").requestedMetrics()).containsExactly("*");
+    }
+
+    @Test
+    void aSubscriptionThatOverflowsTheStackSelectsNobody() {
+        subscribe("recursive", Map.of("metrics", "*", "match", "client_id=x" + "(a?){1000}".repeat(49)));
+        assertThat(ask(NEW, "xy").requestedMetrics()).isEmpty();
+    }
+
+    @Test
     void aClientIsToldWhatToPush() {
         GetTelemetrySubscriptionsResponseData agreed = ask(NEW, "app-1");
 

@@ -7,6 +7,7 @@ import com.google.re2j.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,10 +26,26 @@ class ClientPatternTest {
     @ValueSource(strings = {"((a{1000}){1000}){1000}", "((a{1,1000}){1000,})*", "(a{1000}[)]){1000}",
         "(a{1000}[])]){1000}",
         "(a{1000}[[:alpha:])]){1000}", "(a{1000}\\)){1000}", "(a{1000}\\Q)\\E){1000}", "a{1000}(?i){1000}",
-        "a{1000}\\Q\\E{1000}"})
+        "a{1000}\\Q\\E{1000}", "[!-[:alpha:](a{1000}){1000}]", "({00}{1000}){1000}"})
     void nestedRepetitionsAreRefusedBeforeTheyAreExpanded(String expression) {
         assertThatThrownBy(() -> ClientPattern.compile(expression)).isInstanceOf(PatternSyntaxException.class)
                 .hasMessageContaining("too complex");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"(?i)\u1c80", "(?si:\\x{01c88})", "(?i)\\Q\u1c84", "(?i)[a-\\x{ffff}]",
+        "(?i)[^]-\uffff"})
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void lettersWhoseCaseFoldingNeverEndsAreRefused(String expression) {
+        assertThatThrownBy(() -> ClientPattern.compile(expression)).isInstanceOf(PatternSyntaxException.class)
+                .hasMessageContaining("U+1C80");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"(?i)Ä-[一-龥]\\(", "[!-\\x{ffff}]+", "(?P<a>\\pL)(-)(?:.)[(]",
+        "(?<a>.*)()\\Q(\\E"})
+    void otherLettersAndGroupsAreMatched(String expression) {
+        assertThat(ClientPattern.compile(expression).matches("ä-订(")).isTrue();
     }
 
     @Test

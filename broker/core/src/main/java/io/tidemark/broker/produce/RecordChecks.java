@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.compress.Lz4BlockInputStream;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.jspecify.annotations.Nullable;
 
@@ -161,11 +163,17 @@ public final class RecordChecks {
         if (!CompressionHeaderCheck.isPlausible(codec, records))
             throw new IOException("the data does not match the codec");
         DecompressionBuffers decompressionBuffers = DecompressionBuffers.ofThread();
-        try (InputStream in = Compression.of(codec).build().wrapForInput(records, RecordBatch.MAGIC,
-                decompressionBuffers.buffers())) {
+        try (InputStream in = decompressing(codec, records, decompressionBuffers.buffers())) {
             readAll(new RecordScanner(in, decompressionBuffers.window(), maxRecordBytes(),
                     maxUnpackedBytes(batch.sizeInBytes())));
         }
+    }
+
+    /** Kafka's wrapper for LZ4 ends at an empty block, and would hide what other clients read behind it. */
+    private static InputStream decompressing(CompressionType codec, ByteBuffer records,
+            BufferSupplier buffers) throws IOException {
+        return codec == CompressionType.LZ4 ? new Lz4BlockInputStream(records, buffers, false)
+                : Compression.of(codec).build().wrapForInput(records, RecordBatch.MAGIC, buffers);
     }
 
     /** Returns the maximum record size. Compaction has to hold a record in memory. */

@@ -226,9 +226,12 @@ final class RecordScanner {
         return read();
     }
 
-    /** Returns whether there are no more bytes. */
+    /** Returns whether there are no more bytes. Empty blocks of compressed data may only follow the last record. */
     boolean isAtEnd() throws IOException {
-        return !window.hasRemaining() && !refill();
+        int got = window.remaining();
+        while (got == 0)
+            got = refill();
+        return got < 0;
     }
 
     private void skip(long bytes) throws IOException {
@@ -271,22 +274,22 @@ final class RecordScanner {
     }
 
     private void fill() throws IOException {
-        if (!refill())
+        if (refill() <= 0)
             throw new EOFException("the records are truncated");
     }
 
-    /** Reads the next bytes into the window, which must be empty; returns false if there are none. */
-    private boolean refill() throws IOException {
+    /** Reads the next bytes into the window, which must be empty; returns their number, or -1 at the end. */
+    private int refill() throws IOException {
         if (in == null)
-            return false;
+            return -1;
         bytesBeforeWindow = read();
         window.clear().limit(0);
         int got = in.read(window.array(), window.arrayOffset(), window.capacity());
         if (got <= 0)
-            return false;
+            return got;
         if (bytesBeforeWindow + got > maxBytes)
             throw new TooLarge("the records decompress to more than " + maxBytes + " bytes");
         window.limit(got);
-        return true;
+        return got;
     }
 }

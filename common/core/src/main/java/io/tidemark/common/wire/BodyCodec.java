@@ -45,7 +45,8 @@ public final class BodyCodec {
                 bytes);
     }
 
-    private ApiMessage read(ApiMessage message, Schema schema, short version, ByteBuffer bytes) {
+    /** As {@link #readRequest}, for any message; {@code schema} is that of {@code version}. */
+    public <M extends ApiMessage> M read(M message, Schema schema, short version, ByteBuffer bytes) {
         if (bytes.hasRemaining())
             Framer.checked(bytes.remaining(), limits);
         ByteBuf wrapped = Unpooled.wrappedBuffer(bytes.duplicate());

@@ -2,6 +2,7 @@ package io.tidemark.broker.group.classic;
 
 import com.google.protobuf.ByteString;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.Set;
 import org.apache.kafka.common.message.ConsumerProtocolSubscription;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -20,8 +21,8 @@ final class Subscription {
         try {
             if (bytes.getShort() < 0)
                 return null;
-            // All later versions begin with the fields of version 0.
-            return Set.copyOf(
+            // All later versions begin with the fields of version 0. Unlike Set.copyOf, a HashSet stays fast when names collide.
+            return new HashSet<>(
                     new ConsumerProtocolSubscription(new ByteBufferAccessor(bytes), (short) 0).topics());
         } catch (RuntimeException e) {
             return null;

@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import io.tidemark.broker.group.state.PartitionSet;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.image.TopicsImage;
+import io.tidemark.common.wire.BodyCodec;
+import io.tidemark.common.wire.WireLimits;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,7 +14,6 @@ import java.util.Map;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerProtocolAssignment;
 import org.apache.kafka.common.message.ConsumerProtocolSubscription;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,8 @@ final class EmbeddedProtocol {
 
     /** All clients read this version of an assignment; later ones have the same fields. */
     private static final short ASSIGNMENT_VERSION = 0;
+    /** The decoder of requests has seen these messages only as bytes, so it has not applied its limits to them. */
+    private static final BodyCodec CODEC = new BodyCodec(WireLimits.REQUESTS);
 
     /**
      * A subscription.
@@ -47,12 +50,12 @@ final class EmbeddedProtocol {
     static @Nullable Subscribed subscription(ByteString metadata, TopicsImage topics) {
         ByteBuffer bytes = metadata.asReadOnlyByteBuffer();
         try {
-            short version = bytes.getShort();
+            short version = (short) Math.min(bytes.getShort(),
+                    ConsumerProtocolSubscription.HIGHEST_SUPPORTED_VERSION);
             if (version < 0)
                 return null;
-            ConsumerProtocolSubscription read = new ConsumerProtocolSubscription(
-                    new ByteBufferAccessor(bytes),
-                    (short) Math.min(version, ConsumerProtocolSubscription.HIGHEST_SUPPORTED_VERSION));
+            ConsumerProtocolSubscription read = CODEC.read(new ConsumerProtocolSubscription(),
+                    ConsumerProtocolSubscription.SCHEMAS[version], version, bytes);
             Map<Uuid, List<Integer>> owned = new HashMap<>();
             read.ownedPartitions().forEach(each -> add(owned, each.topic(), each.partitions(), topics));
             return new Subscribed(read.topics().stream().sorted().distinct().toList(),
@@ -71,8 +74,8 @@ final class EmbeddedProtocol {
             if (bytes.getShort() < 0)
                 return null;
             Map<Uuid, List<Integer>> assigned = new HashMap<>();
-            ConsumerProtocolAssignment read = new ConsumerProtocolAssignment(new ByteBufferAccessor(bytes),
-                    ASSIGNMENT_VERSION);
+            ConsumerProtocolAssignment read = CODEC.read(new ConsumerProtocolAssignment(),
+                    ConsumerProtocolAssignment.SCHEMAS[ASSIGNMENT_VERSION], ASSIGNMENT_VERSION, bytes);
             read.assignedPartitions()
                     .forEach(each -> add(assigned, each.topic(), each.partitions(), topics));
             return new Assigned(PartitionSet.of(assigned),

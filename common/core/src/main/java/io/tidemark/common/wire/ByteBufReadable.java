@@ -1,6 +1,7 @@
 package io.tidemark.common.wire;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.tidemark.common.wire.MalformedFrame.Reason;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -144,6 +145,11 @@ final class ByteBufReadable implements Readable {
         }
         chargeValues(1);
         String text = buf.toString(buf.readerIndex(), length, StandardCharsets.UTF_8);
+        // A byte that is not UTF-8 becomes three when the text is written again, to a response or to the controller.
+        if (length > Short.MAX_VALUE / 3 && ByteBufUtil.utf8Bytes(text) > Short.MAX_VALUE) {
+            throw new MalformedFrame(Reason.STRING_TOO_LONG,
+                    "a string of " + length + " bytes that are not UTF-8");
+        }
         buf.skipBytes(length);
         return text;
     }
@@ -154,6 +160,10 @@ final class ByteBufReadable implements Readable {
         if (++taggedFields > limits.maxTaggedFields()) {
             throw new MalformedFrame(Reason.TOO_MANY_TAGGED_FIELDS,
                     "more than " + limits.maxTaggedFields() + " unknown tagged fields");
+        }
+        // KIP-482 requires this order. kafka-clients checks it only when it writes the message again.
+        if (fields != null && !fields.isEmpty() && tag <= fields.getLast().tag()) {
+            throw new MalformedFrame(Reason.CONTENT, "tag " + tag + " after tag " + fields.getLast().tag());
         }
         return Readable.super.readUnknownTaggedField(fields, tag, size);
     }

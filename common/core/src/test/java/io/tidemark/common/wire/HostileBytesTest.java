@@ -15,7 +15,9 @@ import java.util.EnumMap;
 import java.util.Map;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.Message;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -115,7 +117,10 @@ class HostileBytesTest {
         }
     }
 
-    /** kafka-clients must reject the same frames, except for lengths of 2^31 and more, which it treats as null. */
+    /**
+     * kafka-clients must fail to read the same frames or to write them again, except for lengths of 2^31 and more, which
+     * it treats as null.
+     */
     private static void expectRefused(Reason reason, Hostile hostile) {
         byte[] bytes = hostile.bytes();
         if (reason == Reason.LENGTH || bytes.length < Long.BYTES) {
@@ -126,7 +131,9 @@ class HostileBytesTest {
                 ? new MessageVersion(ApiKeys.forId(header.getShort()), true, header.getShort())
                 : versioned(hostile.of(), answeredVersion(hostile));
         try {
-            Decoding.byKafka(of, bytes);
+            Message read = of.newHeader();
+            read.read(new ByteBufferAccessor(ByteBuffer.wrap(bytes)), of.headerVersion());
+            Frames.byKafka(of, read, Decoding.byKafka(of, bytes));
         } catch (RuntimeException e) {
             return;
         }

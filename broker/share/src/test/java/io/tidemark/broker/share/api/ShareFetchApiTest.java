@@ -295,8 +295,7 @@ class ShareFetchApiTest {
                 request("one", 0).setGroupId("~".repeat(20_000)).setMaxWaitMs(0));
         Arrays.fill(frame, 1_000, frame.length - 1_000, (byte) 0xff);
         client.send(frame);
-        assertThat(error(broker.receive(client, ApiKeys.SHARE_FETCH, VERSION)))
-                .isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(client.isClosed()).isTrue();
     }
 
     @Test

@@ -44,8 +44,8 @@ public sealed interface Position {
     }
 
     /**
-     * Parses one of {@link #FORMS}, or a form of similar tools that means the same; throws {@link DateTimeException} or
-     * {@link NumberFormatException} for others.
+     * Parses one of {@link #FORMS}, or a form of similar tools that means the same; throws {@link DateTimeException},
+     * {@link NumberFormatException} or {@link ArithmeticException} for others.
      */
     static Position parse(String text, Clock clock) {
         return switch (text.toLowerCase(Locale.ROOT)) {
@@ -92,7 +92,7 @@ public sealed interface Position {
                                 .formatted(text, text.toLowerCase(Locale.ROOT)));
             try {
                 return parse(text, SystemClock.INSTANCE);
-            } catch (DateTimeException | NumberFormatException e) {
+            } catch (DateTimeException | NumberFormatException | ArithmeticException e) {
                 throw new TypeConversionException("'" + text + "' is none of " + FORMS);
             }
         }

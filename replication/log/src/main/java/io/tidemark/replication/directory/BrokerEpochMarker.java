@@ -49,6 +49,11 @@ final class BrokerEpochMarker {
         }
     }
 
+    /** Returns whether the last broker that used the directory may have run an earlier release. */
+    static boolean isOfEarlierRelease(Disk disk, Path logDirectory) throws IOException {
+        return disk.exists(logDirectory.resolve(FILE_NAME)) && !areDeletionsMarked(disk, logDirectory);
+    }
+
     /** Returns the epoch of the last process that used the directory if none of its writes are lost, otherwise -1. */
     static long read(Disk disk, Path logDirectory) throws IOException {
         String bootId = disk.bootId();

@@ -4,6 +4,7 @@ import io.tidemark.common.port.BoundedPool;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.StopRequest;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.log.ClosedLogState;
 import io.tidemark.replication.log.LogClosing;
 import io.tidemark.replication.log.LogConfig;
@@ -98,10 +99,23 @@ final class LogDirectoryLoader {
             }
             previousRun.retainOnly(partitions);
             exactStarts = previousRun.readExactStarts();
+            if (BrokerEpochMarker.isOfEarlierRelease(setup.disk(), directory.path()))
+                clearGaplessMarkers(partitions);
             openAll(partitions);
             stop.check(); // Before writing anything that depends on all logs.
         } catch (IOException e) {
             directory.fail(e);
+        }
+    }
+
+    /** An earlier release keeps the marker when it writes a gap, which a recovery would then take for damage. */
+    private void clearGaplessMarkers(List<TopicPartition> partitions) throws IOException {
+        for (TopicPartition each : partitions) {
+            Path path = directory.path().resolve(PartitionDirectoryName.ofLog(each).toString());
+            if (setup.disk().exists(path.resolve(LogMarker.GAPLESS.fileName))) {
+                LogMarker.GAPLESS.clear(setup.disk(), path);
+                setup.disk().syncDirectory(path);
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package io.tidemark.replication.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.compaction.KeyOffsets;
 import io.tidemark.replication.compaction.LogCleaning;
@@ -333,6 +334,16 @@ class LogCleaningTest {
         it.disk.flipBit(it.log.directory().resolve("00000000000000000000.log"), 8 * (position + 6));
         it.restart(LogConfig.DEFAULT);
         assertThat(it.log.logEndOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void theMarkerIsNoEvidenceOnceAnEarlierReleaseHasUsedTheDirectory() throws Exception {
+        it.replicate(0, "a=0").replicate(19, "a=19");
+        LogMarker.GAPLESS.set(it.disk, it.log.directory());
+        new AtomicFile(it.disk, it.log.directory().resolveSibling(".tidemark_epoch"))
+                .write("7 " + it.disk.bootId());
+        it.restart(LogConfig.DEFAULT);
+        assertThat(it.records()).containsExactly("0:a=0", "19:a=19");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.tidemark.controller.identity;
 
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
@@ -38,6 +39,7 @@ public final class ControllerHandshake implements Handshake {
     public HelloRequest hello() {
         return HelloRequest.newBuilder().setClusterId(self.clusterId()).setNodeId(self.nodeId())
                 .setDirectoryId(DirectoryIds.of(self.directoryId())).setAdoptionId(self.adoptionId())
+                .addAllFeatures(KnownControllers.toRanges(KnownFeatures.OF_CONTROLLERS))
                 .setMetadataEndOffset(committed.get().endOffset()).build();
     }
 
@@ -72,7 +74,9 @@ public final class ControllerHandshake implements Handshake {
             return peer + " rejected this node: " + response.getRefusal();
         String other = response.getClusterId();
         if (other.isEmpty() || self.clusterId().isEmpty() || other.equals(self.clusterId()))
-            return validateDirectory(response);
+            return HelloHandler
+                    .missingLevel(response.getNodeId(), response.getFeaturesList(), committed.get())
+                    .orElse(validateDirectory(response));
         return ("Controller %d at %s belongs to cluster %s, but this one to cluster %s: correct"
                 + " controller.quorum.voters.")
                 .formatted(response.getNodeId(), peer, other, self.clusterId());

@@ -5,16 +5,19 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.controller.call.ActiveController;
 import io.tidemark.controller.call.CallStatus;
+import io.tidemark.controller.call.FeatureRange;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.call.VoterAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Handles hellos. Refuses a node of another cluster, and a voter whose directory is not the one that the cluster
- * knows: it has lost its votes and could vote twice. All other nodes get the list of voters. Stateless.
+ * Handles hellos. Refuses a node of another cluster, a controller that lacks the level of the metadata, and a voter
+ * whose directory is not the one that the cluster knows: it has lost its votes and could vote twice.
+ * All other nodes get the list of voters. Stateless.
  */
 public final class HelloHandler {
     private final ControllerIdentity self;
@@ -79,9 +82,17 @@ public final class HelloHandler {
                     .formatted(hello.getNodeId(), self.directoryId());
         if (!DirectoryIds.isForeignTo(committed, hello.getNodeId(), hello.getDirectoryId(),
                 hello.getMetadataEndOffset()))
-            return "";
+            return missingLevel(hello.getNodeId(), hello.getFeaturesList(), committed).orElse("");
         return lostDirectory(hello.getNodeId(), DirectoryIds.knownTo(committed, hello.getNodeId()),
                 directory);
+    }
+
+    /** The refusal of a controller of an earlier release: as the active one it would ignore a part of the metadata. */
+    static Optional<String> missingLevel(int nodeId, List<FeatureRange> announced, ClusterImage committed) {
+        return KnownFeatures.refusalOfController(nodeId,
+                announced.isEmpty() ? KnownFeatures.OF_EARLIER_CONTROLLERS
+                        : KnownControllers.toFeatures(announced),
+                committed);
     }
 
     private static boolean differ(String id, String own) {

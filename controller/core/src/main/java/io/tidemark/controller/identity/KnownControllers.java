@@ -48,11 +48,14 @@ public final class KnownControllers {
         if (byNode.size() >= MAX_CONTROLLERS && !byNode.containsKey(nodeId))
             return;
         ControllerInfo info = new ControllerInfo(directoryId,
-                hello.getFeaturesList().stream().limit(MAX_FEATURES).map(KnownControllers::toFeature)
-                        .toList(),
+                toFeatures(hello.getFeaturesList()),
                 VoterMessages.toVoter(hello.getAddress()));
         if (!info.equals(byNode.put(nodeId, info)))
             listener.run();
+    }
+
+    static List<SupportedFeature> toFeatures(List<FeatureRange> ranges) {
+        return ranges.stream().limit(MAX_FEATURES).map(KnownControllers::toFeature).toList();
     }
 
     private static SupportedFeature toFeature(FeatureRange range) {

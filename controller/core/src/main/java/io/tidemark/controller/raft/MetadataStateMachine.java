@@ -14,6 +14,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ContradictingRecord;
+import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.ReplayedBatch;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.port.FaultHandler;
@@ -22,6 +23,7 @@ import io.tidemark.controller.active.QuorumListener.Committed;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -110,11 +112,18 @@ final class MetadataStateMachine extends StateMachineAdapter {
                             image.endOffset()), null);
         MetadataBatch batch = parse(offset, bytes);
         ReplayedBatch replayed = replay(offset, batch);
+        Optional<String> unsupported = missingLevel(replayed.after());
+        if (unsupported.isPresent())
+            throw faults.handleFault(unsupported.get(), null);
         int moreVoters = replayed.after().quorum().voters().size() - image.quorum().voters().size();
         if (moreVoters != 0)
             snapshotGenerator.onVotersChanged(moreVoters < 0);
         image = replayed.after();
         add(new Committed(offset, bytes, batch, replayed));
+    }
+
+    private Optional<String> missingLevel(ClusterImage next) {
+        return KnownFeatures.refusalOfController(order.nodeId(), KnownFeatures.ALL, next);
     }
 
     /** Advances the offset over one of raft's own entries. */
@@ -232,6 +241,11 @@ final class MetadataStateMachine extends StateMachineAdapter {
         } catch (RaftRefused e) {
             refuse("The snapshot in " + reader.getPath() + " cannot be used: " + e.getMessage()
                     + "; remove this voter from the quorum, and add it again with an empty directory.");
+            return false;
+        }
+        Optional<String> unsupported = missingLevel(image);
+        if (unsupported.isPresent()) {
+            refuse(unsupported.get());
             return false;
         }
         ClusterImage snapshot = image;

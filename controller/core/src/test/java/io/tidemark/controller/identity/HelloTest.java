@@ -15,8 +15,11 @@ import io.tidemark.sim.SimulatedDisk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the exchange of hellos between controllers, and between brokers and controllers. */
 class HelloTest {
@@ -98,6 +101,27 @@ class HelloTest {
         HelloResponse response = new HelloHandler(identity(2, new Uuid(5, 5), "ours"), List::of)
                 .handle(caller.hello(), ClusterImage.EMPTY, ACTIVE);
         assertThat(caller.rejectionReason("somewhere", response)).contains("might vote twice");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, ANSWERED", "3, REFUSED"})
+    void aControllerOfAnEarlierReleaseIsRefusedOnceTheLevelIsRaised(int level, CallStatus expected) {
+        ClusterImage image = IMAGE.replay(Events.featureLevel("metadata.version", level));
+        HelloHandler handler = new HelloHandler(identity(1, DIRECTORY_1, "ours"), List::of);
+        HelloRequest broker = HelloRequest.newBuilder().setNodeId(2).build();
+        HelloRequest earlier = broker.toBuilder().setDirectoryId(DirectoryIds.of(DIRECTORY_2)).build();
+        assertThat(Stream.of(earlier, broker, hello(2, DIRECTORY_2, "ours")))
+                .extracting(each -> handler.handle(each, image, ACTIVE).getStatus())
+                .containsExactly(expected, CallStatus.ANSWERED, CallStatus.ANSWERED);
+    }
+
+    @Test
+    void theCallerRefusesAControllerThatLacksTheLevelToo() {
+        ControllerHandshake caller = new ControllerHandshake(identity(2, DIRECTORY_2, "ours"),
+                new KnownControllers(),
+                () -> IMAGE.replay(Events.featureLevel("metadata.version", 99)));
+        assertThat(caller.rejectionReason("somewhere", answer(caller.hello()))).contains("Controller 1",
+                "level 99 of metadata.version");
     }
 
     @Test

@@ -23,6 +23,7 @@ import io.tidemark.common.metadata.record.ScramCredentialRemoved;
 import io.tidemark.common.metadata.record.ScramMechanism;
 import io.tidemark.common.metadata.record.SnapshotHeader;
 import io.tidemark.common.metadata.record.TopicDeleted;
+import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.metadata.record.UuidValues;
 import org.apache.kafka.common.Uuid;
 
@@ -309,8 +310,13 @@ public final class ImageReplay {
     }
 
     private void mirror(MetadataRecord record) {
-        if (record.hasMirroredTopicChanged())
-            topics.requireExists(record.getMirroredTopicChanged().getTopicId(), "is mirrored");
+        if (record.hasMirroredTopicChanged()) {
+            UuidValue topicId = record.getMirroredTopicChanged().getTopicId();
+            // A release without mirrors keeps the record in its snapshots after the topic is deleted.
+            if (loading && !topics.has(topicId))
+                return;
+            topics.requireExists(topicId, "is mirrored");
+        }
         mirrors = switch (record.getEventCase()) {
             case MIRROR_CHANGED -> mirrors.changed(record.getMirrorChanged());
             case MIRROR_REMOVED -> mirrors.removed(record.getMirrorRemoved());

@@ -3,6 +3,7 @@ package io.tidemark.common.metadata.image;
 import io.tidemark.common.metadata.record.SupportedFeature;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The features and levels that this release supports (KIP-584), as a node registers them. */
@@ -61,6 +62,10 @@ public final class KnownFeatures {
             .concat(ALL.stream(), Stream.of(feature(DAMAGED_REPLICAS, 1, 1), feature(FULL_REPLICAS, 1, 1)))
             .toList();
 
+    /** The most that a controller supports whose hello names no features. */
+    public static final List<SupportedFeature> OF_EARLIER_CONTROLLERS = List
+            .of(feature(METADATA_VERSION, 1, 2));
+
     /** Whether groups may use the newer protocol of consumers (KIP-848). */
     public static boolean hasConsumerGroups(ClusterImage image) {
         return image.features().level(GROUP_VERSION) > 0;
@@ -80,6 +85,17 @@ public final class KnownFeatures {
     public static boolean isSupportedByVoters(ClusterImage image, String name, int level) {
         return image.quorum().voters().values().stream()
                 .allMatch(voter -> isAmong(voter.getFeaturesList(), name, level));
+    }
+
+    /** Returns why a controller with these features must not use an image, as a sentence; empty if it may. */
+    public static Optional<String> refusalOfController(int nodeId, List<SupportedFeature> features,
+            ClusterImage image) {
+        int level = image.features().level(METADATA_VERSION);
+        return level == 0 || isAmong(features, METADATA_VERSION, level) ? Optional.empty()
+                : Optional.of(
+                        "Controller %d does not support level %d of %s, which the cluster has and cannot lower:"
+                                .formatted(nodeId, level, METADATA_VERSION)
+                                + " start it with the release that has raised the level, or a later one.");
     }
 
     /** Whether a level is within the range of one of these features. */

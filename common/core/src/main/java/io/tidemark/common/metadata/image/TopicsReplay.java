@@ -103,6 +103,10 @@ final class TopicsReplay {
         return names.get(name) != null;
     }
 
+    boolean has(UuidValue id) {
+        return find(UuidValues.toUuid(id)) != null;
+    }
+
     private MutableTopic require(UuidValue id, String what) {
         MutableTopic topic = last;
         if (topic != null && topic.image.id().getMostSignificantBits() == id.getHigh()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.MirrorRemoved;
+import io.tidemark.common.metadata.record.SnapshotHeader;
 import io.tidemark.common.metadata.text.MirrorEventFormatter;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
@@ -31,6 +32,16 @@ class MirrorsImageTest {
     void aPromotedTopicKeepsItsEraWhenItsMirrorIsRemoved() {
         assertThat(image.replay(Events.mirrored(ID, "m", true)).replay(REMOVED).mirrors().topic(ID))
                 .isEqualTo(Events.mirrored(ID, "", true).getMirroredTopicChanged());
+    }
+
+    /** A release without mirrors keeps their records as they came, at the end of its snapshots. */
+    @Test
+    void aSnapshotOfAnEarlierReleaseMayHaveTheStateOfADeletedTopic() {
+        ImageReplay snapshot = ImageReplay.ofSnapshot(SnapshotHeader.getDefaultInstance());
+        snapshot.replay(Events.record().setMirrorChanged(Events.mirror("m")).build());
+        snapshot.replay(Events.mirrored(ID, "m", false));
+        assertThat(snapshot.finish(9).after().mirrors())
+                .isEqualTo(image.replay(Events.topicDeleted(ID)).mirrors());
     }
 
     @Test

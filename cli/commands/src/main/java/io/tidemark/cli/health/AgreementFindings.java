@@ -21,7 +21,7 @@ final class AgreementFindings {
         List<HealthFinding> findings = new ArrayList<>(clocks(cluster.nodes()));
         List<HealthFinding> versions = versions(cluster.nodes());
         findings.addAll(versions);
-        if (versions.isEmpty())
+        if (versions.isEmpty() && cluster.nodes().stream().allMatch(each -> each.status() != null))
             findings.addAll(features(cluster.features()));
         return findings;
     }
@@ -70,7 +70,8 @@ final class AgreementFindings {
                                 each.level(),
                                 each.supported()),
                         "",
-                        "'tidemark features upgrade' raises it; do that when no downgrade is to be expected."))
+                        "'tidemark features upgrade' raises it; do that when the controllers run this"
+                                + " version too, and no downgrade is to be expected."))
                 .toList();
     }
 }

@@ -45,15 +45,32 @@ record DescribedTopic(TopicDescription topic, List<ConfigEntry> configs, TopicLo
                     BrokerIdList.text(BrokerIdList.of(each.isr())),
                     BrokerIdList.text(TopicSummary.outOfSync(each)));
         partitions.print(out, "  ");
-        Table sizes = new Table("LOG", "START", "END", "LOCAL SIZE", "REMOTE SIZE");
-        for (TopicPartitionInfo each : topic.partitions())
-            extent(each).ifPresent(log -> sizes.row(topic.name() + "-" + each.partition(), log.startOffset(),
-                    log.endOffset(), DataSize.format(log.localBytes()),
-                    log.remoteBytes() == null ? null : DataSize.format(log.remoteBytes())));
         Table settings = new Table("CONFIG", "VALUE", "SET FOR");
         configs.forEach(each -> settings.row(each.name(), ResourceConfigs.shownValue(each), setFor(each)));
         settings.print(out, "  ");
-        sizes.print(out, "  ");
+        sizes().print(out, "  ");
+    }
+
+    /** Has no rows if no leader reports its log, as with Kafka. */
+    private Table sizes() {
+        Table sizes = new Table("LOG", "START", "END", "LOCAL SIZE", "REMOTE SIZE", "UNKNOWN BECAUSE");
+        if (topic.partitions().stream().allMatch(each -> extent(each).isEmpty()))
+            return sizes;
+        for (TopicPartitionInfo each : topic.partitions()) {
+            String name = topic.name() + "-" + each.partition();
+            extent(each).ifPresentOrElse(
+                    log -> sizes.row(name, log.startOffset(), log.endOffset(),
+                            DataSize.format(log.localBytes()),
+                            log.remoteBytes() == null ? null : DataSize.format(log.remoteBytes()), null),
+                    () -> sizes.row(name, null, null, null, null, whyUnknown(each)));
+        }
+        return sizes;
+    }
+
+    private static String whyUnknown(TopicPartitionInfo partition) {
+        return TopicPartitions.hasLeader(partition)
+                ? "broker " + partition.leader().id() + " did not answer, or runs an earlier release"
+                : "it has no leader";
     }
 
     Record json() {

@@ -229,6 +229,14 @@ class ClusterDiagnosisTest {
     }
 
     @Test
+    void noHigherLevelIsAdvisedWhileTheVersionOfANodeIsUnknown() {
+        ClusterFixture fixture = new ClusterFixture().feature(new ObservedFeature("metadata.version", 1, 2))
+                .silent(3);
+        assertThat(fixture.findings()).isNotEmpty()
+                .noneMatch(each -> each.text().contains("features upgrade"));
+    }
+
+    @Test
     void aTopicWithNoMoreReplicasThanItsMinimumTakesWritesButHasNoReserve() {
         for (int minimum : List.of(2, 3)) {
             HealthFinding tight = only(new ClusterFixture()

@@ -63,6 +63,7 @@ final class MigrationWorkload implements AutoCloseable {
     private static final int PATIENCE_MS = 300_000;
 
     private final Path directory;
+    private final String streamsProtocol;
     private final Queue<Row> lines = new ConcurrentLinkedQueue<>();
     private final Queue<Row> stock = new ConcurrentLinkedQueue<>();
     private final Queue<Row> committedPayments = new ConcurrentLinkedQueue<>();
@@ -76,7 +77,12 @@ final class MigrationWorkload implements AutoCloseable {
 
     /** @param directory for the state of Kafka Streams */
     MigrationWorkload(Path directory) {
+        this(directory, "classic");
+    }
+
+    MigrationWorkload(Path directory, String streamsProtocol) {
         this.directory = directory;
+        this.streamsProtocol = streamsProtocol;
     }
 
     static void createTopics(Map<String, Object> client, int replicas) throws Exception {
@@ -209,6 +215,7 @@ final class MigrationWorkload implements AutoCloseable {
     private Properties streamsSettings() throws IOException {
         Properties settings = new Properties();
         settings.putAll(client);
+        settings.put("group.protocol", streamsProtocol);
         settings.putAll(
                 Map.of("application.id", WORD_COUNT, "processing.guarantee", StreamsConfig.EXACTLY_ONCE_V2,
                         "default.key.serde", Serdes.StringSerde.class, "default.value.serde",

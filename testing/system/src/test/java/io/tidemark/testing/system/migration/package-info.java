@@ -1,4 +1,4 @@
-/** Tests the ways from a cluster of Apache Kafka to Tidemark, with one secured cluster and one workload. */
+/** Tests the ways to this version, from Apache Kafka and from earlier releases, with one workload. */
 @NullMarked
 package io.tidemark.testing.system.migration;
 

@@ -1,0 +1,111 @@
+package io.tidemark.testing.system.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.testing.cluster.Command;
+import io.tidemark.testing.cluster.NodeHosts;
+import io.tidemark.testing.system.migration.TopicContents.Row;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Starts this build on the files that earlier releases have written. An archive has a node's log directory, its remote
+ * store, and a list of what that release served from them. {@code -Dregenerate=true} writes the missing archives, with a
+ * build of their commit or with the distribution in {@code -Dupgrade.from}.
+ */
+class StoredFormatsIT {
+    /** Matches what a node logs about files that it cannot use as they are. */
+    static final Pattern DAMAGE = Pattern
+            .compile("(?i) (damaged|corrupt|are missing|rebuilding|stray|has changed since)");
+
+    private static final Path ARCHIVES = Path.of("src/test/resources/stored").toAbsolutePath();
+    private static final String CONTENTS = "contents.txt";
+
+    /** The writer's address stays in the metadata, so it is one at which no other test listens. */
+    private static final String WRITER_ADDRESS = "127.0.0.2";
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @CsvSource({"6143bf9, 1, stopped", "8c3dbce4, 2, stopped", "8c3dbce4, 2, killed"})
+    void theFilesOfAnEarlierReleaseOpenWhole(String commit, int level, String end) throws Exception {
+        Path archive = ARCHIVES.resolve(commit + "-" + end + ".tar.gz");
+        if (Boolean.getBoolean("regenerate") && !Files.exists(archive))
+            write(archive, System.getProperty("upgrade.from", commit), level > 1, end.equals("killed"));
+        Command.in(directory, "tar", "-xzmf", archive.toString(), "--no-same-owner").output();
+
+        try (ShopCluster cluster = ShopCluster.create(directory.toAbsolutePath(), 1, level > 1,
+                NodeHosts.LOOPBACK)) {
+            cluster.nodes().startAll();
+            assertThat(ClusterContents.of(cluster)).contains("feature metadata.version " + level)
+                    .containsExactlyElementsOf(Files.readAllLines(directory.resolve(CONTENTS)));
+            try (KafkaProducer<String, String> producer = beginTransaction(cluster, "committed")) {
+                producer.commitTransaction();
+            }
+            assertThat(TopicContents.read(cluster.user("shop"), MigrationWorkload.PAYMENTS,
+                    rows -> rows.stream().anyMatch(row -> row.value().equals("committed"))))
+                    .extracting(Row::value).doesNotContain("left open");
+            assertThat(Files.readAllLines(cluster.nodes().output(1))).noneMatch(DAMAGE.asPredicate());
+        }
+    }
+
+    private static KafkaProducer<String, String> beginTransaction(ShopCluster cluster, String value)
+            throws Exception {
+        Map<String, Object> settings = new HashMap<>(cluster.user("shop"));
+        settings.put("transactional.id", MigrationWorkload.PREFIX + "open");
+        KafkaProducer<String, String> producer = new KafkaProducer<>(settings, new StringSerializer(),
+                new StringSerializer());
+        producer.initTransactions();
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>(MigrationWorkload.PAYMENTS, "key", value)).get();
+        return producer;
+    }
+
+    private void write(Path archive, String release, boolean isFull, boolean isKilled) throws Exception {
+        Path home = directory.resolve("writer").toAbsolutePath();
+        try (ShopCluster cluster = ShopCluster.create(home, 1, isFull,
+                new Releases(release, WRITER_ADDRESS))) {
+            cluster.nodes().startAll();
+            cluster.provision();
+            if (!isKilled)
+                cluster.run("topics create wide --partitions 200"); // so that the stop writes .tidemark_closed_logs
+            load(cluster);
+            beginTransaction(cluster, "left open").close(Duration.ZERO);
+            Files.write(home.resolve(CONTENTS), ClusterContents.of(cluster));
+            if (isKilled)
+                cluster.nodes().process(1).kill();
+            else
+                assertThat(cluster.nodes().process(1).terminate()).isZero();
+        }
+        Command.in(home, "tar", "-czf", archive.toString(), "--exclude=.tidemark_ballast", "data-1", "store",
+                CONTENTS).output();
+    }
+
+    private static void load(ShopCluster cluster) throws Exception {
+        try (MigrationWorkload workload = new MigrationWorkload(cluster.directory(),
+                cluster.isFull() ? "streams" : "classic");
+                GroupReaders readers = new GroupReaders(cluster.user("shop"))) {
+            workload.start(cluster.user("shop"));
+            workload.keepWriting();
+            if (cluster.isFull()) {
+                readers.start();
+                cluster.awaitUploads();
+                readers.awaitCaughtUp();
+                readers.stop();
+            }
+            workload.keepWriting();
+            workload.stop();
+        }
+    }
+}

@@ -110,6 +110,7 @@
     <testcontainers.version>2.0.5</testcontainers.version>
     <selenium.version>4.55.0</selenium.version>
     <kerby.version>2.1.2</kerby.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <archunit.version>1.5.1</archunit.version>
     <error-prone.version>2.50.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>

@@ -20,6 +20,7 @@
     <module>conformance</module>
     <module>faults</module>
     <module>bench</module>
+    <module>fuzz</module>
     <module>system</module>
   </modules>
   <build>

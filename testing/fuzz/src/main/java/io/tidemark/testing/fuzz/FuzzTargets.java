@@ -1,0 +1,64 @@
+package io.tidemark.testing.fuzz;
+
+import io.tidemark.broker.search.BatchFuzzer;
+import io.tidemark.broker.search.FilterFuzzer;
+import io.tidemark.common.config.ConfigFuzzer;
+import io.tidemark.common.sasl.SaslFuzzer;
+import io.tidemark.common.schema.parse.PayloadFuzzer;
+import io.tidemark.common.schema.parse.SchemaFuzzer;
+import io.tidemark.common.text.PatternFuzzer;
+import io.tidemark.common.wire.RequestFuzzer;
+import io.tidemark.deploy.adopt.KafkaMetadataFuzzer;
+import io.tidemark.replication.tier.RemoteObjectFuzzer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/** The targets by their names, and the methods that {@code scripts/fuzz} and Jazzer call. */
+public final class FuzzTargets {
+    private static final SortedMap<String, Callable<FuzzTarget>> BY_NAME = new TreeMap<>(Map.of(
+            "batches", BatchFuzzer::new,
+            "config", ConfigFuzzer::new,
+            "filters", FilterFuzzer::new,
+            "kafka-metadata", KafkaMetadataFuzzer::new,
+            "patterns", PatternFuzzer::new,
+            "payloads", PayloadFuzzer::new,
+            "remote-objects", RemoteObjectFuzzer::new,
+            "requests", RequestFuzzer::new,
+            "sasl", SaslFuzzer::new,
+            "schemas", SchemaFuzzer::new));
+
+    private static @Nullable BoundedTarget running;
+
+    private FuzzTargets() {}
+
+    static List<String> names() {
+        return List.copyOf(BY_NAME.keySet());
+    }
+
+    static BoundedTarget create(String name) throws Exception {
+        return new BoundedTarget(Objects.requireNonNull(BY_NAME.get(name), name).call());
+    }
+
+    public static void main(String[] arguments) {
+        System.out.println(String.join(" ", names()));
+    }
+
+    /** Creates the target that the argument names, and writes its valid inputs to the folder {@code corpus}. */
+    public static void fuzzerInitialize(String[] arguments) throws Exception {
+        running = create(arguments[0]);
+        List<byte[]> inputs = running.target().validInputs();
+        for (int i = 0; i < inputs.size(); i++)
+            Files.write(Path.of("corpus", "valid-" + i), inputs.get(i));
+    }
+
+    public static void fuzzerTestOneInput(byte[] input) throws Exception {
+        Objects.requireNonNull(running).accepts(input);
+    }
+}

@@ -62,7 +62,7 @@ tls:
 # Logins by SCRAM-SHA-512, and ACLs. Needs TLS.
 auth:
   enabled: false
-  allowRemoval: false         # lets an upgrade or a rollback switch the logins off
+  allowRemoval: false         # lets these values switch off logins that the cluster had
   superUsers: []              # names
   # - name: billing
   #   existingSecret: billing-login
@@ -137,7 +137,7 @@ pods:
   priorityClassName: ""
   labels: {}
   annotations: {}
-  extraEnv: []
+  extraEnv: []                # keys belong in config, not in variables KAFKA_...
   extraVolumes: []
   extraVolumeMounts: []
   securityContext:            # on OpenShift, set the three ids to null

@@ -24,7 +24,7 @@ done
 
 if [[ $(< "$RUNNING/auth") == true && $AUTH != true && $AUTH_ALLOW_REMOVAL != true ]]; then
   refuse "the cluster requires logins, and these values would open it to everybody. Pass the values of auth again," \
-    "or set auth.allowRemoval=true."
+    "or upgrade with auth.allowRemoval=true."
 fi
 
 if ((CONTROLLERS < old_controllers)); then

@@ -2,6 +2,20 @@
 # Starts the pod's node with the settings that differ between pods. Arguments go to "tidemark node", such as --check.
 set -euo pipefail
 
+# The volume outlasts the release, and with it all that guard.sh compares.
+marker=$VOLUME/logins-required
+case $(< "${0%/*}/logins") in
+  required) [[ -e $marker ]] || touch "$marker" || true ;; # A node also starts on a full disk.
+  removed) rm -f "$marker" ;;
+  *)
+    if [[ -e $marker ]]; then
+      echo "The data on this volume requires logins, and these values would open it to everybody. Uninstall the release," \
+        "which keeps the data, and install it with the earlier values of tls and auth, or with auth.allowRemoval=true." >&2
+      exit 1
+    fi
+    ;;
+esac
+
 index=${POD_NAME##*-}
 host=$POD_NAME.$DOMAIN
 id=$((FIRST_CONTROLLER_ID + index))
@@ -31,6 +45,7 @@ if [[ -v ZONE ]]; then
   settings+=("broker.rack=${ZONE:?the pod has no zone. Before Kubernetes 1.35, racks.enabled needs racks.kubectlImage.}")
 fi
 
+export TIDEMARK_OPTS="${KAFKA_HEAP_OPTS:-} ${TIDEMARK_OPTS:-}"
 IFS=,
 settings+=("node.id=$id" "process.roles=${roles[*]}" "listeners=${listeners[*]}" "advertised.listeners=${advertised[*]}")
 exec tidemark node "${0%/*}/$COMPONENT.properties" "${settings[@]/#/--override=}" "$@"

@@ -6,6 +6,7 @@ data:
   {{ $component }}.properties: | {{- include "tidemark.serverProperties" (list $ $component) | indent 4 }}
   {{- end }}
   admin.properties: | {{- include "tidemark.adminProperties" . | nindent 4 }}
+  logins: {{ if .Values.auth.enabled }}required{{ else if .Values.auth.allowRemoval }}removed{{ else }}none{{ end }}
   start.sh: | {{- .Files.Get "files/start.sh" | trim | nindent 4 }}
   declared.sh: {{ include "tidemark.declared" . | toJson }}
 ---

@@ -70,6 +70,7 @@ spec:
           command: [bash, /etc/tidemark/start.sh]
           {{- include "tidemark.container" $ | nindent 10 }}
             - {name: COMPONENT, value: {{ $component }}}
+            - {name: VOLUME, value: /var/lib/tidemark}
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: HOST_IP, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}
             {{- if $readsNode }}

@@ -64,6 +64,7 @@ class ChartScriptsTest {
         Map<String, String> variables = RenderedChart.variables(set);
         variables.replace("POD_NAME", set.at("/metadata/name").asText() + "-" + index);
         variables.replace("HOST_IP", "2001:db8::1");
+        variables.replace("VOLUME", directory.toString());
         variables.replace("ZONE", zone);
         variables.replace("ZONE_FILE", Files.writeString(directory.resolve("zone"), zone).toString());
         return RenderedChart.bash(directory, PRINTS_ARGUMENTS, variables, directory + "/start.sh", "--check");
@@ -117,6 +118,38 @@ class ChartScriptsTest {
             assertThat(
                     hook("guard", RenderedChart.of("plain", tls, "--set=" + value + "=true"), FAILS).code())
                     .isZero();
+    }
+
+    /** No guard runs when a release is installed over the claims of an earlier one. */
+    @Test
+    void aVolumeThatRequiredLoginsIsOpenedOnlyOnPurpose() throws Exception {
+        assertThat(startFirstPod(RenderedChart.of("secured")).code()).isZero();
+
+        ProgramExit forgotten = startFirstPod(RenderedChart.of("plain"));
+        assertThat(forgotten.code()).isOne();
+        assertThat(forgotten.output()).contains("auth.allowRemoval").doesNotContain("--override");
+
+        assertThat(startFirstPod(RenderedChart.of("plain", "--set=auth.allowRemoval=true")).code()).isZero();
+        assertThat(startFirstPod(RenderedChart.of("plain")).code()).isZero();
+    }
+
+    private ProgramExit startFirstPod(RenderedChart chart) throws Exception {
+        chart.mount(directory);
+        return start(chart.get("StatefulSet", "tidemark"), 0, "a");
+    }
+
+    @Test
+    void theHeapIsSetAsInTheImage() throws Exception {
+        RenderedChart chart = RenderedChart.of("plain",
+                "--set=pods.extraEnv[0].name=KAFKA_HEAP_OPTS,pods.extraEnv[0].value=-Xmx1g");
+        chart.mount(directory);
+        Map<String, String> variables = RenderedChart.variables(chart.get("StatefulSet", "tidemark"));
+        variables.replace("VOLUME", directory.toString());
+
+        assertThat(
+                RenderedChart.bash(directory, "echo \"$TIDEMARK_OPTS\"", variables, directory + "/start.sh")
+                        .successfulOutput())
+                .contains("-Xmx1g");
     }
 
     @Test

@@ -22,7 +22,7 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
  * misspelled keys, and prefixes that match no listener or mechanism. Other settings without effect only cause a
  * warning. Immutable; safe on any thread.
  */
-final class IgnoredRestrictions {
+public final class IgnoredRestrictions {
     /** The keys without which a node admits more than with them. */
     static final List<String> RESTRICTING = withThoseOfFeatures("alter.config.policy.class.name",
             "authorizer.class.name",
@@ -137,7 +137,8 @@ final class IgnoredRestrictions {
                 : wrongPrefix(name, key, value, false);
     }
 
-    private static boolean restricts(String key, String value) {
+    /** Whether a node admits less with this value of a key than without it. */
+    public static boolean restricts(String key, String value) {
         return switch (key) {
             case "listeners" -> SECURED_ADDRESS.matcher(value).find();
             case "listener.security.protocol.map" ->

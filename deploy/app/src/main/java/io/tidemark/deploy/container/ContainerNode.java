@@ -4,6 +4,7 @@ import io.tidemark.broker.metrics.MonitoredNode;
 import io.tidemark.broker.metrics.MonitoringServer;
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.PrivateFiles;
+import io.tidemark.cli.cluster.PropertiesFile;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.SystemClock;
@@ -16,6 +17,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -43,10 +45,18 @@ public final class ContainerNode {
         return Boolean.parseBoolean(System.getenv("TIDEMARK_CONTAINER")) ? new ContainerNode() : null;
     }
 
-    /** Writes the node's file, unless the operator has. */
-    public void configure(Path file) throws CommandException, IOException {
-        if (!configures)
-            return;
+    /** Writes the node's file, unless the operator has, and checks the variables that do not end up in it. */
+    public void configure(Path file, Map<String, String> overrides) throws CommandException, IOException {
+        if (configures)
+            write(file);
+        if (!Files.isRegularFile(file) || !Files.isReadable(file))
+            return; // The loader reports that, with a remedy.
+        Map<String, String> settings = new HashMap<>(PropertiesFile.read(file));
+        settings.putAll(overrides);
+        new UnreadVariables(environment, settings).check().forEach(LOG::warn);
+    }
+
+    private void write(Path file) throws CommandException, IOException {
         ContainerSettings settings = new ContainerSettings(ROOT, new KafkaVariables(environment), data);
         if (file.equals(OWN_FILE))
             settings.requireNoneBeside(file);

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +27,8 @@ record ContainerSettings(Path root, KafkaVariables variables, DataDirectory data
     private static final String SHARED_FOLDER = "mnt/shared/config";
     private static final List<String> CONFIG_FOLDERS = List.of(SHARED_FOLDER, "etc/tidemark", "etc/kafka",
             "etc/kafka/docker", "etc/kafka/kraft", "opt/kafka/config", "opt/kafka/config/kraft");
+    /** The distribution's own folder, which always has a file. */
+    private static final String EXAMPLES = "opt/tidemark/config";
     private static final String SECRETS = "etc/kafka/secrets";
     private static final String LISTENERS = "listeners";
     private static final String ADVERTISED = "advertised.listeners";
@@ -63,27 +66,50 @@ record ContainerSettings(Path root, KafkaVariables variables, DataDirectory data
         return files.isEmpty() ? Map.of() : PropertiesFile.read(files.getFirst());
     }
 
+    /** A file at another path is accepted where it may be the template of one that is read, or serve placeholders. */
+    private void requireNoUnreadFile() throws CommandException {
+        Optional<Path> unread = data.mounts().mountPoints().filter(each -> each.endsWith(FILE_NAME))
+                .filter(each -> variables.environment().values().stream()
+                        .noneMatch(value -> value.contains(each + ":")))
+                .findFirst();
+        if (unread.isPresent() && mountedFiles().isEmpty())
+            throw new CommandException(
+                    "A file is mounted at %s, where the node does not read it: mount it at /%s/%s"
+                            .formatted(unread.get(), SHARED_FOLDER, FILE_NAME));
+    }
+
     /** Docker mounts an empty folder for a mistyped path. */
     private Map<String, String> singleNode() throws CommandException {
-        for (String folder : CONFIG_FOLDERS) {
-            if (data.mounts().isMountPoint(root.resolve(folder)))
-                throw new CommandException(
-                        ("/%s is mounted, but has no %s with settings: correct the mount, or remove it"
-                                + " for a single node without authentication").formatted(folder, FILE_NAME));
-        }
+        Optional<Path> mount = data.mounts().mountPoints().filter(this::isMeantForSettings).findFirst();
+        if (mount.isPresent())
+            throw new CommandException(
+                    ("%s is mounted, but there are no settings in /%s/%s or in variables KAFKA_...:"
+                            + " correct the mount, or remove it for a single node without authentication")
+                            .formatted(mount.get(), SHARED_FOLDER, FILE_NAME));
         return SINGLE_NODE;
+    }
+
+    private boolean isMeantForSettings(Path mountPoint) {
+        return Stream.concat(CONFIG_FOLDERS.stream(), Stream.of(EXAMPLES)).map(root::resolve)
+                .anyMatch(mountPoint::startsWith)
+                && !String.valueOf(mountPoint.getFileName()).matches(".*(log4j|logback).*");
     }
 
     /** Returns the content of a {@code server.properties}. */
     String toText() throws CommandException {
+        requireNoUnreadFile();
         Map<String, String> settings = new TreeMap<>(ofMountedFile());
         settings.putAll(variables.settings());
         if (settings.isEmpty())
             settings.putAll(singleNode());
         resolveSecrets(settings);
         deriveListeners(settings);
-        if (settings.getOrDefault("log.dirs", "").isEmpty() && settings.getOrDefault("log.dir", "").isEmpty())
-            settings.put("log.dirs", data.choose().toString());
+        if (settings.getOrDefault("log.dirs", "").isEmpty()
+                && settings.getOrDefault("log.dir", "").isEmpty()) {
+            Path directory = data.choose();
+            data.requireNoDataMissedBy(directory, settings.getOrDefault("metadata.log.dir", ""));
+            settings.put("log.dirs", directory.toString());
+        }
         return settings.entrySet().stream()
                 .map(each -> escape(each.getKey()).replaceAll("[ =:]", "\\\\$0") + "="
                         + escape(each.getValue()) + "\n")

@@ -39,6 +39,25 @@ record DataDirectory(Path root, Mounts mounts) {
         return Stream.of(ours, used, volumes(), candidates()).flatMap(List::stream).findFirst().orElseThrow();
     }
 
+    /**
+     * Refuses an empty directory while a volume has a node's data at another path: clients would write to a new cluster.
+     *
+     * @param metadata the value of {@code metadata.log.dir}, or empty
+     */
+    void requireNoDataMissedBy(Path chosen, String metadata) throws CommandException {
+        if (hasData(chosen))
+            return;
+        // The Helm chart and a mount at /var/lib/kafka put the data one level down.
+        Optional<Path> missed = mounts.mountPoints().filter(mounts::keeps)
+                .flatMap(each -> Stream.of(each, each.resolve("data")))
+                .filter(each -> !each.equals(Path.of(metadata.strip())) && hasData(each)).findFirst();
+        if (missed.isPresent())
+            throw new CommandException(
+                    ("%s has the data of a node, but this one would start empty in %s: correct the"
+                            + " mount, or set KAFKA_LOG_DIRS to the directory of this node")
+                            .formatted(missed.get(), chosen));
+    }
+
     private List<Path> volumes() {
         return candidates().stream().filter(mounts::keeps).toList();
     }

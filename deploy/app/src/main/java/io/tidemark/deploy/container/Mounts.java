@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The file systems of a container, and whether they outlast it. */
 record Mounts(Map<Path, Boolean> isKeptByMountPoint) {
@@ -40,6 +41,10 @@ record Mounts(Map<Path, Boolean> isKeptByMountPoint) {
                 return isKept;
         }
         return false;
+    }
+
+    Stream<Path> mountPoints() {
+        return isKeptByMountPoint.keySet().stream().sorted();
     }
 
     boolean isMountPoint(Path directory) {

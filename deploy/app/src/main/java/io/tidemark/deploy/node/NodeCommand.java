@@ -44,7 +44,7 @@ public final class NodeCommand extends ConsoleCommand {
     private int check() throws CommandException, IOException {
         ContainerNode container = ContainerNode.detect();
         if (container != null)
-            container.configure(file);
+            container.configure(file, overrides);
         FileCheck check = FileCheck.of(
                 NodeProcess.configLoader().check(file, overrides, config -> new LoginChecks(config).run()));
         if (isJson)

@@ -93,7 +93,7 @@ public final class NodeProcess {
     }
 
     private NodeConfig configIn(ContainerNode container) throws CommandException, IOException {
-        container.configure(file);
+        container.configure(file, overrides);
         NodeConfig config = config();
         container.prepare(config);
         return config;

@@ -80,6 +80,40 @@ class ContainerSettingsTest {
         assertThat(lines(Map.of("KAFKA_NODE_ID", "3"))).contains("node.id=3");
     }
 
+    @ParameterizedTest
+    @CsvSource({"etc/tidemark/tidemark.properties", "etc/kafka/secrets", "opt/tidemark/config"})
+    void aMisplacedMountDoesNotStartTheOpenNode(String mountPoint) throws Exception {
+        mount("/logging", "opt/tidemark/config/logback.xml", "ext4");
+        assertThat(lines(Map.of())).contains("node.id=1");
+        mount("/settings", mountPoint, "ext4");
+        assertThatThrownBy(() -> lines(Map.of())).hasMessageContaining(mountPoint + " is mounted");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"opt/tidemark/config/server.properties", "tmp/server.properties"})
+    void aFileAtAnUnreadPathIsRefusedUnlessItMayBeInUse(String file) throws Exception {
+        mount("/settings", file, "ext4");
+        assertThatThrownBy(() -> lines(Map.of("KAFKA_NODE_ID", "3")))
+                .hasMessageContainingAll(file, "/mnt/shared/config/server.properties");
+        assertThat(lines(Map.of("KAFKA_NODE_ID", "${file:" + root.resolve(file) + ":id}"))).hasSize(2);
+        write("mnt/shared/config/server.properties", "node.id=2");
+        assertThat(lines(Map.of())).contains("node.id=2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"data, data", "var/lib/kafka, var/lib/kafka", "var/lib/tidemark, var/lib/tidemark/data"})
+    void noEmptyNodeStartsBesideDataAtAnotherPath(String mountPoint, String directory) throws Exception {
+        mount(NAMED, mountPoint, "ext4");
+        write(directory + "/meta.properties", "");
+        String path = root.resolve(directory).toString();
+
+        assertThatThrownBy(() -> lines(Map.of())).hasMessageContainingAll(path, "KAFKA_LOG_DIRS");
+        assertThat(lines(Map.of("KAFKA_LOG_DIRS", "/new"))).contains("log.dirs=/new");
+        assertThat(lines(Map.of("KAFKA_METADATA_LOG_DIR", path))).hasSize(2);
+        write(OWN + "/meta.properties", "");
+        assertThat(lines(Map.of())).contains("log.dirs=" + root.resolve(OWN));
+    }
+
     @Test
     void storesAndPasswordsComeFromTheFolderOfSecrets() throws Exception {
         write("etc/kafka/secrets/password", "a\\b\r\n");

@@ -11,9 +11,13 @@ import io.tidemark.common.metadata.image.ClusterDelta;
 import java.net.InetAddress;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The authorization of a node without an authorizer: permits everything, and adds no stage to any request. */
 public final class NoAuthorizer implements Authorization {
+    private static final Logger LOG = LoggerFactory.getLogger(NoAuthorizer.class);
+
     @Override
     public <Q extends ApiMessage, R extends ApiMessage> RequestHandler<Q, R> before(ApiHandler<Q, R> api,
             RequestHandler<Q, R> next) {
@@ -62,6 +66,10 @@ public final class NoAuthorizer implements Authorization {
     @Override
     public void auditChange(KafkaPrincipal principal, InetAddress host, String request, String change) {}
 
+    /** Only warns, since a cluster switches its authorizers on or off one broker at a time. */
     @Override
-    public void onDelta(ClusterDelta delta) {}
+    public void onDelta(ClusterDelta delta) {
+        if (delta.before().access().acls().isEmpty() && !delta.after().access().acls().isEmpty())
+            LOG.warn("The cluster has ACLs, but this broker allows all requests: set authorizer.class.name");
+    }
 }

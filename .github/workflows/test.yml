@@ -19,7 +19,6 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # The upgrade test builds an earlier release.
           persist-credentials: false
       - uses: actions/setup-java@v6
         with:

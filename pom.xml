@@ -75,6 +75,8 @@
     <snappy.version>1.1.10.12</snappy.version>
     <gson.version>2.15.0</gson.version>
     <protobuf.version>4.37.1</protobuf.version>
+    <!-- The code of protoc 4.37 falls through switch cases, which -Xlint refuses; older code works with a newer runtime. -->
+    <protoc.version>4.36.1</protoc.version>
     <pcollections.version>5.0.0</pcollections.version>
     <hppc.version>0.13.0</hppc.version>
     <re2j.version>1.9</re2j.version>
@@ -465,7 +467,7 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>3.10.3</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
+            <protocVersion>${protoc.version}</protocVersion>
             <cleanOutputDirectories>true</cleanOutputDirectories>
           </configuration>
         </plugin>

@@ -11,11 +11,11 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Builds the records of ACLs. */
-final class Acls {
+public final class Acls {
     private Acls() {}
 
     /** Returns an ACL that allows the principal something with a topic from all hosts. */
-    static AclAdded.Builder allow(String principal, AclOperation operation, String topic) {
+    public static AclAdded.Builder allow(String principal, AclOperation operation, String topic) {
         return AclAdded.newBuilder().setId(UuidValues.of(Uuid.randomUuid())).setPrincipal(principal)
                 .setOperation(operation.code()).setResourceType(ResourceType.TOPIC.code())
                 .setResourceName(topic)
@@ -27,7 +27,7 @@ final class Acls {
         return allow(principal, operation, topic).setPermissionType(AclPermissionType.DENY.code());
     }
 
-    static MetadataRecord added(AclAdded acl) {
+    public static MetadataRecord added(AclAdded acl) {
         return MetadataRecord.newBuilder().setAclAdded(acl).build();
     }
 

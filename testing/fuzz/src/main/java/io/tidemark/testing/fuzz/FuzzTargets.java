@@ -56,6 +56,8 @@ public final class FuzzTargets {
         List<byte[]> inputs = running.target().validInputs();
         for (int i = 0; i < inputs.size(); i++)
             Files.write(Path.of("corpus", "valid-" + i), inputs.get(i));
+        // Loading and instrumenting the classes would otherwise count against the timeout of the first input.
+        running.accepts(inputs.getFirst());
     }
 
     public static void fuzzerTestOneInput(byte[] input) throws Exception {

@@ -32,6 +32,8 @@ public final class ListTransactionsApi
             ApiHandler<ListTransactionsRequestData, ListTransactionsResponseData> {
     /** The most transactions in a response. A shard encodes it, and counts as stuck if that takes a second. */
     private static final int MAX_LISTED = 250_000;
+    /** The size of a pattern times the length of all ids. It admits a usual pattern on millions of ids. */
+    private static final long MAX_MATCH_WORK = 10_000_000_000L;
 
     private final TransactionCoordinators transactions;
 
@@ -96,12 +98,16 @@ public final class ListTransactionsApi
         return states;
     }
 
-    private static ListTransactionsResponseData matching(ListTransactionsResponseData all,
+    static ListTransactionsResponseData matching(ListTransactionsResponseData all,
             @Nullable String expression) {
         if (expression == null || expression.isEmpty())
             return all;
         try {
             ClientPattern pattern = ClientPattern.compile(expression);
+            long idChars = all.transactionStates().stream().mapToLong(each -> each.transactionalId().length())
+                    .sum();
+            if (idChars * pattern.size() > MAX_MATCH_WORK)
+                return new ListTransactionsResponseData().setErrorCode(Errors.POLICY_VIOLATION.code());
             all.transactionStates().removeIf(each -> !pattern.matches(each.transactionalId()));
             return all;
         } catch (PatternSyntaxException e) {

@@ -127,7 +127,8 @@ class EveryMessageTest {
     }
 
     private OutgoingFrame encoded(MessageVersion of, Message header, ApiMessage body) {
-        OutgoingFrame frame = FrameEncoder.encode(header, of.headerVersion(), body, of.version(), allocator);
+        OutgoingFrame frame = FrameEncoder.encode(header, of.headerVersion(), body, of.version(),
+                allocator::ioBuffer);
         if (frame.parts().getFirst() instanceof SendPart.Bytes(ByteBuf first)) {
             ByteBuf head = first.unwrap() == null ? first : first.unwrap();
             assertThat(head.capacity()).as("room in the head of %s", of).isEqualTo(head.writerIndex());

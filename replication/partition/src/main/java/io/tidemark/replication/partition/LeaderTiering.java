@@ -206,8 +206,6 @@ public final class LeaderTiering {
             return inOwnLog.get();
         RemoteLog remote = remote();
         boolean isByTime = timestampMs >= 0 || timestampMs == OffsetQuery.MAX_TIMESTAMP;
-        if (remote == null && (isByTime || timestampMs == OffsetQuery.EARLIEST) && isCompleteWithoutStore())
-            return inOwnLog.get();
         if (remote == null) // clients repeat other queries, as after any change of the leader
             return isByTime ? FoundOffset.PENDING : FoundOffset.failed(Errors.OFFSET_NOT_AVAILABLE);
         if (lacksStore && isByTime)
@@ -221,11 +219,6 @@ public final class LeaderTiering {
         if (timestampMs == OffsetQuery.EARLIEST_PENDING_UPLOAD)
             return found(remote, Math.max(remote.endOffset(), local.log().logStartOffset()));
         return timestampMs == OffsetQuery.EARLIEST ? found(remote, logStartOffset()) : inOwnLog.get();
-    }
-
-    /** Whether the store has failed, and can have no record that the leader's own log lacks. */
-    private boolean isCompleteWithoutStore() {
-        return tier != null && tier.status().problem() != null && local.log().logStartOffset() == 0;
     }
 
     private FoundOffset findNewest(RemoteLog remote, FoundOffset own) {

@@ -111,27 +111,6 @@ class RemoteLookupTest {
     }
 
     @Test
-    void aLeaderWithAllRecordsNeedsNoStore() {
-        TieredReplica whole = new TieredReplica(CONFIG);
-        whole.lead(1);
-        whole.faulty.takeDown();
-        whole.write(RECORDS);
-        whole.lead(2);
-
-        assertThat(whole.earliest()).isZero();
-        assertThat(whole.find(0)).isZero();
-    }
-
-    @Test
-    void aLeaderWithoutTheFirstRecordsDoesNotGuessTheEarliestOffset() {
-        replica.faulty.takeDown();
-        replica.lead(2);
-        replica.settle();
-        lookUp(OffsetQuery.EARLIEST);
-        assertOnlyResult(Errors.OFFSET_NOT_AVAILABLE, -1);
-    }
-
-    @Test
     void itTimesOutWhileTheStoreIsAway() {
         replica.faulty.takeDown();
         lookUp(firstMs + 42);

@@ -289,8 +289,6 @@ public final class LeaderTier {
             refused();
         if (cause instanceof DamagedLogException damaged)
             replica.damaged(damaged.damage());
-        if (remote == null)
-            replica.changed(); // lookups that wait for the store may do without it
         stepIn(backoff.nextMs());
     }
 

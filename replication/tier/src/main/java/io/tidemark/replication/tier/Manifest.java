@@ -60,8 +60,12 @@ record Manifest(int format, String topic, String topicId, int partition, long lo
     static RemoteLog read(ObjectStore store, String name) throws IOException {
         Manifest read = JsonObject.read(store, name, MAX_BYTES, Manifest.class);
         try {
-            return new RemoteLog(read.logStartOffset, read.segments.stream().map(Segment::decode).toList(),
-                    read.cleaned);
+            RemoteLog log = new RemoteLog(read.logStartOffset,
+                    read.segments.stream().map(Segment::decode).toList(), read.cleaned);
+            if (log.startOffset() > log.endOffset())
+                throw new IllegalArgumentException("its log starts at offset " + log.startOffset()
+                        + ", but its segments end at " + log.endOffset());
+            return log;
         } catch (RuntimeException e) {
             throw JsonObject.damaged(name, e);
         }

@@ -125,12 +125,12 @@ public final class ConfigFuzzer implements FuzzTarget {
     }
 
     /**
-     * Tools and mirrors set a config to the value that DescribeConfigs has returned. Only the empty text is ambiguous: it
-     * is also that of a list with one empty item.
+     * Tools and mirrors set a config to the value that DescribeConfigs has returned. Only a list with one empty item has
+     * no text of its own: it is printed like the empty list.
      */
     private static <T> void checkPrinted(ConfigKey<T> key, String text) {
-        if (key.parse(text) instanceof Parsed.Good<T> good)
-            key.reportedValue(good.value()).filter(printed -> !printed.isEmpty())
+        if (key.parse(text) instanceof Parsed.Good<T> good && !List.of("").equals(good.value()))
+            key.reportedValue(good.value())
                     .ifPresent(printed -> assertThat(key.parse(printed)).as(key.name()).isEqualTo(good));
     }
 }

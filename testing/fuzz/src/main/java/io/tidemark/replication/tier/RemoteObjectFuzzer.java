@@ -120,7 +120,7 @@ public final class RemoteObjectFuzzer implements FuzzTarget {
         assertThat(assertDoesNotThrow(() -> Manifest.read(store, "copy"))).isEqualTo(log);
         assertThat(log.segments()).allMatch(log::lists);
         LeaderEpochs local = RemoteLog.leaderEpochsOf(List.of(SEGMENT));
-        assertThat(log.commonWith(local, 0, 2).segmentCount()).isLessThanOrEqualTo(log.segmentCount());
+        assertThat(log.commonWith(local, 0, 2).endOffset()).isLessThanOrEqualTo(log.endOffset());
     }
 
     private static void checkSegment(String indexText, byte[] batches) throws IOException {

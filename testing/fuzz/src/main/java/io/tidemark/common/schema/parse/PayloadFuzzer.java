@@ -1,6 +1,7 @@
 package io.tidemark.common.schema.parse;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.ParsedSchema;
@@ -45,7 +46,7 @@ public final class PayloadFuzzer implements FuzzTarget {
         return payload.isPresent();
     }
 
-    /** Its JSON may be refused: a decimal with too many digits is printed, but not written. */
+    /** What is printed can be written again, except a decimal with too many digits. */
     private static boolean acceptsPayload(ParsedSchema schema, ByteBuffer payload) {
         boolean isValid = ifValid(() -> {
             schema.validate(payload);
@@ -53,7 +54,9 @@ public final class PayloadFuzzer implements FuzzTarget {
         }).isPresent();
         toJson(schema, payload).ifPresent(json -> {
             assertThat(isValid).as("the validation of %s", json).isTrue();
-            acceptsJson(schema, json);
+            if (!acceptsJson(schema, json))
+                assertThatThrownBy(() -> schema.fromJson(json, null), "the conversion of %s", json)
+                        .hasMessageContaining("a decimal ");
         });
         assertThat(payload.position()).isZero();
         return isValid;

@@ -55,7 +55,7 @@ public final class SchemaFuzzer implements FuzzTarget {
         String normalized = schema.normalizedText();
         assertThat(parse(type, normalized).normalizedText()).isEqualTo(normalized);
         // A descriptor lacks undeclared options, so it is empty for a file that has nothing else.
-        if (normalized.lines().anyMatch(line -> line.startsWith("message ")))
+        if (normalized.lines().anyMatch(line -> line.matches("(package|import|message|enum|service) .*")))
             schema.formatted("serialized").ifPresent(text -> parse(type, text));
     }
 

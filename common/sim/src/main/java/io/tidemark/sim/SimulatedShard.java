@@ -104,11 +104,6 @@ public final class SimulatedShard implements Shard {
         return state == State.DEAD;
     }
 
-    /** The number of queued tasks, without timers that are not due. */
-    public int waitingTasks() {
-        return tasks.size();
-    }
-
     /** Runs the first task. */
     void step() {
         Runnable task = tasks.remove();

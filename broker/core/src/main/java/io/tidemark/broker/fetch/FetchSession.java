@@ -262,11 +262,6 @@ public final class FetchSession {
         return failed;
     }
 
-    /** Returns whether a fetch is in progress. */
-    public boolean isBusy() {
-        return current != null;
-    }
-
     /** Completes a waiting fetch with the records that are available now. */
     public void forceComplete() {
         if (current != null)

@@ -158,10 +158,6 @@ final class ReplicaService implements BrokerService {
         return cordon.isCordonedLocally() ? ReplicaCapacities.CORDONED : memory.replicaCapacity();
     }
 
-    PartitionMemory memory() {
-        return memory;
-    }
-
     Optional<RemoteStorage> remoteStorage() {
         return remoteStorage;
     }

@@ -23,10 +23,6 @@ final class CommandQueue {
         return waiting.isEmpty();
     }
 
-    int size() {
-        return waiting.size();
-    }
-
     /** Appends a command; returns false if the queue is full. */
     boolean offer(Submitted<?> submitted) {
         int more = submitted.command().requestBytes();

@@ -27,10 +27,6 @@ final class RunningSweeps {
         return ring.isEmpty();
     }
 
-    int size() {
-        return ring.size();
-    }
-
     /** Returns the brokers from which running sweeps take leadership and places in ISRs. */
     Set<Integer> leaving() {
         return leaving;

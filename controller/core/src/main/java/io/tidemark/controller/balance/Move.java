@@ -33,10 +33,6 @@ record Move(TopicIdPartition partition, List<Integer> from, List<Integer> to, lo
         return isCopy() && bytes >= LARGE_BYTES;
     }
 
-    long bytesToCopy() {
-        return bytes * added().size();
-    }
-
     @Override
     public String toString() {
         return partition.topic() + "-" + partition.partition();

@@ -2,7 +2,6 @@ package io.tidemark.controller.client;
 
 import com.google.protobuf.ByteString;
 import io.tidemark.common.metadata.image.ClusterDelta;
-import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Outcome;
 import io.tidemark.common.port.Shard;
@@ -10,7 +9,6 @@ import io.tidemark.controller.call.ForwardRequest;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.identity.BootstrapSearch;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -141,22 +139,10 @@ public final class ControllerClient {
         forwarder.forward(request, timeoutMs, callback);
     }
 
-    /** The committed metadata up to the last entry that this broker has replayed. */
-    public ClusterImage image() {
-        shard.requireOwner(this);
-        return puller.image();
-    }
-
     /** The state of the broker's session with the controllers. */
     public SessionState state() {
         shard.requireOwner(this);
         return session.state();
-    }
-
-    /** The active controller, if it is known. */
-    public Optional<ControllerAndEpoch> active() {
-        shard.requireOwner(this);
-        return channel.active();
     }
 
     /** Publishes the delta to the broker before the heartbeat that reports its offset. */

@@ -52,11 +52,6 @@ public final class ReplicationThrottle {
         bytesPerSecond = newBytesPerSecond;
     }
 
-    /** The limit, or {@link #UNLIMITED}. */
-    public long bytesPerSecond() {
-        return bytesPerSecond;
-    }
-
     /** Counts bytes that were sent or received. */
     public void record(long bytes) {
         if (bytes <= 0)

@@ -38,11 +38,6 @@ final class CompactionModel {
         return batches.isEmpty() ? 0 : batches.getLast().endOffset();
     }
 
-    /** The base offset of the last batch. */
-    long lastBaseOffset() {
-        return batches.isEmpty() ? 0 : batches.getLast().baseOffset();
-    }
-
     /** The base offset of the batch that contains an offset. */
     long batchAt(long offset) {
         return batches.stream().filter(each -> each.endOffset() > offset).mapToLong(Batch::baseOffset)

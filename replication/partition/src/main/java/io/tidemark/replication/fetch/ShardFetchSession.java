@@ -240,11 +240,6 @@ public final class ShardFetchSession {
         partition.isRemoved = true;
     }
 
-    /** The number of partitions. */
-    public int size() {
-        return partitions.size();
-    }
-
     // ---- a fetch
 
     /**

@@ -31,13 +31,8 @@ public interface NodeHosts extends NodeLauncher {
         return ServerProcess.start(inside(node, command), environment, output);
     }
 
-    /** Makes a place drop the packets from another one, until {@link #pass} is called as often. */
+    /** Makes a place drop the packets from another one. */
     default void block(int from, int to) {
         SystemCommand.run(inside(to, words("iptables -w -I INPUT -s " + address(from) + " -j DROP")));
-    }
-
-    /** Removes one {@link #block}. */
-    default void pass(int from, int to) {
-        SystemCommand.run(inside(to, words("iptables -w -D INPUT -s " + address(from) + " -j DROP")));
     }
 }

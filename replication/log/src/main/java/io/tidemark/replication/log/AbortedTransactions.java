@@ -217,18 +217,11 @@ final class AbortedTransactions {
                     if (transaction.isAborted())
                         completed.add(transaction);
                 });
-        for (CompletedTransaction transaction : completed) append(index, transaction);
+        // No later flush covers the index of a closed segment.
+        index.replace(completed.stream().map(AbortedTransactions::aborted).toList());
         if (isIntact && !hasStagedBatches(segment))
             counts().set(segment.baseOffset(), index.entryCount());
         unsynced.directoryChanged();
-    }
-
-    private static void append(TransactionIndex index, CompletedTransaction completed) throws IOException {
-        try {
-            index.append(aborted(completed));
-        } catch (CorruptStateFileException e) {
-            throw new IOException(e);
-        }
     }
 
     private static AbortedTransaction aborted(CompletedTransaction completed) {

@@ -2,6 +2,7 @@ package io.tidemark.replication.producer;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
+import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.checkpoint.OffsetFileName;
 import java.io.IOException;
@@ -56,9 +57,7 @@ public record TransactionIndex(Disk disk, Path path, long baseOffset) {
      * Appends a transaction, whose marker must be after the existing ones. Synced to disk by {@link #force}.
      */
     public void append(AbortedTransaction aborted) throws IOException, CorruptStateFileException {
-        ByteBuffer entry = ByteBuffer.allocate(ENTRY_BYTES).putShort(VERSION).putLong(aborted.producerId())
-                .putLong(aborted.firstOffset()).putLong(aborted.lastOffset())
-                .putLong(aborted.lastStableOffset()).flip();
+        ByteBuffer entry = put(ByteBuffer.allocate(ENTRY_BYTES), aborted).flip();
         try (DiskFile file = disk.open(path(), Disk.Mode.APPEND)) {
             long count = count(file);
             if (count > 0 && lastOffsetAt(file, count - 1) >= aborted.lastOffset())
@@ -66,6 +65,22 @@ public record TransactionIndex(Disk disk, Path path, long baseOffset) {
                         + lastOffsetAt(file, count - 1) + " in " + path());
             file.append(entry);
         }
+    }
+
+    /** Replaces all entries, so that a crash leaves the old or the new ones. */
+    public void replace(List<AbortedTransaction> all) throws IOException {
+        if (all.isEmpty()) {
+            reset();
+            return;
+        }
+        ByteBuffer entries = ByteBuffer.allocate(all.size() * ENTRY_BYTES);
+        all.forEach(each -> put(entries, each));
+        new AtomicFile(disk, path).write(entries.flip());
+    }
+
+    private static ByteBuffer put(ByteBuffer into, AbortedTransaction aborted) {
+        return into.putShort(VERSION).putLong(aborted.producerId()).putLong(aborted.firstOffset())
+                .putLong(aborted.lastOffset()).putLong(aborted.lastStableOffset());
     }
 
     /** The number of whole entries; 0 if there is no file. */

@@ -21,6 +21,13 @@ class CompactionCampaignTest {
     private static final int STEPS = 700;
 
     @Test
+    void aRebuiltTransactionIndexSurvivesAPowerFailure() throws Exception {
+        CompactionWorld world = new CompactionWorld(525);
+        world.run(STEPS);
+        assertThat(world.crashes).as("one before the rebuild, and one after it").isGreaterThan(1);
+    }
+
+    @Test
     void aCompactedLogHasEachKeysNewestRecordWhateverHappens() {
         long only = Long.getLong("seed", -1);
         long seeds = Long.getLong("seeds", isCampaign() ? 5_000 : 25);

@@ -232,14 +232,17 @@ public final class LogRecovery {
         if (known(epochs) <= logStartOffset)
             return;
         LeaderEpochs complete = new LeaderEpochs();
+        int firstKnown = epochs.size() == 0 ? Integer.MAX_VALUE : epochs.entry(0).leaderEpoch();
         long next = logStartOffset;
         for (int i = Math.max(0, segments.floor(logStartOffset)); i < segments.count(); i++) {
             if (segments.get(i).baseOffset() >= known(epochs))
                 break;
             BatchScanner scanner = segments.get(i).headers();
             while (scanner.peek() == Found.BATCH && scanner.batch().baseOffset() < known(epochs)) {
-                complete.assignIfLater(scanner.batch().leaderEpoch(),
-                        Math.min(next, scanner.batch().baseOffset()));
+                // A greater one is damaged, and would displace the known epochs.
+                if (scanner.batch().leaderEpoch() <= firstKnown)
+                    complete.assignIfLater(scanner.batch().leaderEpoch(),
+                            Math.min(next, scanner.batch().baseOffset()));
                 next = scanner.batch().nextOffset();
                 scanner.advance();
             }

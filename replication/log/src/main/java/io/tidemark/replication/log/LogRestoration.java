@@ -50,7 +50,8 @@ public final class LogRestoration {
             if (batch.nextOffset() > segment.endOffset())
                 return "its last offset " + batch.lastOffset() + " is in the next segment";
             int epoch = epochs.epochFor(base);
-            if (epoch >= 0 && batch.leaderEpoch() >= 0 && batch.leaderEpoch() != epoch)
+            if (batch.hasInvalidLeaderEpoch()
+                    || (epoch >= 0 && batch.leaderEpoch() >= 0 && batch.leaderEpoch() != epoch))
                 return "its leader epoch is " + batch.leaderEpoch() + " instead of " + epoch;
             long needed = firstNeeded(next);
             return isGapless && base > needed

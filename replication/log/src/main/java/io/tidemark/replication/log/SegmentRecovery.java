@@ -164,6 +164,8 @@ final class SegmentRecovery {
         if (batch.lastOffset() - segment.baseOffset() > Integer.MAX_VALUE) {
             return "its last offset " + batch.lastOffset() + " is too far from the segment's base offset";
         }
+        if (batch.hasInvalidLeaderEpoch())
+            return "its leader epoch " + batch.leaderEpoch() + " is invalid";
         if (batch.leaderEpoch() >= 0 && batch.leaderEpoch() < epochs.latestEpoch()) {
             return "its leader epoch " + batch.leaderEpoch() + " is less than " + epochs.latestEpoch();
         }

@@ -38,7 +38,8 @@ public final class BatchOrder {
         long base = batch.baseOffset();
         if (base < next)
             return gapBefore >= 0 ? gapBefore : position;
-        if (batch.nextOffset() > endOffset || batch.leaderEpoch() > latestEpoch)
+        if (batch.nextOffset() > endOffset || batch.leaderEpoch() > latestEpoch
+                || batch.hasInvalidLeaderEpoch())
             return position;
         if (batch.leaderEpoch() >= 0 && batch.leaderEpoch() < epoch) {
             return raiseBefore >= 0 && batch.leaderEpoch() >= epochBeforeRaise ? raiseBefore : position;

@@ -42,7 +42,7 @@ public final class FollowerChecks {
                 return new Refused(Errors.OFFSET_OUT_OF_RANGE,
                         "The leader sent a " + batch + "; the next offset is " + expected + ".");
             }
-            if (batch.leaderEpoch() >= 0 && batch.leaderEpoch() < epoch) {
+            if (batch.hasInvalidLeaderEpoch() || (batch.leaderEpoch() >= 0 && batch.leaderEpoch() < epoch)) {
                 return new Refused(Errors.FENCED_LEADER_EPOCH,
                         "The leader sent a " + batch + " of epoch " + batch.leaderEpoch() + " after " + epoch
                                 + ".");

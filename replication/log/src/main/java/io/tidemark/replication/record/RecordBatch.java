@@ -131,6 +131,11 @@ public final class RecordBatch {
         return buffer.getInt(start + LEADER_EPOCH_AT);
     }
 
+    /** Whether the leader epoch is below the -1 of a batch without one, as after a flip of its sign; the checksum does not cover it. */
+    public boolean hasInvalidLeaderEpoch() {
+        return leaderEpoch() < -1;
+    }
+
     public byte magic() {
         return buffer.get(start + MAGIC_AT);
     }

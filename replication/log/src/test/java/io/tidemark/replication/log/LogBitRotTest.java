@@ -43,6 +43,8 @@ class LogBitRotTest {
     private static final LogConfig CONFIG = LogConfig.DEFAULT
             .with(new Rolling(1500, Long.MAX_VALUE, 0, 10 << 20, 150));
     private static final int STRIDE = "log-crash".equals(System.getProperty("campaign")) ? 1 : 149;
+    /** The highest byte of the leader epoch, whose bits are always flipped in the first batch of a segment. */
+    private static final int EPOCH_AT = 12;
 
     private final SimulatedDisk disk = new SimulatedDisk(1);
     private final SimulatedClock clock = new SimulatedClock();
@@ -176,8 +178,10 @@ class LogBitRotTest {
             Path file = DIRECTORY.resolve(OffsetFileName.of(get(segmentOf, batch), SegmentFiles.LOG));
             int position = get(positionOf, batch);
             long bits = batch.bytes().remaining() * 8L;
-            for (long bit = phase++ % STRIDE; bit < bits; bit += STRIDE) {
-                if (isPlausibleEpoch(batch, bit))
+            long first = phase++ % STRIDE;
+            for (long bit = 0; bit < bits; bit++) {
+                boolean isChosen = bit % STRIDE == first || (position == 0 && bit / 8 == EPOCH_AT);
+                if (!isChosen || isPlausibleEpoch(batch, bit))
                     continue;
                 disk.flipBit(file, position * 8L + bit);
                 try {
@@ -209,7 +213,7 @@ class LogBitRotTest {
         int earlier = index < 2 ? before : model.batches().get(index - 2).view().leaderEpoch();
         boolean isLast = index == model.batches().size() - 1;
         int after = isLast ? Integer.MAX_VALUE : model.batches().get(index + 1).view().leaderEpoch();
-        return flipped < 0 || (earlier <= flipped && flipped <= after);
+        return earlier <= flipped && flipped <= after;
     }
 
     /** Flips the bit back, unless it is already. */

@@ -173,15 +173,23 @@ final class SegmentRecovery {
         if (epochAfter >= epochs.latestEpoch() && epochAfter >= 0 && epochAfter < batch.leaderEpoch()) {
             return "its leader epoch " + batch.leaderEpoch() + " is more than the next one's " + epochAfter;
         }
-        if (base > next && !endsAtNextSegment(batch) && base >= offsetAfter(scanner))
+        if (base > next && !endsAtNextSegment(batch, scanner.position()) && isShifted(scanner))
             return "its base offset " + base + " should be " + next;
         return "";
     }
 
-    private boolean endsAtNextSegment(RecordBatch batch) {
+    private boolean endsAtNextSegment(RecordBatch batch, int position) {
         int following = segments.floor(segment.baseOffset()) + 1;
-        return following < segments.count()
+        return position + batch.sizeInBytes() == segment.writtenSize() && following < segments.count()
                 && segments.get(following).baseOffset() == batch.nextOffset();
+    }
+
+    /** Returns whether a batch after a gap lies beyond the next one, or would join both neighbours without the gap. */
+    private boolean isShifted(BatchScanner scanner) throws IOException {
+        long base = scanner.batch().baseOffset();
+        long endWithoutGap = next + scanner.batch().nextOffset() - base;
+        long after = offsetAfter(scanner);
+        return base >= after || endWithoutGap == after;
     }
 
     /** Returns the offset that the base offset of the scanner's batch must be below: that of the next batch, if any. */

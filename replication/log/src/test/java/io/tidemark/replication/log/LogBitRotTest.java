@@ -45,6 +45,8 @@ class LogBitRotTest {
     private static final int STRIDE = "log-crash".equals(System.getProperty("campaign")) ? 1 : 149;
     /** The highest byte of the leader epoch, whose bits are always flipped in the first batch of a segment. */
     private static final int EPOCH_AT = 12;
+    /** The lowest byte of the base offset, whose bits are always flipped: the batch then overlaps its neighbours. */
+    private static final int OFFSET_AT = 7;
 
     private final SimulatedDisk disk = new SimulatedDisk(1);
     private final SimulatedClock clock = new SimulatedClock();
@@ -180,7 +182,8 @@ class LogBitRotTest {
             long bits = batch.bytes().remaining() * 8L;
             long first = phase++ % STRIDE;
             for (long bit = 0; bit < bits; bit++) {
-                boolean isChosen = bit % STRIDE == first || (position == 0 && bit / 8 == EPOCH_AT);
+                boolean isChosen = bit % STRIDE == first || bit / 8 == OFFSET_AT
+                        || (position == 0 && bit / 8 == EPOCH_AT);
                 if (!isChosen || isPlausibleEpoch(batch, bit))
                     continue;
                 disk.flipBit(file, position * 8L + bit);

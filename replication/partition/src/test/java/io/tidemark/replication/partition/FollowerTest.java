@@ -9,6 +9,7 @@ import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Flushing;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.metadata.PartitionRegistration;
+import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.request.FetchPosition;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.LeaderResponse;
@@ -16,6 +17,7 @@ import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.sim.DiskOperation;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +88,30 @@ class FollowerTest {
         diverged(new EpochEndOffset(1, 2));
         assertThat(it.log.logEndOffset()).isEqualTo(2);
         assertThat(next()).isEqualTo(new FetchPosition(3, 2, 2, 1, 0));
+    }
+
+    @Test
+    void followerForgetsTheProducersOfRecordsThatTheLeaderCanNoLongerCompare() {
+        it.follow(2, 1);
+        FetchPosition first = next();
+        ByteBuffer uncommitted = Batches.idempotent(7, (short) 0, 0, 0, new byte[1]);
+        new RecordBatch().wrap(uncommitted, 0).setLeaderEpoch(1);
+        it.shard.run(() -> it.partition.fetching().fetched(first, answer(uncommitted, 0, 0, null)));
+        it.passMs(0);
+        assertThat(producerIds()).containsExactly(7L);
+
+        // The next leader had another record at offset 0, and has deleted it.
+        it.follow(3, 2);
+        fetched(1, 2, 2, 1);
+
+        assertThat(producerIds()).as("or a retry would be acknowledged as a duplicate").isEmpty();
+        assertThat(it.log.logStartOffset()).isEqualTo(1);
+    }
+
+    private List<Long> producerIds() {
+        List<Long> ids = new ArrayList<>();
+        it.log.forEachProducer(each -> ids.add(each.producerId()));
+        return ids;
     }
 
     @Test

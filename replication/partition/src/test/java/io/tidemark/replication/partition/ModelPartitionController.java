@@ -211,6 +211,14 @@ final class ModelPartitionController {
         publish();
     }
 
+    /** As the controllers do, replaces a leader whose replica is damaged by another member of the ISR. */
+    void damaged(int broker) {
+        for (int member : isr.toArray()) {
+            if (leader == broker)
+                moveLeader(member);
+        }
+    }
+
     /** Handles AlterPartition. */
     Outcome<CommittedIsr> alter(int from, IsrProposal proposal) {
         if (from != leader || proposal.leaderEpoch() != leaderEpoch)

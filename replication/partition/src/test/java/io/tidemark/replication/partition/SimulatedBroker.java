@@ -66,6 +66,7 @@ final class SimulatedBroker {
         private ModelPartitionController.@Nullable Image image;
         private long brokerEpoch = -1;
         private boolean isPaused;
+        private boolean isDamaged;
 
         Incarnation() {
             wasClean = stoppedCleanly;
@@ -80,7 +81,7 @@ final class SimulatedBroker {
             ReplicaContext context = new ReplicaContext(id, shard, simulation.scheduler.clock(), io,
                     simulation.faults, this, this, fetcher, simulation.seed.limits(),
                     new ReplicationThrottles(simulation.scheduler.clock(), 1, 1))
-                    .with(repairs, (_, _) -> {});
+                    .with(repairs, (_, hasDamage) -> isDamaged = hasDamage);
             store = SimulatedReplicas.store(id, disk, simulation.scheduler.clock(), random, simulation.faults,
                     6,
                     simulation.seed.log(), List.of(Path.of("/data")));
@@ -148,6 +149,9 @@ final class SimulatedBroker {
             long epoch = brokerEpoch;
             simulation.send(id, ReplicationSimulation.CONTROLLER,
                     () -> simulation.controller.heartbeat(id, epoch, known.version()));
+            if (isDamaged)
+                simulation.send(id, ReplicationSimulation.CONTROLLER,
+                        () -> simulation.controller.damaged(id));
         }
 
         void learn(ModelPartitionController.Image next) {
@@ -198,6 +202,13 @@ final class SimulatedBroker {
             ModelPartitionController.Image known = image;
             return known != null
                     && (known.partition().isr().contains(brokerId) || known.elr().contains(brokerId));
+        }
+
+        @Override
+        public boolean isEligibleIn(TopicIdPartition of, int partitionEpoch, int brokerId) {
+            ModelPartitionController.Image known = image;
+            return known != null && known.partition().partitionEpoch() == partitionEpoch
+                    && known.elr().contains(brokerId);
         }
 
         private ModelPartitionController.@Nullable Registration registration(int brokerId) {

@@ -133,6 +133,16 @@ public final class IsrTracker {
                 || cluster.isEligible(local.id(), brokerId);
     }
 
+    /**
+     * Returns whether a follower is known to have had this leader's records below a committed offset: it may be
+     * elected, or has fetched that far in this epoch.
+     */
+    public boolean hasReplicated(int brokerId, long committedOffset) {
+        ReplicaProgress follower = followers.find(brokerId);
+        return isMember(brokerId) || (follower != null && follower.logEndOffset() >= committedOffset)
+                || context.cluster().isEligibleIn(local.id(), registration.partitionEpoch(), brokerId);
+    }
+
     // ---- progress
 
     /** Called before the leader appends: members that have everything begin to lag only now. */

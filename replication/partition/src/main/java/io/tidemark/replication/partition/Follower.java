@@ -123,7 +123,7 @@ final class Follower implements PartitionRole {
             return FollowerStep.Continue.INSTANCE;
         leaderHighWatermark = response.highWatermark();
         if (response.diverging() != null)
-            return diverged(response.diverging());
+            return diverged(response.diverging(), response.logStartOffset());
         if (!response.records().hasRemaining()) {
             applyLeaderOffsets(response);
             return FollowerStep.Continue.INSTANCE;
@@ -159,7 +159,9 @@ final class Follower implements PartitionRole {
         return first.baseOffset() < end && first.nextOffset() > end ? first.baseOffset() : -1;
     }
 
-    private FollowerStep diverged(EpochEndOffset leader) {
+    private FollowerStep diverged(EpochEndOffset leader, long leaderStartOffset) {
+        if (leader.endOffset() < leaderStartOffset)
+            return restartAt(leaderStartOffset);
         long cut = EpochTruncation.truncationOffset(local.log(), leader);
         if (cut < local.log().highWatermark()) {
             LOG.warn(
@@ -174,14 +176,17 @@ final class Follower implements PartitionRole {
     /** Restarts the log only if it ends before the leader's log starts: only then do the two have nothing in common. */
     private FollowerStep outOfRange(LeaderResponse response) {
         if (response.logStartOffset() > local.log().logEndOffset())
-            return local.log().config().tiering().isOn()
-                    ? new FollowerStep.RestartFromStore(response.logStartOffset())
-                    : new FollowerStep.RestartAt(response.logStartOffset(), null);
+            return restartAt(response.logStartOffset());
         LOG.error("{} ends at offset {} of epoch {}, which leader {} of epoch {} does not know",
                 local.id(),
                 local.log().logEndOffset(), local.log().epochOfLastRecord(), registration.leader(),
                 registration.leaderEpoch());
         return FollowerStep.Continue.INSTANCE;
+    }
+
+    private FollowerStep restartAt(long leaderStartOffset) {
+        return local.log().config().tiering().isOn() ? new FollowerStep.RestartFromStore(leaderStartOffset)
+                : new FollowerStep.RestartAt(leaderStartOffset, null);
     }
 
     /** Writes the staged batches. */

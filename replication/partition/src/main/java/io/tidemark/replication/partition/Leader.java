@@ -257,6 +257,11 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         FetchedPartition read = PartitionReads.read(local, fetch, atLeastOneBatch);
         if (read.isUrgent())
             return read;
+        if (PartitionReads.endsWithUnknownEpoch(local.log(), fetch)
+                && !isr.hasReplicated(reader.brokerId(), fetch.fetchOffset())) {
+            read.release();
+            return refuseUnverified(fetch, reader);
+        }
         if (!isr.fetched(reader, fetch.fetchOffset())) {
             read.release();
             return FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER);
@@ -267,6 +272,17 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         checkDeletes();
         return local.log().highWatermark() == before ? read
                 : read.withHighWatermark(local.log().highWatermark(), local.log().lastStableOffset());
+    }
+
+    /**
+     * Makes a follower discard a log whose last records may never have been committed. Its producer states would keep
+     * them, and as a leader it would acknowledge their retries without storing them. A follower that the metadata of
+     * another partition epoch shows as electable must keep its log, and retries.
+     */
+    private FetchedPartition refuseUnverified(PartitionFetch fetch, FetchReader.Follower reader) {
+        return context.cluster().isEligible(local.id(), reader.brokerId())
+                ? FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER)
+                : PartitionReads.divergingBeforeStart(local.log(), fetch);
     }
 
     /** Members of the ISR are never throttled, since produce requests wait for them. */

@@ -117,6 +117,19 @@ final class PartitionReads {
         return FetchedPartition.failed(Errors.CORRUPT_MESSAGE);
     }
 
+    /** Returns whether the reader's log ends where this one starts, with an epoch that was deleted here. */
+    static boolean endsWithUnknownEpoch(PartitionLog log, PartitionFetch fetch) {
+        return fetch.fetchOffset() == log.logStartOffset() && fetch.fetchOffset() > 0
+                && fetch.lastFetchedEpoch() != PartitionFetch.NO_EPOCH
+                && fetch.lastFetchedEpoch() < log.epochAt(log.logStartOffset());
+    }
+
+    /** Reports that the logs are not known to agree on the last record before this log's start. */
+    static FetchedPartition divergingBeforeStart(PartitionLog log, PartitionFetch fetch) {
+        return answer(log, new EpochEndOffset(fetch.lastFetchedEpoch(), log.logStartOffset() - 1), List.of(),
+                null, Rest.NONE);
+    }
+
     /** Compares the epoch of the reader's last record with this log; returns null if the logs agree (KIP-595). */
     private static @Nullable FetchedPartition checkLastFetched(PartitionLog log, PartitionFetch fetch) {
         return fetch.lastFetchedEpoch() == PartitionFetch.NO_EPOCH ? null

@@ -102,7 +102,8 @@ class FollowerTest {
 
         // The next leader had another record at offset 0, and has deleted it.
         it.follow(3, 2);
-        fetched(1, 2, 2, 1);
+        FetchPosition last = next();
+        it.run(() -> it.partition.fetching().fetched(last, answer(NOTHING, 2, 1, new EpochEndOffset(1, 0))));
 
         assertThat(producerIds()).as("or a retry would be acknowledged as a duplicate").isEmpty();
         assertThat(it.log.logStartOffset()).isEqualTo(1);

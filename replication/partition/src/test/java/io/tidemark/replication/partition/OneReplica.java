@@ -88,6 +88,8 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
 
     /** Brokers that may be elected leader although they are down. */
     final Set<Integer> eligible = new HashSet<>();
+    /** The partition epoch of the image that {@link #eligible} is from. */
+    int eligibleInEpoch = -1;
 
     public final Set<Integer> alive = new HashSet<>(Set.of(SELF, 2, 3));
     final LogConfig config;
@@ -225,6 +227,11 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
     @Override
     public boolean isEligible(TopicIdPartition partition, int brokerId) {
         return eligible.contains(brokerId);
+    }
+
+    @Override
+    public boolean isEligibleIn(TopicIdPartition partition, int epoch, int brokerId) {
+        return epoch == eligibleInEpoch && eligible.contains(brokerId);
     }
 
     @Override

@@ -10,10 +10,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The TLS of the listeners that a broker serves to clients and to other brokers. */
 public final class NodeTls {
     public static final NodeTls NONE = new NodeTls(Map.of());
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
 
     private final Map<String, ListenerTls> byListener;
 
@@ -34,6 +38,7 @@ public final class NodeTls {
                         newest -> TlsSettings.of(newest, each.name(), each.protocol()),
                         ListenerPeers.of(each.name(), config.listeners())));
         }
+        new OpenListeners(config).warnings().forEach(LOG::warn);
         return new NodeTls(byListener);
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.replication.inspect;
 
 import io.tidemark.common.port.Disk;
+import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.directory.PartitionDirectoryView;
 import io.tidemark.replication.inspect.LogTree.CheckpointedState;
 import java.io.IOException;
@@ -37,8 +38,9 @@ public record PartitionFiles(Disk disk, Path directory, CheckpointedState checkp
     }
 
     /** Whether there may be gaps between the log's offsets. */
-    public boolean isCompacted() {
-        return checkpointed.compacted() || COMPACTED_TOPICS.stream().anyMatch(name()::startsWith);
+    public boolean mayHaveGaps() throws IOException {
+        return checkpointed.compacted() || COMPACTED_TOPICS.stream().anyMatch(name()::startsWith)
+                || disk.exists(directory.resolve(LogMarker.COPIED_GAPS.fileName));
     }
 
     /** Access to the directory's small files. */

@@ -111,7 +111,7 @@ final class SegmentCheck {
      * Returns what is wrong with the offsets or the epoch of a batch, which its checksum does not cover; usually
      * nothing.
      */
-    private String disorder(RecordBatch batch) {
+    private String disorder(RecordBatch batch) throws IOException {
         long base = batch.baseOffset();
         long expected = Math.max(progress.nextOffset, segment.offset());
         if (base < expected)
@@ -121,8 +121,8 @@ final class SegmentCheck {
         if (batch.recordCount() < 0 || batch.recordCount() > batch.lastOffsetDelta() + 1L)
             return "it has " + batch.recordCount() + " records for " + (batch.lastOffsetDelta() + 1L)
                     + " offsets";
-        boolean mustFollow = progress.hasBegun && !progress.hasSkippedDamage && !partition.isCompacted();
-        if (mustFollow && base > progress.nextOffset)
+        boolean mustFollow = progress.hasBegun && !progress.hasSkippedDamage;
+        if (mustFollow && base > progress.nextOffset && !partition.mayHaveGaps())
             return "offsets " + progress.nextOffset + " to " + (base - 1) + " before it are missing";
         return progress.epochs.disorder(batch);
     }

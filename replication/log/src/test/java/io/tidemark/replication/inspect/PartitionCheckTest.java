@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.port.OsDisk;
+import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.compaction.LogCleaning;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
@@ -91,6 +92,11 @@ class PartitionCheckTest {
         assertThat(result.damage()).isEmpty();
         assertThat(result.notes()).isEmpty();
         assertThat(result.records()).isLessThan(80);
+
+        Files.delete(directory.resolve("cleaner-offset-checkpoint"));
+        assertThat(check().damage()).isNotEmpty();
+        LogMarker.COPIED_GAPS.set(OsDisk.INSTANCE, partition);
+        assertThat(check().damage()).as("in a copy that was never compacted itself").isEmpty();
     }
 
     @Test

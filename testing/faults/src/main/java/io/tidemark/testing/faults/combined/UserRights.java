@@ -63,6 +63,7 @@ final class UserRights {
                 allow(ClusterUser.APPLICATION, AclOperation.WRITE,
                         prefixed(ResourceType.TRANSACTIONAL_ID, "verify-")),
                 allow(ClusterUser.APPLICATION, AclOperation.ALL, prefixed(ResourceType.TOPIC, "verify-")),
+                allow(ClusterUser.APPLICATION, AclOperation.ALTER, cluster),
                 allow(ClusterUser.WORKER, AclOperation.READ, TOPICS),
                 allow(ClusterUser.WORKER, AclOperation.READ, GROUPS),
                 allow(ClusterUser.MIRROR, AclOperation.READ, allTopics),

@@ -5,6 +5,8 @@ import io.tidemark.cli.verify.history.Operation;
 import io.tidemark.cli.verify.history.OperationId;
 import io.tidemark.cli.verify.history.OperationKind;
 import io.tidemark.cli.verify.history.OperationResult;
+import io.tidemark.cli.verify.history.OperationStep;
+import io.tidemark.testing.faults.machine.FaultTopics;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,9 +51,16 @@ public final class WritePauses implements HistoryVisitor {
         Fault fault = present.get(operation.id());
         if (fault != null)
             fault.isOver = true;
-        if (operation.result() == OperationResult.OK && (operation.kind() == OperationKind.SEND
-                || operation.kind() == OperationKind.TRANSACTION))
+        if (operation.result() == OperationResult.OK && !isAtPeer(operation)
+                && (operation.kind() == OperationKind.SEND
+                        || operation.kind() == OperationKind.TRANSACTION))
             written(operation.endedAt());
+    }
+
+    /** The second cluster of a combined run has no faults. */
+    private static boolean isAtPeer(Operation operation) {
+        return operation.steps().stream().anyMatch(
+                step -> step instanceof OperationStep.Sent sent && sent.topic().equals(FaultTopics.MIRRORED));
     }
 
     private void written(long at) {

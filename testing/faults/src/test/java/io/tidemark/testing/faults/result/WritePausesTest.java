@@ -7,6 +7,8 @@ import io.tidemark.cli.verify.history.Operation;
 import io.tidemark.cli.verify.history.OperationId;
 import io.tidemark.cli.verify.history.OperationKind;
 import io.tidemark.cli.verify.history.OperationResult;
+import io.tidemark.cli.verify.history.OperationStep;
+import io.tidemark.testing.faults.machine.FaultTopics;
 import io.tidemark.testing.faults.result.WritePauses.WritePause;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,17 @@ class WritePausesTest {
 
     private void write(long at, OperationResult result) {
         pauses.ended(operation(OperationKind.SEND, "", at, result));
+    }
+
+    @Test
+    void writesToTheSecondClusterDoNotEndAPause() {
+        write(100, OperationResult.OK);
+        pauses.begun(operation(OperationKind.FAULT, "kill", 110, OperationResult.OK));
+        pauses.ended(new Operation(new OperationId("peer", 1), CLIENT, OperationKind.SEND, "", 500, 500,
+                OperationResult.OK, "",
+                List.of(new OperationStep.Sent(FaultTopics.MIRRORED, 0, 1, 0))));
+        write(900, OperationResult.OK);
+        assertThat(pauses.pauses()).containsExactly(new WritePause("kill", 800));
     }
 
     @Test

@@ -15,4 +15,9 @@ public record SchemaSource(SchemaType type, String text, SequencedMap<String, St
     public static SchemaSource of(SchemaType type, String text) {
         return new SchemaSource(type, text, new LinkedHashMap<>());
     }
+
+    /** Returns the length of its text and of those of its references. */
+    public long totalChars() {
+        return text.length() + dependencies.values().stream().mapToLong(String::length).sum();
+    }
 }

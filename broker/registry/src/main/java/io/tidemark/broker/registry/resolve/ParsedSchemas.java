@@ -40,9 +40,7 @@ public final class ParsedSchemas {
     /** Parses a schema; throws {@link InvalidSchemaException} if its text or a reference is invalid. */
     public ParsedSchema of(RegistryImage image, String context, SchemaContent content) {
         SchemaSource source = ReferenceResolver.resolve(image.versions(), context, content);
-        long chars = source.text().length()
-                + source.dependencies().values().stream().mapToLong(String::length).sum();
-        return parsed.get(source, Math.max(MIN_CHARS, chars), () -> parser.apply(source));
+        return parsed.get(source, Math.max(MIN_CHARS, source.totalChars()), () -> parser.apply(source));
     }
 
     /**

@@ -13,9 +13,6 @@ import java.util.Optional;
 
 /** Judges the keys, or the values, of one batch by one image. Owned by a thread of the pool. */
 final class FieldExamination {
-    /** Bounds the schemas that a batch keeps in memory beside those of the node's cache. */
-    private static final int MAX_PARSED = 8;
-
     /** @param dependsOnImage whether a newer image might permit the field */
     record Objection(String why, boolean dependsOnImage) {}
 
@@ -24,6 +21,8 @@ final class FieldExamination {
     private final RegistryImage image;
     private final ParsedSchemas schemas;
     private final RecordNames names;
+
+    /** Only the last schema is kept beside the node's cache, since one can take tens of megabytes. */
     private final Map<VersionKey, ParsedSchema> parsed = new HashMap<>();
 
     FieldExamination(SubjectRule rule, boolean decodes, RegistryImage image, ParsedSchemas schemas,
@@ -74,7 +73,7 @@ final class FieldExamination {
     }
 
     private ParsedSchema parse(SubjectVersion version) {
-        if (parsed.size() > MAX_PARSED)
+        if (!parsed.containsKey(version.key()))
             parsed.clear();
         return parsed.computeIfAbsent(version.key(), _ -> schemas.of(image, version));
     }

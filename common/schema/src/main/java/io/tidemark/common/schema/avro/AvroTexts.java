@@ -15,6 +15,9 @@ final class AvroTexts {
 
     /** The library copies a namespace into each name within it, so their product needs a limit of its own. */
     private static final long MAX_QUALIFIED_NAME_CHARS = 32_000_000;
+
+    /** Keeps the memory of a schema in proportion to its text, by which caches weigh it. */
+    private static final int MAX_NAME_CHARS_PER_TEXT_CHAR = 64;
     private static final List<String> NESTING_KEYS = List.of("type", "fields", "items", "values", "aliases");
 
     private AvroTexts() {}
@@ -26,8 +29,9 @@ final class AvroTexts {
                 .mapToLong(text -> namespaceChars(
                         JsonTrees.readSchema(text, JsonParser.Feature.ALLOW_COMMENTS), 0))
                 .sum();
-        if (chars > MAX_QUALIFIED_NAME_CHARS)
-            throw new InvalidSchemaException("The schema's full names exceed " + MAX_QUALIFIED_NAME_CHARS
+        long limit = Math.min(MAX_QUALIFIED_NAME_CHARS, MAX_NAME_CHARS_PER_TEXT_CHAR * source.totalChars());
+        if (chars > limit)
+            throw new InvalidSchemaException("The schema's full names exceed " + limit
                     + " characters together. Shorten its namespaces.");
     }
 

@@ -121,4 +121,15 @@ class SchemaParserTest {
         String manyNames = record("n".repeat(400_000) + ".R", "[" + "'R',".repeat(100_000) + "'R']");
         assertThatThrownBy(() -> avro(manyNames)).hasMessageContaining("full names exceed");
     }
+
+    @Test
+    void fullNamesAreLimitedInProportionToTheText() {
+        String aliases = IntStream.range(0, 2_000).mapToObj(i -> "'a" + i + "'")
+                .collect(Collectors.joining(","));
+        String schema = "{'type':'fixed','size':1,'name':'%s.F','aliases':[" + aliases + "]}";
+
+        assertThat(avro(schema.formatted("n".repeat(200))).canonicalText()).contains("a1999");
+        assertThatThrownBy(() -> avro(schema.formatted("n".repeat(10_000))))
+                .hasMessageContaining("Shorten its namespaces");
+    }
 }

@@ -1,13 +1,14 @@
 package io.tidemark.broker.coordinator;
 
 import io.tidemark.replication.producer.TransactionMarker;
+import io.tidemark.replication.record.BatchMemory;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.RecordInput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
-import org.apache.kafka.common.record.internal.Record;
 
 /**
  * Replays the records of one region of a log into a coordinator's state. Used by one thread, which it blocks.
@@ -22,7 +23,7 @@ final class RegionReplay<S, R> {
         private final int position;
         private final long offset;
 
-        Unreadable(int position, long offset, RuntimeException cause) {
+        Unreadable(int position, long offset, Exception cause) {
             super(cause.toString(), cause);
             this.position = position;
             this.offset = offset;
@@ -77,27 +78,40 @@ final class RegionReplay<S, R> {
                 if (batch.isControlBatch())
                     endTransaction(header.wrap(bytes, at));
                 else
-                    replay(batch);
+                    replay(header.wrap(bytes, at));
                 at += batch.sizeInBytes();
                 next = batch.nextOffset();
             }
             if (next == from)
                 throw new IllegalStateException("incomplete batch");
-        } catch (RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             // Damage can surface as any runtime exception.
             throw new Unreadable(region.position() + at, next, e);
         }
     }
 
-    private void replay(MutableRecordBatch batch) {
-        for (Record each : batch) {
-            R record = each.offset() < from || !each.hasKey() ? null
-                    : format.read(each.key(), each.hasValue() ? each.value() : null);
-            if (record != null)
-                state = batch.isTransactional()
-                        ? format.replayInTransaction(state, batch.producerId(), record)
-                        : format.replay(state, record, each.offset());
+    private void replay(RecordBatch batch) throws IOException {
+        if (batch.recordCount() == 0)
+            return;
+        try (RecordInput in = new RecordInput(batch)) {
+            for (int i = 0; i < batch.recordCount(); i++) {
+                in.next(Integer.MAX_VALUE);
+                replayRecord(batch, in);
+                in.skipRemaining();
+            }
+            in.requireEnd();
         }
+    }
+
+    private void replayRecord(RecordBatch batch, RecordInput in) throws IOException {
+        BatchMemory.require(in.remaining());
+        long offset = batch.baseOffset() + in.offsetDelta();
+        ByteBuffer key = in.bytes(in.number());
+        R record = offset < from || key == null ? null : format.read(key, in.bytes(in.number()));
+        if (record != null)
+            state = batch.isTransactional()
+                    ? format.replayInTransaction(state, batch.producerId(), record)
+                    : format.replay(state, record, offset);
     }
 
     private void endTransaction(RecordBatch control) {

@@ -3,6 +3,9 @@ package io.tidemark.broker.produce;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Acceptance;
 import io.tidemark.replication.log.LogConfig.RecordRules;
+import io.tidemark.replication.record.BatchMemory;
+import io.tidemark.replication.record.BatchRewrite;
+import io.tidemark.replication.record.CompressionHeaderCheck;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,15 +15,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.compress.Lz4BlockInputStream;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
-import org.apache.kafka.common.record.internal.DefaultRecordBatch;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
-import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,7 +96,7 @@ public final class RecordChecks {
     public BatchValidation finish() {
         try {
             return failure == null ? corrected() : failure;
-        } catch (RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             return unreadable(e);
         }
     }
@@ -108,9 +106,6 @@ public final class RecordChecks {
             return unchanged();
         try {
             readAll();
-        } catch (RecordScanner.TooLarge e) {
-            return refused(new BatchValidation.Invalid(Errors.MESSAGE_TOO_LARGE,
-                    "The batch is too large: " + e.getMessage() + "."));
         } catch (IOException | RuntimeException e) {
             // Decompressors throw various exceptions for malformed data.
             return unreadable(e);
@@ -121,6 +116,9 @@ public final class RecordChecks {
     }
 
     private BatchValidation unreadable(Exception cause) {
+        if (cause instanceof RecordScanner.TooLarge || cause instanceof RecordBatchTooLargeException)
+            return refused(new BatchValidation.Invalid(Errors.MESSAGE_TOO_LARGE,
+                    "The batch is too large: " + cause.getMessage() + "."));
         return refused(new BatchValidation.Invalid(Errors.INVALID_RECORD,
                 "Failed to read the records of the batch (%s): %s.".formatted(codec().name,
                         cause.getMessage())));
@@ -153,8 +151,7 @@ public final class RecordChecks {
     // ---- reading the records
 
     private void readAll() throws IOException {
-        ByteBuffer records = bytes.slice(bytes.position() + RecordBatch.HEADER_BYTES,
-                batch.sizeInBytes() - RecordBatch.HEADER_BYTES);
+        ByteBuffer records = batch.records();
         CompressionType codec = codec();
         if (codec == CompressionType.NONE) {
             readAll(new RecordScanner(records));
@@ -162,6 +159,7 @@ public final class RecordChecks {
         }
         if (!CompressionHeaderCheck.isPlausible(codec, records))
             throw new IOException("the data does not match the codec");
+        BatchMemory.requireForCodec(batch);
         DecompressionBuffers decompressionBuffers = DecompressionBuffers.ofThread();
         try (InputStream in = decompressing(codec, records, decompressionBuffers.buffers())) {
             readAll(new RecordScanner(in, decompressionBuffers.window(), maxRecordBytes(),
@@ -176,7 +174,7 @@ public final class RecordChecks {
                 : Compression.of(codec).build().wrapForInput(records, RecordBatch.MAGIC, buffers);
     }
 
-    /** Returns the maximum record size. Compaction has to hold a record in memory. */
+    /** Returns the maximum record size. Earlier releases cannot compact larger records. */
     private long maxRecordBytes() {
         return rules.keysNeeded() ? Math.min(rules.maxRecordBytes(), RecordRules.MAX_UNPACKED_BYTES)
                 : rules.maxRecordBytes();
@@ -242,7 +240,7 @@ public final class RecordChecks {
         return !areOffsetsSequential || (wanted != null && wanted.type() != codec());
     }
 
-    private BatchValidation corrected() {
+    private BatchValidation corrected() throws IOException {
         boolean isRight = batch.hasValidProducerHeader(maxTimestampMs) && !isRebuilt();
         if (isRight || !batch.isIntact())
             return unchanged();
@@ -250,25 +248,15 @@ public final class RecordChecks {
         return isRebuilt() ? rebuilt() : unchanged();
     }
 
-    private BatchValidation rebuilt() {
+    private BatchValidation rebuilt() throws IOException {
         Compression wanted = rules.compression();
         Compression codec = wanted == null ? Compression.of(codec()).build() : wanted;
-        DefaultRecordBatch packed = (DefaultRecordBatch) MemoryRecords.readableRecords(bytes.slice())
-                .batches().iterator().next();
-        try (MemoryRecordsBuilder builder = MemoryRecords.builder(ByteBuffer.allocate(packed.sizeInBytes()),
-                RecordBatch.MAGIC, codec, TimestampType.CREATE_TIME, 0, RecordBatch.NO_TIMESTAMP,
-                packed.producerId(), packed.producerEpoch(), packed.baseSequence(), packed.isTransactional(),
-                packed.partitionLeaderEpoch());
-                CloseableIterator<Record> records = packed
-                        .streamingIterator(DecompressionBuffers.ofThread().buffers())) {
-            for (long offset = 0; records.hasNext(); offset++) {
-                builder.appendWithOffset(offset, records.next());
-                if (builder.buffer().position() > acceptance.maxMessageBytes())
-                    return new BatchValidation.Invalid(Errors.MESSAGE_TOO_LARGE,
-                            "With the topic's compression (%s), the batch exceeds max.message.bytes, which is %d."
-                                    .formatted(codec.type().name, acceptance.maxMessageBytes()));
-            }
-            return new BatchValidation.Valid(builder.build().buffer());
-        }
+        ByteBuffer rebuilt = BatchRewrite.recompressed(batch, codec, acceptance.maxMessageBytes(),
+                DecompressionBuffers.ofThread().buffers());
+        if (rebuilt != null)
+            return new BatchValidation.Valid(rebuilt);
+        return new BatchValidation.Invalid(Errors.MESSAGE_TOO_LARGE,
+                "With the topic's compression (%s), the batch exceeds max.message.bytes, which is %d."
+                        .formatted(codec.type().name, acceptance.maxMessageBytes()));
     }
 }

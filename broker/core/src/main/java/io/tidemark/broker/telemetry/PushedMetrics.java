@@ -1,7 +1,7 @@
 package io.tidemark.broker.telemetry;
 
-import io.tidemark.broker.produce.CompressionHeaderCheck;
 import io.tidemark.broker.telemetry.PushedValue.SeriesKey;
+import io.tidemark.replication.record.CompressionHeaderCheck;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,14 +3,17 @@ package io.tidemark.broker.produce;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.tidemark.broker.produce.BatchValidation.Invalid;
 import io.tidemark.broker.produce.BatchValidation.InvalidRecord;
 import io.tidemark.broker.produce.BatchValidation.Valid;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Acceptance;
 import io.tidemark.replication.log.LogConfig.RecordRules;
+import io.tidemark.replication.record.BatchMemory;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.sim.SeededRandomness;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +25,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -359,5 +363,31 @@ class RecordChecksTest {
         }
         assertThat(good).isBetween(100, 19_900);
         assertThat(CompressionType.values()).hasSize(CODECS.size());
+    }
+
+    @Test
+    void recompressionHoldsNoRecordInMemory() {
+        SimpleRecord large = new SimpleRecord(NOW, null, new byte[16 << 20]);
+        ByteBuffer batch = batch(Compression.zstd().build(), large);
+        LogConfig gzip = config(new RecordRules(false, Integer.MAX_VALUE, Compression.gzip().build()));
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        BatchValidation result = RecordChecks.check(batch, gzip, NOW);
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(8 << 20);
+        assertThat(result).isInstanceOf(Valid.class);
+    }
+
+    @Test
+    void snappyBlockBeyondTheHeapIsRefused() {
+        int declared = Math.toIntExact(BatchMemory.MAX_BYTES + 1);
+        ByteBuffer batch = batch(Compression.NONE, new SimpleRecord(NOW, null, new byte[declared / 20]));
+        ByteUtils.writeUnsignedVarint(declared, batch.duplicate().position(RecordBatch.HEADER_BYTES));
+        LogConfig large = LogConfig.DEFAULT.with(new Acceptance(declared, false, Long.MAX_VALUE, 1_000));
+
+        assertThat(
+                bad(RecordChecks.check(withAttributes(batch, CompressionType.SNAPPY.id), large, NOW)).error())
+                .isEqualTo(Errors.MESSAGE_TOO_LARGE);
     }
 }

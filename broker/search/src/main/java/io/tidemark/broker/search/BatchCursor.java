@@ -1,8 +1,9 @@
 package io.tidemark.broker.search;
 
-import io.tidemark.broker.produce.CompressionHeaderCheck;
 import io.tidemark.common.status.ScanHeader;
 import io.tidemark.common.status.ScanMatch;
+import io.tidemark.replication.record.BatchMemory;
+import io.tidemark.replication.record.CompressionHeaderCheck;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,6 +55,7 @@ final class BatchCursor {
     private void decompress(CompressionType codec) throws IOException {
         if (!CompressionHeaderCheck.isPlausible(codec, records))
             throw new IOException("the batch cannot be decompressed");
+        BatchMemory.requireForCodec(batch);
         try (InputStream in = Compression.of(codec).build().wrapForInput(records, RecordBatch.MAGIC,
                 buffers)) {
             records = ByteBuffer.wrap(in.readNBytes(maxBytes));

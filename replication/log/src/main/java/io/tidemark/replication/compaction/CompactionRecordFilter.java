@@ -4,9 +4,9 @@ import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.producer.ProducerState;
 import io.tidemark.replication.producer.ProducerTable;
+import io.tidemark.replication.record.BatchRewrite;
 import io.tidemark.replication.record.RecordBatch;
-import org.apache.kafka.common.record.internal.MemoryRecords.RecordFilter;
-import org.apache.kafka.common.record.internal.Record;
+import java.nio.ByteBuffer;
 
 /**
  * Determines the records that compaction retains. Removes a record if its key has a newer one, if its transaction was
@@ -14,7 +14,7 @@ import org.apache.kafka.common.record.internal.Record;
  * is still needed: for the end offset of a segment, or for a producer's last sequence number. Used by one thread at a
  * time.
  */
-final class CompactionRecordFilter extends RecordFilter {
+final class CompactionRecordFilter {
     /** The last batch of each producer; created on the log's thread. */
     static final class LastProducerBatches {
         private final ProducerTable producers;
@@ -41,7 +41,7 @@ final class CompactionRecordFilter extends RecordFilter {
         }
     }
 
-    private final KeyOffsets newest;
+    private final BatchFilter records;
     private final CleanedTransactionMetadata metadata;
     private final LastProducerBatches lastProducerBatches;
     private final long cleanedUpTo;
@@ -49,8 +49,8 @@ final class CompactionRecordFilter extends RecordFilter {
 
     /** Whether the values that tombstones delete may still be in remote storage, where both are removed in the end. */
     private final boolean keepsTombstones;
-    private RecordFilter.BatchRetentionResult retention = new BatchRetentionResult(BatchRetention.DELETE,
-            false);
+    private boolean keepsHeader;
+    private boolean isObsoleteMarker;
     private boolean dropsAll;
     private boolean areTombstonesDue;
     private long nextDueMs = Long.MAX_VALUE;
@@ -62,9 +62,8 @@ final class CompactionRecordFilter extends RecordFilter {
      */
     CompactionRecordFilter(KeyOffsets newest, CleanedTransactionMetadata metadata,
             LastProducerBatches lastProducerBatches, long cleanedUpTo, long nowMs, LogConfig config) {
-        super(nowMs, config.compaction().deleteRetentionMs());
         this.keepsTombstones = config.tiering().isOn();
-        this.newest = newest;
+        this.records = new BatchFilter(newest, nowMs + config.compaction().deleteRetentionMs());
         this.metadata = metadata;
         this.lastProducerBatches = lastProducerBatches;
         this.cleanedUpTo = cleanedUpTo;
@@ -84,9 +83,8 @@ final class CompactionRecordFilter extends RecordFilter {
         boolean isMarkerExpired = areTombstonesDue || batch.recordCount() == 0;
         boolean mayBeDeleted = !isMarker || (isMarkerExpired && batch.lastOffset() < cleanedUpTo);
         dropsAll = isObsolete && mayBeDeleted;
-        BatchRetention whenEmpty = isEnd || lastProducerBatches.isAt(batch) ? BatchRetention.RETAIN_EMPTY
-                : dropsAll ? BatchRetention.DELETE : BatchRetention.DELETE_EMPTY;
-        retention = new BatchRetentionResult(whenEmpty, isMarker && isObsolete);
+        keepsHeader = isEnd || lastProducerBatches.isAt(batch);
+        isObsoleteMarker = isMarker && isObsolete;
     }
 
     /** Records the delete horizon of a batch that is retained. */
@@ -103,23 +101,22 @@ final class CompactionRecordFilter extends RecordFilter {
         return nextDueMs;
     }
 
-    @Override
-    protected BatchRetentionResult checkBatchRetention(
-            org.apache.kafka.common.record.internal.RecordBatch batch) {
-        return retention;
+    /** Returns what is left of the prepared batch, possibly nothing. */
+    ByteBuffer filter(RecordBatch batch) {
+        if (dropsAll && !keepsHeader)
+            return ByteBuffer.allocate(0);
+        ByteBuffer left = records.filter(batch, isObsoleteMarker,
+                (offset, isNewest, hasValue) -> retains(batch, offset, isNewest, hasValue));
+        return keepsHeader && !left.hasRemaining() ? BatchRewrite.emptied(batch) : left;
     }
 
-    @Override
-    protected boolean shouldRetainRecord(org.apache.kafka.common.record.internal.RecordBatch batch,
-            Record record) {
-        if (record.offset() == lastProducerBatches.lastOffset)
+    private boolean retains(RecordBatch batch, long offset, boolean isNewest, boolean hasValue) {
+        if (offset == lastProducerBatches.lastOffset)
             return true;
         if (dropsAll)
             return false;
-        if (batch.isControlBatch())
+        if (batch.isControl())
             return true;
-        if (!record.hasKey() || record.offset() < newest.offsetOf(record.key()))
-            return false;
-        return record.hasValue() || !areTombstonesDue || keepsTombstones;
+        return isNewest && (hasValue || !areTombstonesDue || keepsTombstones);
     }
 }

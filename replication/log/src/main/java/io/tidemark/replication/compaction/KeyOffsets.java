@@ -1,16 +1,14 @@
 package io.tidemark.replication.compaction;
 
-import io.tidemark.replication.log.LogConfig.RecordRules;
+import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.RecordInput;
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 
 /**
  * Maps each key in a part of a log to its newest offset, in an off-heap hash table of fixed size. Keys are compared by
@@ -25,9 +23,6 @@ import org.apache.kafka.common.utils.internals.CloseableIterator;
  */
 public final class KeyOffsets implements AutoCloseable {
     public static final int ENTRY_BYTES = 24;
-
-    /** The result of {@link #offsetOf} for an unknown key. */
-    static final long NONE = -1;
 
     /** The maximal load, in quarters of the table: beyond it searches become too slow. */
     private static final int FULL_QUARTERS = 3;
@@ -68,9 +63,8 @@ public final class KeyOffsets implements AutoCloseable {
         return count;
     }
 
-    /** Sets the offset of a key's record, which is newer than all records before. */
-    public void put(ByteBuffer key, long offset) {
-        long at = find(key);
+    /** Sets the offset of the key that was found last, whose record is newer than all records before. */
+    private void put(long at, long offset) {
         if (table.get(ValueLayout.JAVA_LONG, at + OFFSET_AT) == 0) {
             if (!hasRoomFor(1))
                 throw new IllegalStateException("more keys than there is room for");
@@ -83,27 +77,42 @@ public final class KeyOffsets implements AutoCloseable {
 
     /** Puts the keys of all records of a batch, unless there may be no room for them; returns whether it has. */
     public boolean putAll(RecordBatch batch) {
-        if (!hasRoomFor(batch.countOrNull()))
+        if (batch.recordCount() == 0)
+            return true;
+        if (!hasRoomFor(batch.recordCount()))
             return false;
-        try (CloseableIterator<Record> records = batch.streamingIterator(BufferSupplier.NO_CACHING,
-                RecordRules.MAX_UNPACKED_BYTES)) {
-            while (records.hasNext()) {
-                Record record = records.next();
-                if (record.hasKey())
-                    put(record.key(), record.offset());
+        try (RecordInput in = new RecordInput(batch)) {
+            for (int i = 0; i < batch.recordCount(); i++) {
+                in.next(Integer.MAX_VALUE);
+                long keyBytes = in.number();
+                if (keyBytes >= 0)
+                    put(find(in, keyBytes), batch.baseOffset() + in.offsetDelta());
+                // A record that consumers cannot read must not replace an older one.
+                in.skipValueAndHeaders();
             }
+            in.requireEnd();
+        } catch (IOException | RuntimeException e) {
+            throw BatchFilter.unreadable(batch, e);
         }
         return true;
     }
 
-    /** Returns the offset of a key's newest record, or {@link #NONE}. */
-    public long offsetOf(ByteBuffer key) {
-        return table.get(ValueLayout.JAVA_LONG, find(key) + OFFSET_AT) - 1;
+    /** Reads the key of the record at an offset; returns whether it has one, and no newer record is known. */
+    boolean isNewest(RecordInput in, long offset) throws IOException {
+        long keyBytes = in.number();
+        return keyBytes >= 0
+                && offset >= table.get(ValueLayout.JAVA_LONG, find(in, keyBytes) + OFFSET_AT) - 1;
     }
 
-    /** Returns the slot of a key, or the free slot where it belongs. */
-    private long find(ByteBuffer key) {
-        digest.update(key.duplicate());
+    /** Reads a key; returns its slot, or the free slot where it belongs. */
+    private long find(RecordInput in, long keyBytes) throws IOException {
+        digest.reset();
+        long left = keyBytes;
+        while (left > 0) {
+            ByteBuffer piece = in.piece(left);
+            left -= piece.remaining();
+            digest.update(piece);
+        }
         hash.clear().put(digest.digest());
         long first = hash.getLong(0);
         long second = hash.getLong(SECOND_AT);

@@ -3,8 +3,6 @@ package io.tidemark.replication.compaction;
 import io.tidemark.replication.log.segment.SegmentBatchReader;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
  * Reads the dirty part of a log and collects the newest offset of each key, until the part ends or the table is full.
@@ -67,12 +65,7 @@ final class KeyScan {
             ended = true;
             endOffset = batch.baseOffset();
         } else if (!metadata.isAborted(batch)) {
-            addKeys(batch);
+            newest.putAll(batch);
         }
-    }
-
-    private void addKeys(RecordBatch batch) {
-        ByteBuffer bytes = batch.buffer().slice(batch.position(), batch.sizeInBytes());
-        MemoryRecords.readableRecords(bytes).batches().forEach(newest::putAll);
     }
 }

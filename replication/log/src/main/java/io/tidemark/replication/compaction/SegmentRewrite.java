@@ -1,29 +1,22 @@
 package io.tidemark.replication.compaction;
 
-import io.tidemark.replication.log.LogConfig.RecordRules;
 import io.tidemark.replication.log.SegmentReplacement;
 import io.tidemark.replication.log.segment.SegmentBatchReader;
 import io.tidemark.replication.log.segment.SegmentBatchReader.SourceSegment;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.producer.AbortedTransaction;
-import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
 
 /** Filters the batches of adjacent segments into the one that replaces them. Used by one thread at a time; blocks. */
 final class SegmentRewrite implements AutoCloseable {
-    private static final int BUFFER_BYTES = 256 << 10;
-
     private final CompactionRecordFilter filter;
     private final long keptFrom;
     private final SegmentBatchReader reader;
     private final SegmentReplacement replacement;
     private final long bytesBefore;
-    private ByteBuffer filterBuffer = ByteBuffer.allocate(BUFFER_BYTES);
 
     /**
      * @param log the log's files, with the environment of the current thread
@@ -60,20 +53,9 @@ final class SegmentRewrite implements AutoCloseable {
             filter.prepare(batch, reader.isAtEnd());
             ByteBuffer whole = batch.buffer().duplicate()
                     .limit(batch.position() + batch.sizeInBytes()).position(batch.position());
-            append(batch.baseOffset() >= keptFrom ? whole : filter(whole));
+            append(batch.baseOffset() >= keptFrom ? whole : filter.filter(batch));
         }
         return read;
-    }
-
-    /** Returns what is left of a batch, possibly nothing. */
-    private ByteBuffer filter(ByteBuffer batch) {
-        ByteBuffer result = MemoryRecords.readableRecords(batch.slice())
-                .filterTo(filter, filterBuffer.clear(), BufferSupplier.NO_CACHING,
-                        RecordRules.MAX_UNPACKED_BYTES)
-                .outputBuffer();
-        if (result.capacity() <= BatchScanner.WHOLE_WINDOW_BYTES)
-            filterBuffer = result;
-        return result.flip();
     }
 
     private void append(ByteBuffer batch) throws IOException {

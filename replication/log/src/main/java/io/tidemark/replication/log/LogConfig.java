@@ -214,7 +214,7 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
      */
     public record RecordRules(boolean keysNeeded, int maxRecordBytes, @Nullable Compression compression,
             @Nullable SchemaRules schemas) {
-        /** The maximal decompressed size of any batch, and so of the largest record that compaction can process. */
+        /** The decompressed size that any batch may have, and the largest record of a compacted topic. */
         public static final int MAX_UNPACKED_BYTES = 64 << 20;
 
         public static final RecordRules DEFAULT = new RecordRules(false, Integer.MAX_VALUE, null);

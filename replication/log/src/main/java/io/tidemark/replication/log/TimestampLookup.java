@@ -2,19 +2,18 @@ package io.tidemark.replication.log;
 
 import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentList;
+import io.tidemark.replication.record.BatchMemory;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.DamagedLogException;
 import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.RecordInput;
 import io.tidemark.replication.record.TimestampedOffset;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MutableRecordBatch;
-import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -190,26 +189,40 @@ public final class TimestampLookup {
         private @Nullable TimestampedOffset searchBatchAt(int position) throws IOException {
             if (scanner.seek(position).peek() != Found.BATCH || scanner.loadWhole() != Found.BATCH)
                 throw segment.damaged(scanner, from);
+            try {
+                return searchRecords(new RecordBatch().wrap(whole(), 0), position);
+            } catch (RecordBatchTooLargeException e) {
+                return TimestampedOffset.atStartOf(scanner.batch(), offsets.logStartOffset());
+            }
+        }
+
+        private @Nullable TimestampedOffset searchRecords(RecordBatch batch, int position)
+                throws IOException {
+            if (batch.recordCount() == 0)
+                return null;
+            BatchMemory.requireForCodec(batch);
             TimestampedOffset best = null;
-            for (MutableRecordBatch batch : MemoryRecords.readableRecords(whole()).batches()) {
-                try (var records = batch.skipKeyValueIterator(BufferSupplier.NO_CACHING)) {
-                    while (records.hasNext() && (best == null || isNewest))
-                        best = better(best, records.next(), batch.partitionLeaderEpoch());
-                } catch (RuntimeException unreadable) {
-                    // A leader may have appended it without reading its records; decompressors throw any exception.
-                    throw new DamagedLogException(new Damage(segment.path(), position,
-                            scanner.batch().baseOffset(), "its records cannot be read: " + unreadable));
+            try (RecordInput in = new RecordInput(batch)) {
+                for (int i = 0; i < batch.recordCount() && (best == null || isNewest); i++) {
+                    in.next(Integer.MAX_VALUE);
+                    in.skipRemaining();
+                    best = better(best, new TimestampedOffset(in.timestampMs(),
+                            batch.baseOffset() + in.offsetDelta(), batch.leaderEpoch()));
                 }
+            } catch (IOException | RuntimeException unreadable) {
+                // A leader may have appended it without reading its records; decompressors throw any exception.
+                throw new DamagedLogException(new Damage(segment.path(), position,
+                        batch.baseOffset(), "its records cannot be read: " + unreadable));
             }
             return best;
         }
 
-        private @Nullable TimestampedOffset better(@Nullable TimestampedOffset best, Record record,
-                int leaderEpoch) {
-            boolean isBetter = record.timestamp() >= timestampMs
+        private @Nullable TimestampedOffset better(@Nullable TimestampedOffset best,
+                TimestampedOffset record) {
+            boolean isBetter = record.timestampMs() >= timestampMs
                     && record.offset() >= offsets.logStartOffset()
-                    && (best == null || record.timestamp() > best.timestampMs());
-            return isBetter ? new TimestampedOffset(record.timestamp(), record.offset(), leaderEpoch) : best;
+                    && (best == null || record.timestampMs() > best.timestampMs());
+            return isBetter ? record : best;
         }
 
         /** Returns the bytes of the current batch, which may exceed the window. */
@@ -219,6 +232,7 @@ public final class TimestampLookup {
             int size = batch.sizeInBytes();
             if (window.limit() - batch.position() >= size)
                 return window.slice(batch.position(), size);
+            BatchMemory.require(size);
             ByteBuffer bytes = ByteBuffer.allocate(size);
             segment.openLog(false).file().read(bytes, scanner.position());
             return bytes.flip();

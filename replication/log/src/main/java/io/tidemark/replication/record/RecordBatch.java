@@ -110,6 +110,11 @@ public final class RecordBatch {
         return start;
     }
 
+    /** The bytes after the header of a batch that is wholly in its buffer. */
+    public ByteBuffer records() {
+        return buffer.slice(start + HEADER_BYTES, sizeInBytes - HEADER_BYTES);
+    }
+
     public long baseOffset() {
         return baseOffset;
     }
@@ -269,6 +274,17 @@ public final class RecordBatch {
     /** Sets the broker's time as the batch's timestamp, and updates the checksum. */
     public void setLogAppendTime(long timestampMs) {
         setTimestamp(attributes | LOG_APPEND_TIME, timestampMs);
+    }
+
+    /** Adapts a copied header to the records that follow it up to the buffer's limit, and updates the checksum. */
+    void describeRecords(int count, int codec, long baseTimestampMs, boolean isDeleteHorizon,
+            long maxTimestampMs) {
+        sizeInBytes = buffer.limit() - start;
+        buffer.putInt(start + LENGTH_AT, sizeInBytes - LENGTH_PREFIX_BYTES);
+        buffer.putLong(start + BASE_TIMESTAMP_AT, baseTimestampMs);
+        buffer.putInt(start + RECORD_COUNT_AT, count);
+        int kept = attributes & (LOG_APPEND_TIME | TRANSACTIONAL | CONTROL);
+        setTimestamp(kept | codec | (isDeleteHorizon ? DELETE_HORIZON : 0), maxTimestampMs);
     }
 
     private void setTimestamp(int attributes, long timestampMs) {

@@ -25,7 +25,12 @@ public final class RecordInput implements Closeable {
         }
     }
 
+    private static final int PIECE_BYTES = 16 << 10;
+
+    private final RecordBatch batch;
     private final InputStream in;
+    private final @Nullable ByteBuffer uncompressed;
+    private byte[] piece = new byte[0];
     private long position;
     private long recordEnd;
     private long timestampDelta;
@@ -33,10 +38,16 @@ public final class RecordInput implements Closeable {
 
     /** @param batch a batch that is wholly in its buffer */
     public RecordInput(RecordBatch batch) {
-        ByteBuffer records = batch.buffer().duplicate().limit(batch.position() + batch.sizeInBytes())
-                .position(batch.position() + RecordBatch.HEADER_BYTES).slice();
-        in = Compression.of(CompressionType.forId(batch.codec())).build().wrapForInput(records,
-                RecordBatch.MAGIC, BufferSupplier.NO_CACHING);
+        this(batch, BufferSupplier.NO_CACHING);
+    }
+
+    RecordInput(RecordBatch batch, BufferSupplier buffers) {
+        BatchMemory.requireForCodec(batch);
+        this.batch = batch;
+        ByteBuffer records = batch.records();
+        CompressionType codec = CompressionType.forId(batch.codec());
+        uncompressed = codec == CompressionType.NONE ? records : null;
+        in = Compression.of(codec).build().wrapForInput(records, RecordBatch.MAGIC, buffers);
     }
 
     /** Reads the next record up to its key. Nothing may remain of the previous one. */
@@ -53,6 +64,11 @@ public final class RecordInput implements Closeable {
 
     public long timestampDelta() {
         return timestampDelta;
+    }
+
+    /** Returns the record's timestamp as consumers see it. */
+    public long timestampMs() {
+        return batch.isLogAppendTime() ? batch.maxTimestamp() : batch.baseTimestamp() + timestampDelta;
     }
 
     public long offsetDelta() {
@@ -85,9 +101,7 @@ public final class RecordInput implements Closeable {
     public @Nullable ByteBuffer bytes(long length) throws IOException {
         if (length < 0)
             return null;
-        if (length > remaining())
-            throw new Malformed(
-                    "a field of " + length + " bytes is in a record with " + remaining() + " left");
+        requireRemaining(length);
         byte[] bytes = in.readNBytes(Math.toIntExact(length));
         if (bytes.length < length)
             throw new EOFException("the records are truncated");
@@ -100,15 +114,59 @@ public final class RecordInput implements Closeable {
         if (length <= maxBytes || length > remaining())
             return bytes(length);
         ByteBuffer first = bytes(maxBytes);
-        in.skipNBytes(length - maxBytes);
-        position += length - maxBytes;
+        skip(length - maxBytes);
         return first;
+    }
+
+    /** Reads the next piece of a field with {@code length} unread bytes; valid until the next call. */
+    public ByteBuffer piece(long length) throws IOException {
+        requireRemaining(length);
+        int size = (int) Math.min(length, PIECE_BYTES);
+        if (piece.length < size)
+            piece = new byte[size];
+        if (in.readNBytes(piece, 0, size) < size)
+            throw new EOFException("the records are truncated");
+        position += size;
+        return ByteBuffer.wrap(piece, 0, size);
     }
 
     /** Skips the rest of the current record. */
     public void skipRemaining() throws IOException {
-        in.skipNBytes(remaining());
-        position = recordEnd;
+        skip(remaining());
+    }
+
+    /** Skips what follows the key, and checks its lengths. */
+    public void skipValueAndHeaders() throws IOException {
+        skip(Math.max(0, number()));
+        long headers = number();
+        for (long i = 0; i < headers; i++) {
+            skip(number());
+            skip(Math.max(0, number()));
+        }
+        if (headers < 0 || remaining() > 0)
+            throw new Malformed("a record does not end with its headers");
+    }
+
+    /** Checks that nothing follows the record that has been read. */
+    public void requireEnd() throws IOException {
+        if (in.read() >= 0)
+            throw new Malformed("the batch has more records than it declares");
+    }
+
+    private void skip(long length) throws IOException {
+        requireRemaining(length);
+        // The stream would copy what it skips.
+        if (uncompressed != null && length <= uncompressed.remaining())
+            uncompressed.position(uncompressed.position() + (int) length);
+        else
+            in.skipNBytes(length);
+        position += length;
+    }
+
+    private void requireRemaining(long length) throws Malformed {
+        if (length < 0 || length > remaining())
+            throw new Malformed(
+                    "a field of " + length + " bytes is in a record with " + remaining() + " left");
     }
 
     private int oneByte() throws IOException {

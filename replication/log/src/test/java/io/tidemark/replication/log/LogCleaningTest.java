@@ -3,16 +3,19 @@ package io.tidemark.replication.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.compaction.KeyOffsets;
 import io.tidemark.replication.compaction.LogCleaning;
 import io.tidemark.replication.compaction.LogCleaning.Stage;
+import io.tidemark.replication.compaction.LogCleaningAbortedException;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.log.LogConfig.Compaction;
 import io.tidemark.replication.log.segment.SegmentUnits;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
+import io.tidemark.replication.record.BatchMemory;
 import io.tidemark.replication.record.DamagedLogException;
 import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.record.LogRead.Nothing;
@@ -21,14 +24,20 @@ import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.TimestampedOffset;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -364,5 +373,55 @@ class LogCleaningTest {
         assertThat(it.log.endOffsetForEpoch(1).endOffset()).isEqualTo(2);
         it.store.directories().getFirst().truncate(Map.of(it.log, 5L));
         assertThat(it.log.cleanedUpTo()).isLessThanOrEqualTo(5);
+    }
+
+    @Test
+    void keysValuesAndHeadersAreNotHeldInMemory() throws IOException {
+        byte[] large = new byte[8 << 20];
+        Header[] headers = Collections.nCopies(200_000, new RecordHeader("", null)).toArray(Header[]::new);
+        SimpleRecord newest = new SimpleRecord(1, large, large, headers);
+        SimpleRecord other = new SimpleRecord(1, Arrays.copyOf(large, large.length - 1), new byte[1]);
+        it.append(Batches.keyed(Compression.zstd().build(), -1, 0, false, other,
+                new SimpleRecord(1, large, null), newest), AppendOrigin.CLIENT).roll();
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        it.compact();
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(large.length);
+        assertThat(it.batches().getFirst()).map(SimpleRecord::new).containsExactly(other, newest);
+    }
+
+    @Test
+    void aSnappyBlockBeyondTheHeapIsNotDecompressed() throws IOException {
+        int declared = Math.toIntExact(BatchMemory.MAX_BYTES + 1);
+        ByteBuffer batch = ByteBuffer.allocate(declared / 20).put(0,
+                Batches.keyed(Compression.snappy().build(), -1, 0, false, it.records("a=1")), 0,
+                RecordBatch.HEADER_BYTES);
+        ByteUtils.writeUnsignedVarint(declared, batch.duplicate().position(RecordBatch.HEADER_BYTES));
+        batch.putInt(RecordBatch.LENGTH_AT, batch.limit() - RecordBatch.LENGTH_PREFIX_BYTES);
+        new RecordBatch().wrap(batch, 0).correctProducerHeader(it.clock.wallMs());
+        it.log.appendAsFollower(batch);
+        it.roll();
+
+        assertThat(new TimestampLookup(it.log).firstAtOrAfter(0)).extracting(TimestampedOffset::offset)
+                .isEqualTo(0L);
+        assertThatThrownBy(it::compact).isInstanceOf(LogCleaningAbortedException.class)
+                .hasMessageContaining("larger heap");
+    }
+
+    @Test
+    void aLookupByTimeDoesNotParseHeaders() throws IOException {
+        Header[] headers = Collections.nCopies(200_000, new RecordHeader("", null)).toArray(Header[]::new);
+        it.log.appendAsFollower(Batches.keyed(Compression.NONE, -1, 0, false,
+                new SimpleRecord(1, new byte[1], null, headers)));
+        it.roll();
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        TimestampedOffset found = new TimestampLookup(it.log).firstAtOrAfter(0);
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(8 << 20);
+        assertThat(found).extracting(TimestampedOffset::timestampMs).isEqualTo(1L);
     }
 }

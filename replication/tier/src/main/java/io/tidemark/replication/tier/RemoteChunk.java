@@ -1,8 +1,11 @@
 package io.tidemark.replication.tier;
 
+import io.tidemark.replication.record.BatchMemory;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
 import io.tidemark.replication.record.LogRegion;
+import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.RecordInput;
 import io.tidemark.replication.record.SharedFile;
 import io.tidemark.replication.record.TimestampedOffset;
 import java.io.IOException;
@@ -12,10 +15,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,21 +160,33 @@ final class RemoteChunk {
         BatchScanner scanner = BatchScanner.ofHeaders(file().file(), size,
                 ByteBuffer.allocate(BatchScanner.WHOLE_WINDOW_BYTES));
         for (; scanner.peek() == Found.BATCH; scanner.advance()) {
-            if (scanner.batch().lastOffset() < offset || scanner.batch().maxOrBaseTimestamp() < timestampMs)
+            RecordBatch batch = scanner.batch();
+            if (batch.isEmptied() || batch.lastOffset() < offset || batch.maxOrBaseTimestamp() < timestampMs)
                 continue;
-            ByteBuffer batch = ByteBuffer.allocate(scanner.batch().sizeInBytes());
-            file().file().read(batch, scanner.position());
-            try (CloseableIterator<Record> records = MemoryRecords.readableRecords(batch.flip())
-                    .batchIterator()
-                    .next().skipKeyValueIterator(BufferSupplier.NO_CACHING)) {
-                while (records.hasNext()) {
-                    Record each = records.next();
-                    if (each.offset() >= offset && each.timestamp() >= timestampMs)
-                        return new TimestampedOffset(each.timestamp(), each.offset(),
-                                scanner.batch().leaderEpoch());
-                }
-            }
+            if (batch.sizeInBytes() > BatchMemory.MAX_BYTES)
+                return TimestampedOffset.atStartOf(batch, offset);
+            ByteBuffer bytes = ByteBuffer.allocate(batch.sizeInBytes());
+            file().file().read(bytes, scanner.position());
+            TimestampedOffset found = findIn(new RecordBatch().wrap(bytes.flip(), 0), offset, timestampMs);
+            if (found != null)
+                return found;
         }
         return null;
+    }
+
+    private static @Nullable TimestampedOffset findIn(RecordBatch batch, long offset, long timestampMs) {
+        try (RecordInput in = new RecordInput(batch)) {
+            for (int i = 0; i < batch.recordCount(); i++) {
+                in.next(Integer.MAX_VALUE);
+                long found = batch.baseOffset() + in.offsetDelta();
+                if (found >= offset && in.timestampMs() >= timestampMs)
+                    return new TimestampedOffset(in.timestampMs(), found, batch.leaderEpoch());
+                in.skipRemaining();
+            }
+            return null;
+        } catch (IOException | RuntimeException unreadable) {
+            // The download has verified the checksum, so another one would not help.
+            return TimestampedOffset.atStartOf(batch, offset);
+        }
     }
 }

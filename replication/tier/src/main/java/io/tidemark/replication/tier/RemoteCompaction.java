@@ -3,11 +3,11 @@ package io.tidemark.replication.tier;
 import io.tidemark.replication.compaction.KeyOffsets;
 import io.tidemark.replication.compaction.LogCleaningAbortedException;
 import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,10 +105,12 @@ final class RemoteCompaction implements AutoCloseable {
             download.skipTo(scannedUpTo);
             scanned = download;
         }
-        MemoryRecords chunk = MemoryRecords.readableRecords(download.next().bytes());
-        processedBytes += chunk.sizeInBytes();
-        for (RecordBatch batch : chunk.batches()) {
-            if (batch.nextOffset() <= scannedUpTo || batch.isControlBatch() || download.isAborted(batch))
+        ByteBuffer chunk = download.nextWithinHeap().bytes();
+        processedBytes += chunk.limit();
+        RecordBatch batch = new RecordBatch();
+        for (int at = 0; at < chunk.limit(); at += batch.sizeInBytes()) {
+            batch.wrap(chunk, at);
+            if (batch.nextOffset() <= scannedUpTo || batch.isControl() || download.isAborted(batch))
                 continue;
             if (!table.putAll(batch)) {
                 endBefore(batch, table);

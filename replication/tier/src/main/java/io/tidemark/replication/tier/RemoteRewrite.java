@@ -58,7 +58,7 @@ final class RemoteRewrite implements AutoCloseable {
         SegmentDownload source = download != null ? download
                 : new SegmentDownload(store, folder, sources.get(sourcesRead), log.startOffset());
         download = source;
-        DownloadedBatches chunk = source.next();
+        DownloadedBatches chunk = source.nextWithinHeap();
         append(filter.filter(chunk, source, log.endOffset() - 1));
         if (source.isAtEnd()) {
             download = null;

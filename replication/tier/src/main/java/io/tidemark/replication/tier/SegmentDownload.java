@@ -2,6 +2,8 @@ package io.tidemark.replication.tier;
 
 import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.producer.AbortedTransaction;
+import io.tidemark.replication.record.BatchMemory;
+import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.tier.SegmentIndex.Chunk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,7 +11,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** Reads a remote segment chunk by chunk; a download that fails can be repeated. Used by one thread at a time; blocks. */
 final class SegmentDownload {
@@ -46,6 +47,13 @@ final class SegmentDownload {
 
     boolean isAtEnd() {
         return next == index.chunks().size();
+    }
+
+    /** As {@link #next}, but refuses a chunk that exceeds {@link BatchMemory}. */
+    DownloadedBatches nextWithinHeap() throws IOException {
+        if (!isAtEnd())
+            BatchMemory.require(index.chunks().get(next).size());
+        return next();
     }
 
     /** Downloads the next chunk; returns no batches at the end. */

@@ -1,6 +1,7 @@
 package io.tidemark.replication.log.segment;
 
 import io.tidemark.common.port.Disk;
+import io.tidemark.replication.record.BatchMemory;
 import io.tidemark.replication.record.BatchScanner;
 import io.tidemark.replication.record.BatchScanner.Found;
 import io.tidemark.replication.record.Damage;
@@ -89,6 +90,7 @@ public final class SegmentBatchReader implements AutoCloseable {
         SharedFile open = file;
         if (open == null)
             throw new IllegalStateException("nothing is open");
+        BatchMemory.require(size);
         ByteBuffer bytes = ByteBuffer.allocate(size);
         open.file().read(bytes, position);
         return bytes.flip();

@@ -1,4 +1,4 @@
-package io.tidemark.broker.produce;
+package io.tidemark.replication.record;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -21,6 +21,7 @@ public final class CompressionHeaderCheck {
     private static final long SNAPPY_MAX_RATIO = 22;
 
     private static final int MAX_VARINT_BITS = 35;
+    private static final long IMPLAUSIBLE = -1;
 
     private CompressionHeaderCheck() {}
 
@@ -31,7 +32,7 @@ public final class CompressionHeaderCheck {
             case GZIP -> bytes.remaining() >= Short.BYTES && bytes.getShort(bytes.position()) == GZIP;
             case LZ4 -> bytes.remaining() >= Integer.BYTES && littleEndian(bytes) == LZ4;
             case ZSTD -> bytes.remaining() >= Integer.BYTES && littleEndian(bytes) == ZSTD;
-            case SNAPPY -> mayBeSnappy(bytes);
+            case SNAPPY -> largestSnappyBlock(bytes) != IMPLAUSIBLE;
         };
     }
 
@@ -39,33 +40,39 @@ public final class CompressionHeaderCheck {
         return bytes.duplicate().order(ByteOrder.LITTLE_ENDIAN).getInt(bytes.position());
     }
 
-    /** Checks a stream of length-prefixed blocks, or a single raw block, which has no magic bytes. */
-    private static boolean mayBeSnappy(ByteBuffer bytes) {
+    /**
+     * Returns the greatest uncompressed length in a stream of length-prefixed blocks, or that of a single raw block, which
+     * has no magic bytes.
+     */
+    static long largestSnappyBlock(ByteBuffer bytes) {
         boolean isStream = bytes.remaining() >= SNAPPY_STREAM_HEADER_BYTES
                 && bytes.getLong(bytes.position()) == SNAPPY_STREAM;
         if (!isStream)
-            return isBlock(bytes, bytes.position(), bytes.remaining());
+            return blockLength(bytes, bytes.position(), bytes.remaining());
         int at = bytes.position() + SNAPPY_STREAM_HEADER_BYTES;
+        long largest = 0;
         while (bytes.limit() - at >= Integer.BYTES) {
             int size = bytes.getInt(at);
             at += Integer.BYTES;
-            if (size < 1 || size > bytes.limit() - at || !isBlock(bytes, at, size))
-                return false;
+            long length = size > bytes.limit() - at ? IMPLAUSIBLE : blockLength(bytes, at, size);
+            if (length == IMPLAUSIBLE)
+                return IMPLAUSIBLE;
+            largest = Math.max(largest, length);
             at += size;
         }
-        return at == bytes.limit();
+        return at == bytes.limit() ? largest : IMPLAUSIBLE;
     }
 
-    /** Returns whether the uncompressed length of a block, a varint at its start, is possible for its size. */
-    private static boolean isBlock(ByteBuffer bytes, int start, int size) {
+    /** Returns the uncompressed length of a block, a varint at its start, if it is possible for its size. */
+    private static long blockLength(ByteBuffer bytes, int start, int size) {
         long length = 0;
         int shift = 0;
         for (int at = start; at < start + size && shift < MAX_VARINT_BITS; at++, shift += 7) {
             byte next = bytes.get(at);
             length |= (long) (next & 0x7f) << shift;
             if (next >= 0)
-                return length <= SNAPPY_MAX_RATIO * size;
+                return length <= SNAPPY_MAX_RATIO * size ? length : IMPLAUSIBLE;
         }
-        return false;
+        return IMPLAUSIBLE;
     }
 }

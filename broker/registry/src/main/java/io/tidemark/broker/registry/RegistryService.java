@@ -30,6 +30,7 @@ public final class RegistryService implements BrokerService {
 
     private static final int MIN_THREADS = 2;
     private static final int MAX_WAITING_TASKS = 4_096;
+    private static final int OVERDRAFT_HEAP_SHARE = 8;
     /** The heap that a thread may need to parse the largest schema, with room to spare. */
     private static final long HEAP_BYTES_PER_THREAD = 256L << 20;
 
@@ -43,7 +44,8 @@ public final class RegistryService implements BrokerService {
     public RegistryService(BrokerContext context, FaultHandler faults, long heapBytes) {
         log = new ReplicatedSchemaLog(context);
         store = new SchemaStore(new StoreContext(log, context.metadataShard(), context.io(), context.clock(),
-                context.randomness(), context.budgets().of(StateKind.SCHEMAS)));
+                context.randomness(), context.budgets().of(StateKind.SCHEMAS),
+                heapBytes / OVERDRAFT_HEAP_SHARE));
         schemas = new ParsedSchemas(SchemaParser::parse, heapBytes);
         int threads = (int) Math.min(context.replicas().shards().size(), heapBytes / HEAP_BYTES_PER_THREAD);
         pool = new BoundedPool("registry", Math.max(MIN_THREADS, threads), MAX_WAITING_TASKS, faults);

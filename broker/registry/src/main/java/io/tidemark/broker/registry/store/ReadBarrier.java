@@ -4,7 +4,6 @@ import io.tidemark.broker.registry.state.RegistryError;
 import io.tidemark.broker.registry.state.RegistryException;
 import io.tidemark.common.port.Shard;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,12 +22,12 @@ final class ReadBarrier {
     private static final int RETRY_MS = 50;
 
     private final StoreContext context;
-    private final Supplier<@Nullable LoadedImage> loader;
+    private final SchemaLoader loader;
     private @Nullable Round running;
     private @Nullable CompletableFuture<LoadedImage> next;
     private volatile @Nullable RegistryException outage;
 
-    ReadBarrier(StoreContext context, Supplier<@Nullable LoadedImage> loader) {
+    ReadBarrier(StoreContext context, SchemaLoader loader) {
         this.context = context;
         this.loader = loader;
     }
@@ -86,7 +85,7 @@ final class ReadBarrier {
         }
 
         void check() {
-            LoadedImage loaded = loader.get();
+            LoadedImage loaded = loader.loaded();
             if (result.isDone() || end == null || loaded == null || !loaded.place().hasReached(end))
                 return;
             if (outage != null)
@@ -99,6 +98,8 @@ final class ReadBarrier {
         }
 
         private void timedOut() {
+            if (loader.isTooLarge())
+                problem = StoreProblems.TOO_LARGE.getCause() + " " + StoreProblems.TOO_LARGE.getRemedy();
             if (outage == null)
                 LOG.warn("The schema registry may be out of date, and accepts no changes: {}", problem);
             RegistryException failure = RegistryError.NO_LEADER.exception(

@@ -4,6 +4,7 @@ import io.tidemark.broker.registry.state.RegistryImage;
 import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.MemoryAccount;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,17 +19,19 @@ final class SchemaLoader {
 
     private final StoreContext context;
     private final Runnable onLoaded;
-    private final SchemaReplay replay = new SchemaReplay();
+    private final SchemaReplay replay;
     private final MemoryAccount memory;
     private final Backoff backoff;
     private RegistryImage image = RegistryImage.EMPTY;
     private long loadStartMs;
     private volatile @Nullable LoadedImage loaded;
+    private volatile boolean isTooLarge;
 
     /** @param onLoaded called with each new result of {@link #loaded} */
     SchemaLoader(StoreContext context, Runnable onLoaded) {
         this.context = context;
         this.onLoaded = onLoaded;
+        replay = new SchemaReplay(context);
         memory = new MemoryAccount(context.budget());
         backoff = new Backoff(context.randomness(), FIRST_RETRY_MS, MAX_RETRY_MS);
     }
@@ -37,6 +40,11 @@ final class SchemaLoader {
     @Nullable
     LoadedImage loaded() {
         return loaded;
+    }
+
+    /** Returns whether the log does not fit into the heap, so that the image no longer follows it. Safe on any thread. */
+    boolean isTooLarge() {
+        return isTooLarge;
     }
 
     long invalidRecords() {
@@ -52,17 +60,21 @@ final class SchemaLoader {
         backoff.reset();
         if (chunk.isFirst()) {
             loaded = null;
+            isTooLarge = false;
             // If the log has lost schemas, records with their ids must not be read with other ones.
             image = image.emptied();
             replay.reset();
             loadStartMs = context.clock().monotonicMs();
         }
-        if (chunk.records().sizeInBytes() == 0)
+        // Reading on detects when the topic is replaced.
+        if (isTooLarge)
+            follow();
+        else if (chunk.records().sizeInBytes() == 0)
             publish(image, chunk);
         else
             context.await(CompletableFuture.completedFuture(image)
                     .thenApplyAsync(before -> replay.apply(before, chunk.records()), context.pool()),
-                    after -> publish(after, chunk), this::reload);
+                    after -> publish(after, chunk), this::onReplayFailed);
     }
 
     private void publish(RegistryImage after, SchemaLog.Chunk chunk) {
@@ -74,6 +86,21 @@ final class SchemaLoader {
         if (loaded != null || chunk.isLast()) {
             loaded = new LoadedImage(after, chunk.end());
             onLoaded.run();
+        }
+        follow();
+    }
+
+    private void onReplayFailed(Throwable failure) {
+        if (!(failure instanceof RecordBatchTooLargeException)) {
+            reload(failure);
+            return;
+        }
+        LOG.error("Stopped loading {}, which does not fit into the heap: {}. {}", SchemaTopic.NAME,
+                failure.getMessage(), StoreProblems.TOO_LARGE.getRemedy());
+        isTooLarge = true;
+        if (loaded == null) {
+            image = image.emptied();
+            memory.set(image.heapBytes());
         }
         follow();
     }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
@@ -31,6 +32,11 @@ final class SchemaReplay {
     private static final int MAX_PROBLEM_CHARS = 500;
 
     private final AtomicLong invalidRecords = new AtomicLong();
+    private final StoreContext context;
+
+    SchemaReplay(StoreContext context) {
+        this.context = context;
+    }
 
     /** Returns how many records were malformed or contradicted earlier ones. Safe on any thread. */
     long invalidRecords() {
@@ -42,6 +48,7 @@ final class SchemaReplay {
         invalidRecords.set(0);
     }
 
+    /** @throws RecordBatchTooLargeException if a batch, or the image after it, does not fit into the heap */
     RegistryImage apply(RegistryImage before, MemoryRecords records) {
         RegistryImage image = before;
         ByteBuffer bytes = records.buffer();
@@ -59,16 +66,17 @@ final class SchemaReplay {
             for (int i = 0; i < batch.recordCount(); i++) {
                 in.next(Long.MAX_VALUE);
                 long offset = batch.baseOffset() + in.offsetDelta();
-                long timestampMs = batch.isLogAppendTime() ? batch.maxTimestamp()
-                        : batch.baseTimestamp() + in.timestampDelta();
                 // A compressed record can be large enough to exhaust the heap of every node, at every start.
                 if (in.remaining() > SchemaTopic.MAX_MESSAGE_BYTES)
                     report(offset,
                             "It has more than " + SchemaTopic.MAX_MESSAGE_BYTES + " bytes. It is skipped.");
                 else
                     image = apply(image, offset,
-                            new SimpleRecord(timestampMs, in.bytes(in.number()), in.bytes(in.number())));
+                            new SimpleRecord(in.timestampMs(), in.bytes(in.number()), in.bytes(in.number())));
                 in.skipRemaining();
+                if (image.heapBytes() - context.overdraftBytes() > context.budget().limitBytes())
+                    throw new RecordBatchTooLargeException(
+                            "the schemas up to offset " + offset + " take " + image.heapBytes() + " bytes");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -24,7 +24,7 @@ public final class SchemaStore implements RegistryImages {
     public SchemaStore(StoreContext context) {
         this.context = context;
         loader = new SchemaLoader(context, this::onLoaded);
-        barrier = new ReadBarrier(context, loader::loaded);
+        barrier = new ReadBarrier(context, loader);
         writer = new SchemaWriter(context, barrier);
     }
 
@@ -64,6 +64,10 @@ public final class SchemaStore implements RegistryImages {
         return isStarted.get();
     }
 
+    boolean isTooLarge() {
+        return loader.isTooLarge();
+    }
+
     long invalidRecords() {
         return loader.invalidRecords();
     }
@@ -75,7 +79,7 @@ public final class SchemaStore implements RegistryImages {
         RegistryImage image = current();
         page.gauge("tidemark_registry_up_to_date",
                 "0 while the schema registry loads, or after it has failed to reach the leader of _schemas.")
-                .add(image == null || barrier.isFailing() ? 0L : 1L);
+                .add(image == null || barrier.isFailing() || isTooLarge() ? 0L : 1L);
         page.counter("tidemark_registry_invalid_records_total",
                 "Records of _schemas that were malformed, or gave an id to a second schema.")
                 .add(loader.invalidRecords());

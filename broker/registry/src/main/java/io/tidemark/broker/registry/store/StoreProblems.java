@@ -10,6 +10,10 @@ import org.apache.kafka.common.protocol.Errors;
 /** What {@code cluster status} says about {@code _schemas}, beyond what it says about any topic. */
 public final class StoreProblems {
 
+    static final RegistryProblem TOO_LARGE = problem("The topic _schemas does not fit into a broker's heap.",
+            "Its schema registry gets no new schemas, accepts no changes, and has no schemas after a restart.",
+            "Restart the brokers with a larger heap, or with a higher memory.budget.schemas.bytes if the heap has room.",
+            true);
     private static final RegistryProblem RETENTION = problem("The topic _schemas has cleanup.policy=delete.",
             "Retention will delete schemas, and the schema registry accepts no changes.",
             "Set its cleanup.policy to compact.", true);
@@ -39,6 +43,8 @@ public final class StoreProblems {
         List<RegistryProblem> problems = new ArrayList<>();
         if (image == null || !store.isStarted())
             return problems;
+        if (store.isTooLarge())
+            problems.add(TOO_LARGE);
         if (!topic.isOnlyCompacted())
             problems.add(RETENTION);
         if (image.partitions().size() > 1)
@@ -56,7 +62,7 @@ public final class StoreProblems {
     public static void addMetrics(MetricPage page, SchemaStore store, ReplicatedSchemaLog log) {
         if (store.isStarted())
             page.gauge("tidemark_registry_topic_problems",
-                    "Settings and missing rights of _schemas that prevent changes.")
+                    "Problems of _schemas that prevent changes: settings, missing rights, or its size.")
                     .add(of(store, log).stream().filter(RegistryProblem::getRefusesChanges).count());
     }
 

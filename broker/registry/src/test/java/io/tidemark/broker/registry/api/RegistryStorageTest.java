@@ -165,4 +165,21 @@ class RegistryStorageTest {
                 registry.call("POST /compatibility/subjects/s/versions", body("'long'"))))
                 .containsOnly("50004");
     }
+
+    @Test
+    void aTopicBeyondTheHeapIsNotLoaded() {
+        registry.restart(2_000);
+        registry.register("s", "'int'");
+        registry.call("GET /subjects");
+        registry.storeVersion("copied", 1, body("x".repeat(20_000), "'id':2"));
+        registry.storeVersion("later", 1, body("'string'", "'id':3"));
+
+        assertThat(registry.register("s", "'long'")).isEqualTo("50004");
+        assertThat(registry.call("GET /schemas/ids/1/schema")).isEqualTo("'int'");
+        registry.restart(2_000);
+        assertThat(registry.call("GET /subjects")).isEqualTo("50004");
+        assertThat(registry.field("message")).contains("does not fit", "larger heap");
+        registry.restart(30_000);
+        assertThat(registry.register("s", "'long'")).isEqualTo("4 v2");
+    }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.net.Waits;
 import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.peer.BrokerCalls;
@@ -151,11 +152,29 @@ class ReplicatedSchemaLogTest {
                 .contains("cleanup.policy=delete", "more than one partition", "fewer replicas");
     }
 
+    @Test
+    void aTopicBeyondTheHeapIsReportedUntilItIsReplaced() throws Exception {
+        Uuid first = broker.topic(SchemaTopic.NAME, 1, COMPACT);
+        newStore().submit(SchemaStoreTest.register("s", "x".repeat(10_000))).join();
+        SchemaStore small = newStore(new MemoryBudget(5_000));
+
+        small.start();
+        Waits.until("the report",
+                () -> StoreProblems.of(small, logs.getLast()).contains(StoreProblems.TOO_LARGE));
+        broker.delete(SchemaTopic.NAME, first, 1);
+
+        Waits.until("an empty registry", () -> small.current() != null && !small.isTooLarge());
+    }
+
     private SchemaStore newStore() {
+        return newStore(MemoryBudget.unlimited());
+    }
+
+    private SchemaStore newStore(MemoryBudget budget) {
         logs.add(new ReplicatedSchemaLog(context));
         return new SchemaStore(
                 new StoreContext(logs.getLast(), context.metadataShard(), context.io(), context.clock(),
-                        context.randomness(), MemoryBudget.unlimited()));
+                        context.randomness(), budget, 0));
     }
 
     private Peers connect() {

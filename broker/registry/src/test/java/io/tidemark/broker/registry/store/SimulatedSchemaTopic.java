@@ -30,6 +30,7 @@ public final class SimulatedSchemaTopic {
     private static final Uuid ID = new Uuid(1, 1);
     private static final int MAX_DELAY_MS = 5;
     private static final int MAX_STEPS = 10_000_000;
+    private static final int OVERDRAFT_BYTES = 10_000;
 
     public final SimulatedScheduler scheduler;
     private final Randomness random;
@@ -52,7 +53,7 @@ public final class SimulatedSchemaTopic {
     public SchemaStore newNode(MemoryBudget budget) {
         return new SchemaStore(
                 new StoreContext(new Connection(), scheduler.shard("node"), scheduler.shard("pool"),
-                        scheduler.clock(), random, budget));
+                        scheduler.clock(), random, budget, OVERDRAFT_BYTES));
     }
 
     public <T> T await(CompletableFuture<T> future) {

@@ -22,6 +22,10 @@ final class ChunkCache<K> {
     /** How many chunks are kept, however small they are: each has one or two open files. */
     static final int MAX_CHUNKS = 500;
 
+    /** Beyond the first few, each chunk needs this much of the cache, so that more shards do not mean more files. */
+    private static final int CACHE_BYTES_PER_CHUNK = 1 << 20;
+    private static final int FEW_CHUNKS = 64;
+
     /** How many chunks are kept however large they are: a search by time may need two. */
     private static final int MIN_CHUNKS = 2;
 
@@ -84,7 +88,8 @@ final class ChunkCache<K> {
     void add(K name, RemoteChunk chunk) {
         chunks.putLast(name, chunk);
         bytes += chunk.size();
-        while (chunks.size() > MAX_CHUNKS || (chunks.size() > MIN_CHUNKS && bytes > maxBytes.getAsLong()))
+        int maxChunks = Math.clamp(maxBytes.getAsLong() / CACHE_BYTES_PER_CHUNK, FEW_CHUNKS, MAX_CHUNKS);
+        while (chunks.size() > maxChunks || (chunks.size() > MIN_CHUNKS && bytes > maxBytes.getAsLong()))
             remove(chunks.firstEntry().getKey());
         admit(chunk);
     }

@@ -82,8 +82,13 @@ class ChunkCacheTest {
 
     @Test
     void smallChunksDoNotUseUpTheFileDescriptors() throws IOException {
-        roomForChunks = 1_000_000;
-        for (int i = 0; i < 2 * ChunkCache.MAX_CHUNKS; i++)
+        roomForChunks = (100L << 20) / BATCH.remaining() + 1;
+        for (int i = 0; i < ChunkCache.MAX_CHUNKS; i++)
+            download();
+        assertThat(kept()).as("one for each MiB of the shard's part").isEqualTo(100);
+
+        roomForChunks = Integer.MAX_VALUE;
+        for (int i = 0; i < ChunkCache.MAX_CHUNKS; i++)
             download();
         assertThat(kept()).isEqualTo(ChunkCache.MAX_CHUNKS);
     }

@@ -41,6 +41,8 @@ final class RepairAttempt {
     /** The free space in bytes that a rebuild leaves on the disk: a full disk takes all of its logs offline. */
     private static final long SPARE_BYTES = 64L << 20;
 
+    private static final int NO_BROKER = -1;
+
     private final RepairedReplica replica;
     private final RepairSource source;
     private final PartitionLog log;
@@ -145,19 +147,30 @@ final class RepairAttempt {
             throws IOException {
         try (SegmentScan scan = new SegmentScan(found, start, isUncached, window)) {
             DamagedRange range = null;
-            while (range == null && !scan.isAtEnd() && scan.position() <= place.damage.position())
+            while (range == null && !scan.isAtEnd() && scan.position() <= place.damage.position()) {
                 range = scan.step(BatchScanner.WHOLE_WINDOW_BYTES);
+                if (range != null && range.endOffset() <= found.logStartOffset() && !found.isClosed()) {
+                    // It cannot be removed yet, and must not hide damage that can be repaired.
+                    scan.skip(range);
+                    range = null;
+                }
+            }
             return range;
         }
     }
 
     private void onLocated(Expected found, @Nullable DamagedRange range) {
         place.range = range;
-        if (range == null || range.endOffset() <= log.logStartOffset()) {
+        if (range == null || found.segment().endOffset() <= log.logStartOffset()) {
             onLog(() -> {
                 new LogRestoration(log).restored(found, Long.MAX_VALUE);
                 end(RepairOutcome.INTACT);
             });
+            return;
+        }
+        if (range.endOffset() <= found.logStartOffset()) {
+            // Nobody needs these records, but a search for the next ones cannot pass them.
+            onLog(() -> rebuild(found, range, null));
             return;
         }
         if (range.firstOffset() >= range.endOffset()) {
@@ -250,9 +263,11 @@ final class RepairAttempt {
         if (place.isRecovered && hasTransactions)
             restoration.restoreProducers(range.firstOffset());
         if (mayLog.getAsBoolean())
-            LOG.info("Repaired {} with the copy of broker {}, from offset {} in {}",
+            LOG.info("Repaired {} {}, from offset {} in {}",
                     replica.partition(),
-                    brokerId, range.firstOffset(), segment.file());
+                    brokerId == NO_BROKER ? "by dropping deleted records"
+                            : "with the copy of broker " + brokerId,
+                    range.firstOffset(), segment.file());
         Damage rest = restoration.missingAfter(range.firstOffset());
         if (rest != null && rest.offset() > range.firstOffset())
             place.rest = rest;
@@ -293,7 +308,7 @@ final class RepairAttempt {
                     rolling.segmentBytes());
         }, () -> {
             rebuild = begun[0];
-            step(begun[0], left, 0);
+            step(begun[0], left, NO_BROKER);
         });
     }
 

@@ -142,7 +142,7 @@ public final class SegmentRebuild implements AutoCloseable {
 
     private void copy() throws IOException {
         DamagedRange damage = scan.step(BatchScanner.WHOLE_WINDOW_BYTES, this::copy);
-        if (damage != null && damage.firstOffset() < damage.endOffset()) {
+        if (damage != null && expected.firstNeeded(damage.firstOffset()) < damage.endOffset()) {
             range = damage;
             next = damage.firstOffset();
             stage = Stage.REQUESTING;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Compaction;
 import io.tidemark.replication.partition.OneReplica;
+import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -88,6 +89,22 @@ class SegmentRebuildTest {
         replica.it.restart();
         replica.it.lead(2, OneReplica.SELF);
         assertThat(replica.readAll()).isEqualTo(batches);
+    }
+
+    @Test
+    void damageAmongDeletedRecordsDoesNotHideThoseAfterIt() throws IOException {
+        DamagedReplica replica = new DamagedReplica(DamagedReplica.CONFIG
+                .with(new LogConfig.Rolling(2_000, Long.MAX_VALUE, 0, 10 << 20, 4096))).with(40);
+        Path segment = replica.segments().get(1);
+        long start = Long.parseLong(segment.getFileName().toString().substring(0, 20)) + 9;
+        for (OneReplica each : List.of(replica.it, replica.other))
+            each.run(() -> each.log.advanceLogStartOffset(start));
+        List<ByteBuffer> batches = replica.readAll();
+        replica.it.disk.flipBit(segment, 8L * RecordBatch.MAGIC_AT);
+        replica.it.run(replica.it.log::closeFiles);
+        assertThat(replica.readAll()).isEqualTo(batches);
+        replica.it.store.checkpoint();
+        requireHealed(replica, batches);
     }
 
     private static void requireHealed(DamagedReplica replica, List<ByteBuffer> batches) {

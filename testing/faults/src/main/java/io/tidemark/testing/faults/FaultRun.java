@@ -52,7 +52,7 @@ final class FaultRun implements AutoCloseable {
             log.roll.ms=15000
             """;
 
-    /** Groups notice a killed member within a round of faults, and compaction happens several times in one. */
+    /** Groups notice a killed member within a round of faults, and compaction and pruning happen in each. */
     private static final String WORKLOAD_SETTINGS = """
             group.consumer.min.session.timeout.ms=10000
             group.consumer.session.timeout.ms=10000
@@ -64,6 +64,8 @@ final class FaultRun implements AutoCloseable {
             group.share.record.lock.duration.ms=5000
             group.share.delivery.count.limit=10
             share.coordinator.state.topic.num.partitions=8
+            share.coordinator.snapshot.update.records.per.snapshot=50
+            share.coordinator.state.topic.prune.interval.ms=10000
             log.cleaner.backoff.ms=2000
             """;
 

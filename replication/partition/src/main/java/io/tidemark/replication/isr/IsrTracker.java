@@ -166,6 +166,20 @@ public final class IsrTracker {
         return true;
     }
 
+    /** Returns whether a fetch reports more than the follower's recorded progress. */
+    public boolean isAheadOfProgress(FetchReader.Follower reader, long fetchOffset) {
+        ReplicaProgress follower = followers.find(reader.brokerId());
+        return follower != null && (fetchOffset > follower.logEndOffset()
+                || reader.logStartOffset() > follower.logStartOffset());
+    }
+
+    /** Returns whether a fetch reports less than the follower's recorded progress. */
+    public boolean isBehindProgress(FetchReader.Follower reader, long fetchOffset) {
+        ReplicaProgress follower = followers.find(reader.brokerId());
+        return follower != null && (fetchOffset < follower.logEndOffset()
+                || reader.logStartOffset() < follower.logStartOffset());
+    }
+
     /** Advances the high watermark of the log as far as possible, and returns whether it has changed. */
     public boolean advanceHighWatermark() {
         return highWatermark.advance(registration.isr(), minInsync());

@@ -234,7 +234,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             case FetchReader.Repair _ -> PartitionReads.read(local, fetch, atLeastOneBatch);
             case FetchReader.Follower follower -> throttled(follower, isNew
                     ? fetch(fetch, follower, atLeastOneBatch)
-                    : PartitionReads.read(local, fetch, atLeastOneBatch));
+                    : fetchAgain(fetch, follower, atLeastOneBatch));
         };
     }
 
@@ -262,6 +262,8 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             read.release();
             return refuseUnverified(fetch, reader);
         }
+        if (isr.isBehindProgress(reader, fetch.fetchOffset()))
+            fetches.wake();
         if (!isr.fetched(reader, fetch.fetchOffset())) {
             read.release();
             return FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER);
@@ -272,6 +274,17 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         checkDeletes();
         return local.log().highWatermark() == before ? read
                 : read.withHighWatermark(local.log().highWatermark(), local.log().lastStableOffset());
+    }
+
+    /**
+     * Reads again for a waiting fetch. If a late one from another connection has set the follower's progress back, an
+     * error makes the follower repeat its position, which a session otherwise sends only when it changes.
+     */
+    private FetchedPartition fetchAgain(PartitionFetch fetch, FetchReader.Follower reader,
+            boolean atLeastOneBatch) {
+        return isr.isAheadOfProgress(reader, fetch.fetchOffset())
+                ? FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER)
+                : PartitionReads.read(local, fetch, atLeastOneBatch);
     }
 
     /**

@@ -37,6 +37,19 @@ class ShardFetchSessionTest {
     }
 
     @Test
+    void followerIsAskedAgainAfterALateFetchHasSetItsProgressBack() {
+        it.lead(1, 1, 2, 3);
+        it.produce(ALL);
+        fetch(follower(1), 1, 500);
+        assertThat(results).isEmpty();
+
+        it.followerFetches(2, 0, 1);
+
+        assertThat(results).extracting(FetchedPartition::error)
+                .containsExactly(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
     void consumerFetchIsWokenByTheHighWatermark() {
         it.lead(1, 1, 2);
         fetch(consumer(), 1, 500);

@@ -59,8 +59,8 @@ final class ClusterProducer {
     private boolean isStopped;
 
     /**
-     * Whether batches were deleted while it still retried them, and one was stored again by a replica that began after
-     * them. That sets the sequence number back, as in Kafka.
+     * Whether batches were deleted while it still retried them. As in Kafka, a replica that began after them
+     * stores one again, which sets the sequence number back, or refuses it if it has later ones.
      */
     private boolean hasOutlivedItsRecords;
     private boolean hasGivenUp;
@@ -163,9 +163,18 @@ final class ClusterProducer {
      * metadata may lack some.
      */
     private void requireValid(Batch batch, ClusterBroker.Incarnation incarnation, ProduceResult result) {
+        hasOutlivedItsRecords |= result.error() == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER
+                && batch.equals(unacknowledged.peekFirst())
+                && wasDeleted(batch, result.logStartOffset());
         if (isFatal(batch, result.error()) && partition.isLedBy(incarnation))
             throw new AssertionError("producer " + producerId() + " at sequence " + batch.sequence
                     + ", where all before are acknowledged: " + result);
+    }
+
+    private boolean wasDeleted(Batch batch, long logStartOffset) {
+        return !world.hasRemoteStorage()
+                && partition.history().committed().headMap(logStartOffset).values().stream()
+                        .anyMatch(each -> each.value() == batch.values[0]);
     }
 
     /** Returns whether a producer cannot repair an error by retrying in order. */

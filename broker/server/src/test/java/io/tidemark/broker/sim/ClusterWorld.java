@@ -126,6 +126,10 @@ public final class ClusterWorld {
         return config;
     }
 
+    boolean hasRemoteStorage() {
+        return remoteStorage != null;
+    }
+
     /** The remote storage of a workload that has one. */
     SharedStore remoteStorage() {
         return Objects.requireNonNull(remoteStorage);

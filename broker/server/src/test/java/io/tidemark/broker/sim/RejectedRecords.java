@@ -41,7 +41,7 @@ final class RejectedRecords implements Workload {
     private final Set<Integer> sourcesWithoutFaults = new HashSet<>();
     private final Map<Integer, Integer> letters = new HashMap<>();
 
-    /** The records that were given up for the first time after all faults. */
+    /** The records that were given up after all faults, and by one leader only: a reassignment may still end. */
     private final Map<TopicIdPartition, Set<Long>> afterFaults = new HashMap<>();
     private boolean isStopped;
 
@@ -145,6 +145,8 @@ final class RejectedRecords implements Workload {
             for (long offset = first; offset <= last; offset++) {
                 if (of(begun, partition.id()).add(offset) && isStopped)
                     of(afterFaults, partition.id()).add(offset);
+                else
+                    of(afterFaults, partition.id()).remove(offset);
             }
             TopicIdPartition id = partition.id();
             writer.write(new DeadLetters.GivenUp(new SharePartitionId(GROUP, id.topicId(), id.partition()),

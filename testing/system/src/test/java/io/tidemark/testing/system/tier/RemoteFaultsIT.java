@@ -96,7 +96,7 @@ class RemoteFaultsIT {
         bucket.goAway();
         for (long end = System.nanoTime() + OUTAGE.toNanos(); System.nanoTime() < end; Pause.ms(5_000))
             write(cluster, ROUND / 30);
-        assertThat(cluster.run("explain", "topic", "events").out()).contains("The remote storage is failing",
+        assertThat(cluster.run("explain", "topic", "events").out()).contains("The remote storage fails for",
                 "events-0");
         assertThat(cluster.run("tier", "status").out()).contains("failing");
         bucket.comeBack();

@@ -133,7 +133,7 @@ class HostileBytesTest {
         try {
             Message read = of.newHeader();
             read.read(new ByteBufferAccessor(ByteBuffer.wrap(bytes)), of.headerVersion());
-            Frames.byKafka(of, read, Decoding.byKafka(of, bytes));
+            Frames.byKafka(of, read, Decoding.byKafkaInTagOrder(of, bytes));
         } catch (RuntimeException e) {
             return;
         }

@@ -220,6 +220,8 @@ class RaftQuorumTest {
             int first = active();
             int gone = notActive();
             stop(gone);
+            Await.until("the leader sees the closed connection", () -> !VoterConnections
+                    .isConnected(jraft(first), RaftSettings.peer(voters.get(gone - 1)).getEndpoint()));
             member(first).node().transferLeadership();
             assertThat(member(first).node().isLeaderOrTransferring()).as("round %d", round).isFalse();
             Await.until("another one is active", () -> running.entrySet().stream()

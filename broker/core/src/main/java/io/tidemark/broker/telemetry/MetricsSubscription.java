@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /**
  * One subscription to metrics of clients, a config resource of type CLIENT_METRICS. Immutable.
@@ -47,7 +46,7 @@ record MetricsSubscription(List<String> metrics, int intervalMs, Map<String, Pre
         try {
             return ClientPattern.compile(regularExpression)::matches;
         } catch (PatternSyntaxException unsupported) {
-            return Pattern.compile(regularExpression).asMatchPredicate();
+            return new BacktrackingPattern(regularExpression)::matches;
         }
     }
 

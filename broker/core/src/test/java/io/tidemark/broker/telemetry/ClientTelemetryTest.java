@@ -99,6 +99,20 @@ class ClientTelemetryTest {
     }
 
     @Test
+    void aClientIdThatOverflowsTheStackAfterALookAheadIsNotSelected() {
+        subscribe("deep", Map.of("metrics", "*", "match", "client_id=(?!test)(" + "(b?)".repeat(300) + "a)+"));
+        assertThat(ask(NEW, "a").requestedMetrics()).containsExactly("*");
+        assertThat(ask(NEW, "a".repeat(200)).requestedMetrics()).isEmpty();
+    }
+
+    @Test
+    void aClientIdThatNeedsTooMuchBacktrackingIsNotSelected() {
+        subscribe("parts", Map.of("metrics", "*", "match", "client_id=(?!test).*-.*-.*-prod|-+"));
+        assertThat(ask(NEW, "---").requestedMetrics()).containsExactly("*");
+        assertThat(ask(NEW, "-".repeat(200)).requestedMetrics()).isEmpty();
+    }
+
+    @Test
     void aClientIsToldWhatToPush() {
         GetTelemetrySubscriptionsResponseData agreed = ask(NEW, "app-1");
 

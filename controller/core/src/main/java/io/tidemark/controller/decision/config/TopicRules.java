@@ -74,7 +74,8 @@ final class TopicRules {
     private static Optional<String> remoteProblem(String name, TopicConfig topic, NodeConfig node) {
         if (!node.get(TieringKeys.REMOTE_LOG_STORAGE_SYSTEM_ENABLE))
             return Optional.of("remote.storage.enable cannot be true while "
-                    + TieringKeys.REMOTE_LOG_STORAGE_SYSTEM_ENABLE + " is false.");
+                    + TieringKeys.REMOTE_LOG_STORAGE_SYSTEM_ENABLE + " is false on the active controller."
+                    + " Set it on all nodes, also those that are only controllers.");
         if (Topic.isInternal(name))
             return Optional.of("remote.storage.enable cannot be true for " + name
                     + ": coordinators read it from their disks.");

@@ -203,7 +203,7 @@ class CreateTopicsTest {
         "retention.ms | soon | retention.ms is \"soon\", but must be a number of milliseconds",
         "retention.ms | | The config retention.ms has no value.",
         "min.compaction.lag.ms | 9223372036854775807 | ",
-        "remote.storage.enable | true | remote.storage.enable cannot be true while remote.log.storage.system.enable is false."})
+        "remote.storage.enable | true | remote.storage.enable cannot be true while remote.log.storage.system.enable is false on the active controller. Set it on all nodes, also those that are only controllers."})
     void configsThatCannotBeAreRefused(String key, String value, String why) {
         CreatableTopic topic = topic("t", 1, 1);
         config(topic, key, value);

@@ -14,7 +14,7 @@ public final class HaltingFaultHandler implements FaultHandler {
     @Override
     public RuntimeException handleFault(String message, @Nullable Throwable cause) {
         OutOfMemory.haltIfCauseOf(cause);
-        LOG.error("Invariant violated, halting: {}", message, cause);
+        LOG.error("Fatal error, halting: {}", message, cause);
         Runtime.getRuntime().halt(EXIT_STATUS);
         throw new AssertionError(message, cause);
     }

@@ -222,12 +222,20 @@ final class FaultsMain implements Callable<Integer> {
 
     private List<FaultWorkload> workloads() {
         Stream<FaultWorkload> chosen = workloads.isEmpty()
-                ? FaultWorkload.usual().stream()
-                        .filter(each -> each != FaultWorkload.TIERED || against == null)
+                ? FaultWorkload.usual().stream().filter(this::runsByDefault)
                 : workloads.stream().map(this::workload);
         return Stream.concat(chosen,
                 isCombined ? Stream.of(FaultWorkload.COMBINED, FaultWorkload.MIRRORED) : Stream.empty())
                 .toList();
+    }
+
+    private boolean runsByDefault(FaultWorkload workload) {
+        return switch (workload) {
+            case TIERED -> against == null;
+            // It keeps a tenth of the topics that it creates, so its load is not steady.
+            case TOPICS -> !isSteady;
+            default -> true;
+        };
     }
 
     private FaultWorkload workload(String name) {

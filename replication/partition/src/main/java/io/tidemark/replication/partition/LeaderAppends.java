@@ -67,8 +67,7 @@ final class LeaderAppends {
             }
             case Duplicate(long first, long last, long timeMs) -> atEndOfTurn(request, first, last, timeMs);
             case Refused(Errors refusal, String sentence) ->
-                request.refuse(
-                        new ProduceResult(refusal, sentence, -1, -1, -1, local.log().logStartOffset()));
+                request.refuse(new ProduceResult(refusal, sentence, -1, -1, -1, tiering.logStartOffset()));
         }
     }
 
@@ -152,8 +151,7 @@ final class LeaderAppends {
      */
     private void atEndOfTurn(ProduceRequest request, long first, long last, long timeMs) {
         Errors error = first < 0 ? Errors.DUPLICATE_SEQUENCE_NUMBER : Errors.NONE;
-        ProduceResult success = new ProduceResult(error, null, first, last, timeMs,
-                local.log().logStartOffset());
+        ProduceResult success = new ProduceResult(error, null, first, last, timeMs, tiering.logStartOffset());
         boolean isUnbudgeted = request.listener().isUnbudgeted(request.records());
         if (isUnbudgeted)
             local.log().write();

@@ -45,6 +45,15 @@ class RemoteStorageTest {
     }
 
     @Test
+    void aProducerGetsTheLogStartOffsetOfTheWholePartition() {
+        replica.lead(1);
+        replica.write(100);
+        replica.settle();
+        assertThat(it.log.logStartOffset()).isPositive();
+        assertThat(it.produce(1).results.getFirst().logStartOffset()).isZero();
+    }
+
+    @Test
     void aLaterLeaderContinuesWithWhatIsInTheStore() {
         replica.lead(1);
         replica.write(50);

@@ -14,6 +14,7 @@ import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.transactional.TransactionVerification;
 import io.tidemark.common.port.Clock;
+import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.request.ProduceRequest;
@@ -130,8 +131,12 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
         switch (validation) {
             case BatchValidation.Valid(ByteBuffer batch) -> partition.append(new ProduceRequest(batch,
                     AppendOrigin.CLIENT, body.acks(), body.timeoutMs(), ProduceRequest.ANY_EPOCH, append));
-            case BatchValidation.Invalid invalid ->
-                append.refuse(invalid, partition.log().logStartOffset());
+            case BatchValidation.Invalid invalid -> append.refuse(invalid, logStartOffset(partition));
         }
+    }
+
+    private static long logStartOffset(Partition partition) {
+        LeaderTiering tiering = partition.tiering();
+        return tiering == null ? partition.log().logStartOffset() : tiering.logStartOffset();
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.replication.repair;
 
 import io.tidemark.common.port.Backoff;
+import io.tidemark.common.port.Shard;
 import io.tidemark.replication.log.LogRestoration;
 import io.tidemark.replication.record.Damage;
 import java.util.ArrayList;
@@ -40,7 +41,8 @@ public final class ReplicaRepair {
     private boolean isPaused;
     private boolean isStopped;
     private boolean isReported;
-    private boolean isScheduled;
+    private Shard.@Nullable Timer timer;
+    private long timerDueMs;
     private int lines;
     private long linesSinceMs;
 
@@ -213,15 +215,18 @@ public final class ReplicaRepair {
             return;
         long next = Long.MAX_VALUE;
         for (DamagedPlace each : places) next = Math.min(next, each.dueMs);
-        stepIn(Math.clamp(next - ports.nowMs(), 1, NO_COPY_RETRY_MS));
+        stepIn(Math.clamp(next - ports.nowMs(), replica.mayRepair() ? 1 : FIRST_RETRY_MS, NO_COPY_RETRY_MS));
     }
 
     private void stepIn(long ms) {
-        if (isScheduled)
+        long dueMs = ports.nowMs() + ms;
+        if (timer != null && timerDueMs <= dueMs)
             return;
-        isScheduled = true;
-        ports.shard().schedule(ms, () -> {
-            isScheduled = false;
+        if (timer != null)
+            timer.cancel();
+        timerDueMs = dueMs;
+        timer = ports.shard().schedule(ms, () -> {
+            timer = null;
             step();
             scheduleNext();
         });

@@ -137,6 +137,26 @@ class ReplicaRepairTest {
     }
 
     @Test
+    void damageWithoutACopyDoesNotDelayTheRetriesForOtherDamage() throws IOException {
+        replica.it.repairs = RepairSource.NONE;
+        replica.it.disk.flipBit(segments.get(1), 8 * 100);
+        replica.it.disk.flipBit(segments.get(2), 8 * 100);
+        reopen();
+        errorAt(offsetOf(segments.get(1)));
+        replica.it.passMs(1_000);
+
+        replica.connect();
+        replica.isReachable = false;
+        errorAt(offsetOf(segments.get(2)));
+        replica.it.passMs(100);
+        replica.isReachable = true;
+        replica.it.passMs(1_000);
+
+        String repaired = segments.get(2).getFileName().toString();
+        assertThat(replica.files().get(repaired)).isEqualTo(files.get(repaired));
+    }
+
+    @Test
     void readersWaitUntilAReplicaCanBeReached() throws IOException {
         replica.isReachable = false;
         replica.it.disk.flipBit(segments.get(1), 8 * 100);

@@ -51,7 +51,8 @@ public record TlsFailure(String cause, String remedy) {
                     "compare ssl.enabled.protocols on both sides"),
             new KnownMessage("cipher", "there is no cipher suite that both sides allow",
                     "compare ssl.cipher.suites on both sides"),
-            new KnownMessage("handshake_failure", "the peer has aborted the handshake",
+            // BoringSSL takes the unencrypted alert of a Java client that gives up for a truncated record.
+            new KnownMessage("handshake_failure|bad_packet_length", "the peer has aborted the handshake",
                     "look for the reason in its log, such as a timeout or no common cipher suite"),
             new KnownMessage("no name matching|no subject alternative|hostname",
                     "the peer's certificate does not match its host name",

@@ -3,6 +3,7 @@ package io.tidemark.broker.net.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import javax.net.ssl.SSLHandshakeException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,5 +15,11 @@ class TlsFailureTest {
         "(handshake_failure) Received fatal alert: handshake_failure, the peer has aborted the handshake"})
     void cipherSuitesAreBlamedOnlyWhereTheEngineNamesThem(String message, String cause) {
         assertThat(TlsFailure.of(new SSLHandshakeException(message)).cause()).startsWith(cause);
+    }
+
+    @Test
+    void aJavaClientThatClosesAfterItsHelloHasAbortedTheHandshake() {
+        assertThat(TlsFailure.of(new SSLHandshakeException("OPENSSL_internal:BAD_PACKET_LENGTH")).cause())
+                .isEqualTo("the peer has aborted the handshake");
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  * have neither warmed it up nor filled its type profiles.
  */
 public final class ChildJvm {
-    /** The young generation that the launcher's flags give a node; its size determines how long a pause takes. */
+    /** The young generation of a node with about five cores; its size determines how long a pause takes. */
     private static final String YOUNG = "85m";
 
     /** The heap of a node. */

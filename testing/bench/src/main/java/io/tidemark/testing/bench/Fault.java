@@ -1,8 +1,8 @@
 package io.tidemark.testing.bench;
 
 import io.tidemark.testing.cluster.Namespaces;
+import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.ServerProcess;
-import io.tidemark.testing.cluster.TidemarkCluster;
 
 /** Faults that can be injected into a node. */
 enum Fault {
@@ -74,7 +74,7 @@ enum Fault {
      *
      * @param namespaces the network namespaces of the nodes for a network fault; otherwise of no nodes
      */
-    record Environment(TidemarkCluster cluster, Namespaces namespaces) {
+    record Environment(ServerCluster cluster, Namespaces namespaces) {
         ServerProcess process(int node) {
             return cluster.process(node);
         }

@@ -9,9 +9,9 @@ import java.util.Map;
 /**
  * Measures for how long a fault holds up a producer with acks=all: three combined nodes with their defaults, 30
  * partitions, Kafka's own client; the longest time without an acknowledgement in any partition, and the records that
- * are missing or duplicated afterwards. {@code -Drounds=N} sets how often each fault is injected; with {@code
- * -Dpeer=kafka} the cluster is Apache Kafka's. The arguments select parts by name, and {@code --dir DIR} sets the
- * directory.
+ * are missing or duplicated afterwards. {@code -Drounds=N} sets how often each fault is injected, and {@code
+ * -Dkafka.rounds=N} how often into Apache Kafka afterwards, which has no cuts. The arguments select parts by name, and
+ * {@code --dir DIR} sets the directory.
  */
 final class FaultsBench {
     private static final List<String> HEAP = List.of("-Xmx512m");

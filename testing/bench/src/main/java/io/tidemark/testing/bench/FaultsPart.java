@@ -3,18 +3,16 @@ package io.tidemark.testing.bench;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.Namespaces;
 import io.tidemark.testing.cluster.Pause;
-import io.tidemark.testing.cluster.QuorumProbe;
+import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.SteadyProducer;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.cluster.TopicHealth;
 import io.tidemark.testing.cluster.WrittenRecords;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
@@ -30,13 +28,25 @@ final class FaultsPart implements Part {
         ANY
     }
 
+    /**
+     * The rounds on one cluster.
+     *
+     * @param faultMs how long each fault lasts; longer than the failover
+     */
+    private record FaultSeries(String key, int rounds, int faultMs) {}
+
+    /** Of the partitions that the victim led, and of the others. */
+    private record LongestPauses(double ledMs, double otherMs) {}
+
     static final String TOPIC = "faults";
     static final int PARTITIONS = 30;
 
     private static final int ROUNDS = Integer.getInteger("rounds", 20);
+    private static final int KAFKA_ROUNDS = Integer.getInteger("kafka.rounds", 3);
     private static final int NODES = 3;
     private static final int BEFORE_MS = 500;
-    private static final int AFTER_MS = 5_000;
+    private static final int FAULT_MS = 5_000;
+    private static final int KAFKA_FAULT_MS = 20_000;
     private static final int PATIENCE_MS = 60_000;
 
     private final String name;
@@ -51,71 +61,71 @@ final class FaultsPart implements Part {
 
     @Override
     public void measure(Path directory, Figures figures) throws Exception {
-        List<Double> led = new ArrayList<>();
-        List<Double> others = new ArrayList<>();
-        // The connections of a hung node stay open, so only the client's timeout ends the wait; a node that is cut off
-        // still responds to clients.
-        int requestTimeoutMs = fault.isCut() ? SteadyProducer.DEFAULT_REQUEST_TIMEOUT_MS
-                : SteadyProducer.SHORT_REQUEST_TIMEOUT_MS;
         try (Namespaces namespaces = fault.isCut() ? Namespaces.make(NODES) : Namespaces.none();
                 TidemarkCluster cluster = fault.isCut() ? Clusters.tidemark(directory, NODES, namespaces)
                         : Clusters.tidemark(directory, NODES)) {
-            cluster.startAll();
-            Fault.Environment environment = new Fault.Environment(cluster, namespaces);
-            CreatedTopics.create(cluster.bootstrapServers(), List.of(TOPIC), PARTITIONS, NODES);
-            try (QuorumProbe probe = new QuorumProbe(cluster.controllers());
-                    Admin admin = Clusters.admin(cluster.bootstrapServers());
-                    SteadyProducer producer = new SteadyProducer(cluster.bootstrapServers(), TOPIC,
-                            PARTITIONS, requestTimeoutMs)) {
-                for (int round = 0; round < ROUNDS; round++)
-                    round(environment, admin, producer, victim(probe, round), led, others);
-                producer.finish();
-                WrittenRecords written = WrittenRecords.read(cluster.bootstrapServers(), TOPIC, PARTITIONS);
-                figures.put(name + "_acknowledged", (double) producer.acknowledged());
-                figures.put(name + "_failed", producer.failures().size());
-                figures.put(name + "_wrong", written.compare(producer.acknowledgedNumbers()).size());
-                System.err.println(
-                        "bench faults: " + name + " " + written.compare(producer.acknowledgedNumbers()) + " "
-                                + producer.failures());
+            run(new FaultSeries(name, ROUNDS, FAULT_MS), new Fault.Environment(cluster, namespaces), figures);
+        }
+        if (fault.isCut() || KAFKA_ROUNDS == 0)
+            return;
+        try (Namespaces none = Namespaces.none(); ServerCluster kafka = Clusters.kafka(directory, NODES)) {
+            run(new FaultSeries(name + "_kafka", KAFKA_ROUNDS, KAFKA_FAULT_MS), new Fault.Environment(kafka, none),
+                    figures);
+        }
+    }
+
+    private void run(FaultSeries series, Fault.Environment environment, Figures figures) throws Exception {
+        // The connections of a hung node stay open, so only the client's timeout ends the wait.
+        int requestTimeoutMs = fault == Fault.STOP ? SteadyProducer.SHORT_REQUEST_TIMEOUT_MS
+                : SteadyProducer.DEFAULT_REQUEST_TIMEOUT_MS;
+        environment.cluster().startAll();
+        String servers = environment.cluster().bootstrapServers();
+        CreatedTopics.create(servers, List.of(TOPIC), PARTITIONS, NODES);
+        List<LongestPauses> rounds = new ArrayList<>();
+        try (Admin admin = Clusters.admin(servers);
+                SteadyProducer producer = new SteadyProducer(servers, TOPIC, PARTITIONS, requestTimeoutMs)) {
+            for (int round = 0; round < series.rounds(); round++) {
+                new TopicHealth(environment.cluster(), TOPIC).await(admin, PATIENCE_MS);
+                rounds.add(round(series, environment, admin, producer, victim(admin, round)));
             }
+            producer.finish();
+            List<String> wrong = WrittenRecords.read(servers, TOPIC, PARTITIONS)
+                    .compare(producer.acknowledgedNumbers());
+            figures.put(series.key() + "_acknowledged", (double) producer.acknowledged());
+            figures.put(series.key() + "_failed", producer.failures().size());
+            figures.put(series.key() + "_wrong", wrong.size());
+            System.err.println("bench faults: " + series.key() + " " + wrong + " " + producer.failures());
         }
-        note("led", led, figures);
-        note("other", others, figures);
+        figures.putMedianAndMax(series.key() + "_led", rounds.stream().map(LongestPauses::ledMs).toList());
+        figures.putMedianAndMax(series.key() + "_other",
+                rounds.stream().map(LongestPauses::otherMs).toList());
     }
 
-    private int victim(QuorumProbe probe, int round) throws Exception {
+    private int victim(Admin admin, int round) throws Exception {
         int any = 1 + round % NODES;
-        if (target == Target.ANY)
-            return any;
-        Optional<QuorumProbe.Active> active = probe.active();
-        for (long end = end(); active.isEmpty(); active = probe.active()) {
-            if (System.nanoTime() > end)
-                throw new AssertionError("no controller is active");
-            Pause.ms(10);
-        }
-        if (target == Target.ACTIVE)
-            return active.get().node();
-        return any == active.get().node() ? 1 + any % NODES : any;
+        int active = admin.describeMetadataQuorum().quorumInfo().get(PATIENCE_MS, TimeUnit.MILLISECONDS)
+                .leaderId();
+        return switch (target) {
+            case ACTIVE -> active;
+            case NOT_ACTIVE -> any == active ? 1 + any % NODES : any;
+            case ANY -> any;
+        };
     }
 
-    private static long end() {
-        return System.nanoTime() + Duration.ofMillis(PATIENCE_MS).toNanos();
-    }
-
-    private void round(Fault.Environment environment, Admin admin, SteadyProducer producer, int victim,
-            List<Double> led, List<Double> others) throws Exception {
-        new TopicHealth(environment.cluster(), TOPIC).await(admin, PATIENCE_MS);
+    private LongestPauses round(FaultSeries series, Fault.Environment environment, Admin admin,
+            SteadyProducer producer, int victim) throws Exception {
         Set<Integer> ledByVictim = ledBy(describe(admin), victim);
         Pause.ms(BEFORE_MS);
         producer.resetLongestPauses();
         fault.inject(environment, victim);
-        Pause.ms(AFTER_MS);
+        Pause.ms(series.faultMs());
         Map<Integer, Double> pauses = producer.longestPausesMs();
-        led.add(longest(pauses, ledByVictim, true));
-        others.add(longest(pauses, ledByVictim, false));
-        System.err.printf("bench faults: %s of node %d: %.0f ms in what it led, %.0f ms elsewhere%n", name,
-                victim, led.getLast(), others.getLast());
+        LongestPauses longest = new LongestPauses(longest(pauses, ledByVictim, true),
+                longest(pauses, ledByVictim, false));
+        System.err.printf("bench faults: %s of node %d: %.0f ms in what it led, %.0f ms elsewhere%n",
+                series.key(), victim, longest.ledMs(), longest.otherMs());
         fault.remove(environment, victim);
+        return longest;
     }
 
     private static double longest(Map<Integer, Double> pauses, Set<Integer> among, boolean within) {
@@ -135,11 +145,5 @@ final class FaultsPart implements Part {
                 led.add(each.partition());
         }
         return led;
-    }
-
-    private void note(String what, List<Double> times, Figures figures) {
-        figures.putMedianAndMax(name + "_" + what, times);
-        System.err.println("bench faults: " + name + " " + what + " "
-                + times.stream().map(Math::round).toList());
     }
 }

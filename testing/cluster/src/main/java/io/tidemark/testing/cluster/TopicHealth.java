@@ -25,10 +25,10 @@ public final class TopicHealth {
     private static final short METADATA_VERSION = 12;
     private static final int POLL_MS = 100;
 
-    private final TidemarkCluster cluster;
+    private final ServerCluster cluster;
     private final String topic;
 
-    public TopicHealth(TidemarkCluster cluster, String topic) {
+    public TopicHealth(ServerCluster cluster, String topic) {
         this.cluster = cluster;
         this.topic = topic;
     }

@@ -100,7 +100,8 @@ class ClientTelemetryTest {
 
     @Test
     void aClientIdThatOverflowsTheStackAfterALookAheadIsNotSelected() {
-        subscribe("deep", Map.of("metrics", "*", "match", "client_id=(?!test)(" + "(b?)".repeat(300) + "a)+"));
+        subscribe("deep",
+                Map.of("metrics", "*", "match", "client_id=(?!test)(" + "(b?)".repeat(300) + "a)+"));
         assertThat(ask(NEW, "a").requestedMetrics()).containsExactly("*");
         assertThat(ask(NEW, "a".repeat(200)).requestedMetrics()).isEmpty();
     }

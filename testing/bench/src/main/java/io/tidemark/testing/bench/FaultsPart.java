@@ -69,7 +69,8 @@ final class FaultsPart implements Part {
         if (fault.isCut() || KAFKA_ROUNDS == 0)
             return;
         try (Namespaces none = Namespaces.none(); ServerCluster kafka = Clusters.kafka(directory, NODES)) {
-            run(new FaultSeries(name + "_kafka", KAFKA_ROUNDS, KAFKA_FAULT_MS), new Fault.Environment(kafka, none),
+            run(new FaultSeries(name + "_kafka", KAFKA_ROUNDS, KAFKA_FAULT_MS),
+                    new Fault.Environment(kafka, none),
                     figures);
         }
     }

@@ -106,6 +106,7 @@ final class FaultRun implements AutoCloseable {
                 .anyMatch(FaultKind::needsFlush);
         String settings = SETTINGS + WORKLOAD_SETTINGS
                 + (options.hasRegistry() || options.isCombined() ? Machines.HTTP_SETTINGS : "")
+                + (options.isSteady() ? UsageWatch.SETTINGS : "")
                 + (needsFlush ? "log.flush.interval.messages=1\n" : "");
         RunDirectory directory = RunDirectory.create(parent);
         RunLog log = new RunLog(directory);

@@ -124,9 +124,14 @@ record RunOptions(NodeSoftware software, Platform platform, int nodes, Duration 
                 + (software.hasInsertedBug() ? " --insert-bug" : "");
     }
 
+    /** A run without a duration has no faults either, but gets them from a test. */
+    boolean isSteady() {
+        return faults.isEmpty() && !duration.isZero();
+    }
+
     private String faultsOption() {
         if (faults.isEmpty())
-            return duration.isZero() ? "" : " --steady";
+            return isSteady() ? " --steady" : "";
         boolean isUsual = faults.stream().filter(each -> each != FaultKind.UPGRADE).toList()
                 .equals(usualFaults());
         return isUsual && !leftOut().isEmpty() ? ""

@@ -1,6 +1,7 @@
 package io.tidemark.testing.faults.steady;
 
 import io.tidemark.testing.cluster.Pause;
+import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.faults.machine.Machines;
 import java.io.IOException;
 import java.io.Writer;
@@ -13,6 +14,15 @@ import java.util.function.BiConsumer;
 
 /** Samples each {@link NodeResource} of each node while the workloads run. */
 public final class UsageWatch {
+    /**
+     * What the nodes need for it. A sample of the heap pauses a node, which must cause no failover. The states of ended
+     * producers and the markers of transactions expire during the first quarter of an hour, instead of after a day.
+     */
+    public static final String SETTINGS = TidemarkCluster.PATIENT + """
+            producer.id.expiration.ms=300000
+            log.cleaner.delete.retention.ms=300000
+            """;
+
     private static final int SAMPLES = 60;
 
     private record Watched(NodeResource resource, int node, List<Long> samples) {}

@@ -2,7 +2,9 @@ package io.tidemark.common.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.tidemark.common.config.key.NearestName;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -32,6 +34,17 @@ class NearestNameTest {
         assertThat(NearestName.of("something.else", NAMES)).isEmpty();
         assertThat(NearestName.of("", NAMES)).isEmpty();
         assertThat(NearestName.of("log.dirs".repeat(100), NAMES)).isEmpty();
+    }
+
+    @Test
+    void memoryGrowsLinearlyWithTheLengthOfTheNames() {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        int distance = NearestName.distance("a".repeat(2_000), "b".repeat(2_000));
+        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+
+        assertThat(distance).isEqualTo(2_000);
+        assertThat(allocated).isLessThan(1 << 20);
     }
 
     @Property(seed = "20")

@@ -9,6 +9,9 @@ public final class NearestName {
     /** Longer names get no suggestion. */
     private static final int MAX_CHARS = 128;
 
+    /** A cell of the table of distances depends on its own row and the two above it. */
+    private static final int ROWS = 3;
+
     private NearestName() {}
 
     /** The end of a message about an unknown name: a question with the most similar one, or a full stop. */
@@ -36,21 +39,22 @@ public final class NearestName {
 
     /** The edit distance (insertions, deletions, replacements, and swaps of neighbours). */
     public static int distance(String a, String b) {
-        int[][] rows = new int[a.length() + 1][b.length() + 1];
+        int[][] rows = new int[ROWS][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {
             for (int j = 0; j <= b.length(); j++)
-                rows[i][j] = cell(rows, a, b, i, j);
+                rows[i % ROWS][j] = cell(rows, a, b, i, j);
         }
-        return rows[a.length()][b.length()];
+        return rows[a.length() % ROWS][b.length()];
     }
 
     private static int cell(int[][] rows, String a, String b, int i, int j) {
         if (i == 0 || j == 0)
             return i + j;
         int change = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
-        int least = Math.min(rows[i - 1][j - 1] + change, Math.min(rows[i - 1][j], rows[i][j - 1]) + 1);
+        int[] above = rows[(i - 1) % ROWS];
+        int least = Math.min(above[j - 1] + change, Math.min(above[j], rows[i % ROWS][j - 1]) + 1);
         boolean swapped = i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2)
                 && a.charAt(i - 2) == b.charAt(j - 1);
-        return swapped ? Math.min(least, rows[i - 2][j - 2] + 1) : least;
+        return swapped ? Math.min(least, rows[(i - 2) % ROWS][j - 2] + 1) : least;
     }
 }

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
  * acknowledgement below the start offset.
  */
 final class ShareChecks implements HistoryVisitor {
-    /** The default of {@code group.share.min.record.lock.duration.ms}. */
-    private static final long SHORTEST_LOCK_NANOS = TimeUnit.SECONDS.toNanos(15);
+    /** The lock duration in fault runs. Other clusters allow none below 15 seconds by default. */
+    private static final long SHORTEST_LOCK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** When the last two polls of a member began. What a poll returns was locked after the one before it began. */
     private record Polls(long previous, long last) {}

@@ -52,7 +52,7 @@ class ShareChecksTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"14, true", "15, false"})
+    @CsvSource({"4, true", "5, false"})
     void aSecondAcceptanceIsAFaultUnlessItsLockMayHaveExpired(int seconds, boolean isFault) {
         run.sendAll(producer, 0, 1);
         run.ok(one, ACQUIRE);

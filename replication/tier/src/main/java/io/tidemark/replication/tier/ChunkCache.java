@@ -4,7 +4,6 @@ import io.tidemark.replication.objectstore.Transfers;
 import io.tidemark.replication.record.SharedFile;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -38,6 +37,9 @@ final class ChunkCache<K> {
      */
     static final long IDLE_MS = 5_000;
 
+    /** A chunk that nobody has used for so long leaves the disk, so that no copy of deleted records stays there. */
+    static final long EXPIRY_MS = 300_000;
+
     /** Nothing is downloaded ahead while the loaded chunks take more than the size of the cache divided by this. */
     private static final int READ_AHEAD_DIVISOR = 4;
 
@@ -51,9 +53,8 @@ final class ChunkCache<K> {
     /** The loaded chunks that were read to their ends, in that order. */
     private final SequencedSet<RemoteChunk> passed = new LinkedHashSet<>();
 
-    /** The loaded chunks that nobody has used since the last look for idle ones. */
-    private final Set<RemoteChunk> unused = new LinkedHashSet<>();
-    private boolean isLookScheduled;
+    private final IdleEntries<K> idleOnDisk;
+    private final IdleEntries<RemoteChunk> idleInMemory;
     private long bytes;
     private long loadedBytes;
 
@@ -61,6 +62,8 @@ final class ChunkCache<K> {
     ChunkCache(Transfers transfers, LongSupplier maxBytes) {
         this.transfers = transfers;
         this.maxBytes = maxBytes;
+        this.idleOnDisk = new IdleEntries<>(transfers.shard(), EXPIRY_MS, chunks.keySet(), this::remove);
+        this.idleInMemory = new IdleEntries<>(transfers.shard(), IDLE_MS, loaded, this::unload);
     }
 
     /**
@@ -79,7 +82,8 @@ final class ChunkCache<K> {
         if (chunk != null) {
             chunks.putLast(name, chunk);
             passed.remove(chunk);
-            unused.remove(chunk);
+            idleOnDisk.used(name);
+            idleInMemory.used(chunk);
         }
         return chunk;
     }
@@ -88,6 +92,7 @@ final class ChunkCache<K> {
     void add(K name, RemoteChunk chunk) {
         chunks.putLast(name, chunk);
         bytes += chunk.size();
+        idleOnDisk.used(name);
         int maxChunks = Math.clamp(maxBytes.getAsLong() / CACHE_BYTES_PER_CHUNK, FEW_CHUNKS, MAX_CHUNKS);
         while (chunks.size() > maxChunks || (chunks.size() > MIN_CHUNKS && bytes > maxBytes.getAsLong()))
             remove(chunks.firstEntry().getKey());
@@ -108,7 +113,7 @@ final class ChunkCache<K> {
     private void admit(RemoteChunk chunk) {
         loaded.add(chunk);
         loadedBytes += chunk.size();
-        scheduleLook();
+        idleInMemory.used(chunk);
     }
 
     /** Notes that a reader has reached the end of a loaded chunk. */
@@ -131,22 +136,7 @@ final class ChunkCache<K> {
     private void unload(RemoteChunk chunk) {
         loaded.remove(chunk);
         passed.remove(chunk);
-        unused.remove(chunk);
         loadedBytes -= chunk.size();
         transfers.execute(chunk.unload()::release);
-    }
-
-    private void scheduleLook() {
-        if (isLookScheduled || loaded.isEmpty())
-            return;
-        isLookScheduled = true;
-        transfers.shard().schedule(IDLE_MS, this::unloadIdle);
-    }
-
-    private void unloadIdle() {
-        List.copyOf(unused).forEach(this::unload);
-        unused.addAll(loaded);
-        isLookScheduled = false;
-        scheduleLook();
     }
 }

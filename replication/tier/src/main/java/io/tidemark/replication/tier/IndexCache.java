@@ -1,6 +1,8 @@
 package io.tidemark.replication.tier;
 
+import io.tidemark.common.port.Shard;
 import java.util.LinkedHashMap;
+import java.util.Objects;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -21,18 +23,22 @@ final class IndexCache<K> {
     private final int minIndexes;
     /** The least recently used one first. */
     private final SequencedMap<K, SegmentIndex> indexes = new LinkedHashMap<>();
+    private final IdleEntries<K> idle;
     private long bytes;
 
     /** @param minIndexes how many are kept however large they are */
-    IndexCache(int minIndexes) {
+    IndexCache(Shard shard, int minIndexes) {
         this.minIndexes = minIndexes;
+        this.idle = new IdleEntries<>(shard, ChunkCache.EXPIRY_MS, indexes.keySet(), this::remove);
     }
 
     @Nullable
     SegmentIndex get(K name) {
         SegmentIndex index = indexes.get(name);
-        if (index != null)
+        if (index != null) {
             indexes.putLast(name, index);
+            idle.used(name);
+        }
         return index;
     }
 
@@ -40,8 +46,13 @@ final class IndexCache<K> {
     void add(K name, SegmentIndex index) {
         indexes.putLast(name, index);
         bytes += bytesOf(index);
+        idle.used(name);
         while (bytes > MAX_BYTES && indexes.size() > minIndexes)
-            bytes -= bytesOf(indexes.pollFirstEntry().getValue());
+            remove(indexes.firstEntry().getKey());
+    }
+
+    private void remove(K name) {
+        bytes -= bytesOf(Objects.requireNonNull(indexes.remove(name)));
     }
 
     private static long bytesOf(SegmentIndex index) {

@@ -115,7 +115,7 @@ public final class RemoteReads {
     private final Transfers transfers;
     private final ByteBuffer scratch = ByteBuffer.allocateDirect(SCRATCH_BYTES);
     /** Keeps the result of each download that can run, so that its readers find it. */
-    private final IndexCache<Source> indexes = new IndexCache<>(MAX_DOWNLOADS);
+    private final IndexCache<Source> indexes;
     private final ChunkCache<Source> chunks;
     private final Map<Source, Download> downloads = new HashMap<>();
 
@@ -131,6 +131,7 @@ public final class RemoteReads {
         this.clock = clock;
         this.settings = settings;
         this.transfers = new Transfers(shard, settings.executor, settings.health);
+        this.indexes = new IndexCache<>(shard, MAX_DOWNLOADS);
         this.chunks = new ChunkCache<>(transfers, settings.cacheBytes);
     }
 

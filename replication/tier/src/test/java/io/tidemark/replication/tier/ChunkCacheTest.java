@@ -75,9 +75,20 @@ class ChunkCacheTest {
         download();
         scheduler.runForMs(3 * ChunkCache.IDLE_MS, 100, ChunkCache.IDLE_MS / 2, () -> cache.get(1));
         assertThat(loaded()).containsExactly(1);
-        scheduler.runUntilIdle(100);
+        scheduler.runForMs(3 * ChunkCache.IDLE_MS, 100);
         assertThat(loaded()).isEmpty();
         assertThat(kept()).isEqualTo(2);
+    }
+
+    @Test
+    void aChunkThatNobodyUsesForMinutesLeavesTheDisk() throws IOException {
+        download();
+        download();
+        scheduler.runForMs(900_000, 100, 240_000, () -> cache.get(1));
+        assertThat(cache.get(0)).isNull();
+        assertThat(cache.get(1)).isNotNull();
+        scheduler.runUntilIdle(100);
+        assertThat(kept()).isZero();
     }
 
     @Test

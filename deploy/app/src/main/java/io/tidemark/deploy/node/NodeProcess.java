@@ -17,11 +17,13 @@ import io.tidemark.deploy.logging.LogbackLevels;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,7 +63,7 @@ public final class NodeProcess {
         HaltingFaultHandler faults = new HaltingFaultHandler();
         new MemoryWatch(SystemClock.INSTANCE).begin(stopped);
         ContainerNode container = ContainerNode.detect();
-        NodeConfig config = container == null ? config() : configIn(container);
+        NodeConfig config = container == null ? configOnHost() : configIn(container);
         Node node = createNode(config, faults);
         Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "stop"));
         node.fatal().thenAccept(this::onFatalError);
@@ -90,6 +92,14 @@ public final class NodeProcess {
         String why = fatalError.get();
         if (why != null)
             throw new CommandException(why);
+    }
+
+    private NodeConfig configOnHost() throws CommandException {
+        NodeConfig config = config();
+        List<Path> directories = Stream.concat(config.logDirs().stream(), Stream.of(config.metadataLogDir()))
+                .distinct().toList();
+        HostChecks.ofProcess().warnings(directories).forEach(LOG::warn);
+        return config;
     }
 
     private NodeConfig configIn(ContainerNode container) throws CommandException, IOException {

@@ -82,6 +82,17 @@ public final class ControllerAddresses implements VoterRoutes {
         return name;
     }
 
+    /** Warns if the stored configuration has only this voter, as after a start with the file of a single node. */
+    public void warnIfAlone(List<Voter> configuration) {
+        if (fileVoters.size() > 1 && configuration.size() == 1
+                && configuration.getFirst().nodeId() == self.nodeId())
+            LOG.warn(
+                    "controller.quorum.voters names {} voters, but this node is the only voter of the cluster"
+                            + " in its directories. Add the others with 'tidemark quorum add'. A new cluster,"
+                            + " without this data, needs other directories",
+                    fileVoters.size());
+    }
+
     /** Until a voter has advertised its address here, the other controllers are more up to date than its name. */
     private boolean isElsewhere(Voter name) {
         return !advertisedAddress(name)

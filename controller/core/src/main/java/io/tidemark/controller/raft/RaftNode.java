@@ -158,6 +158,7 @@ public final class RaftNode implements AutoCloseable {
             storage.close();
             throw e;
         }
+        environment.addresses().warnIfAlone(stored);
         PeerId name = RaftSettings
                 .peer(environment.addresses().chooseOwnName(stored.isEmpty() ? founders : stored));
         if (!(node instanceof NodeImpl raft && raft.getServerId().parse(name.toString())

@@ -62,6 +62,11 @@ final class AppendCommand extends FileCommand {
             throw usageError("--batch and --segment-bytes are 1 or more");
         LogConfig config = LogConfig.DEFAULT.with(rolling(segmentBytes))
                 .with(flush ? Flushing.ALWAYS : Flushing.NEVER);
+        if (AppendSession.belongsToNode(directory.toAbsolutePath())) {
+            err().println("Warning: " + directory + " belongs to a node. Records that are appended here make"
+                    + " this replica differ from the others; 'tidemark produce' writes to a cluster.");
+            err().flush();
+        }
         try (AppendSession session = AppendSession.open(directory.toAbsolutePath(), parsed, config,
                 codec.name().toLowerCase(Locale.ROOT))) {
             append(session, System.in);

@@ -7,6 +7,7 @@ import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
+import io.tidemark.controller.storage.SegmentLogStorage;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
@@ -19,6 +20,7 @@ import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
@@ -72,6 +74,17 @@ final class AppendSession implements AutoCloseable {
             PartitionLog log = existing != null ? existing : store.create(partition, newId(randomness));
             return new AppendSession(store, log, Compression.of(CompressionType.forName(codec)).build());
         } catch (LogDirectoryRefusedException | CorruptStateFileException | LogOfflineException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Whether a node has evidently used a directory. A mere broker with this command's id is not recognized. */
+    static boolean belongsToNode(Path directory) throws CommandException, IOException {
+        try {
+            MetaProperties found = MetaProperties.read(OsDisk.INSTANCE, directory);
+            return (found != null && found.nodeId() != NODE_ID)
+                    || Files.exists(directory.resolve(SegmentLogStorage.DIRECTORY_NAME));
+        } catch (CorruptStateFileException e) {
             throw new CommandException(String.valueOf(e.getMessage()));
         }
     }

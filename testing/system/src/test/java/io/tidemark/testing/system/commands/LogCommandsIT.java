@@ -106,6 +106,15 @@ class LogCommandsIT {
     }
 
     @Test
+    void appendWarnsOfTheDirectoryOfANode() throws Exception {
+        assertThat(run("", "append", logs, "things-0").err()).doesNotContain("belongs to a node");
+        Path identity = Path.of(logs, "meta.properties");
+        Files.writeString(identity, Files.readString(identity).replace("node.id=0", "node.id=1"));
+
+        assertThat(run("", "append", logs, "things-0").err()).contains("belongs to a node");
+    }
+
+    @Test
     void aWriterIsNotDisturbedAndKeepsOthersOut() throws Exception {
         Path out = temporary.resolve("writer.out");
         Process writer = launch(ProcessBuilder.Redirect.PIPE, out, temporary.resolve("writer.err"), "append",

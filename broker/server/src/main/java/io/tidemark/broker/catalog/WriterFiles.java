@@ -1,6 +1,7 @@
 package io.tidemark.broker.catalog;
 
 import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.IoReason;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.objectstore.JsonObject;
@@ -32,7 +33,7 @@ public record WriterFiles(Disk disk, List<Path> directories) {
                 if (content != null)
                     found.add(JsonObject.decode(path.toString(), content, WriterState.class));
             } catch (IOException | CorruptStateFileException e) {
-                failures.add(path + " (" + e.getMessage() + ")");
+                failures.add(path + " (" + IoReason.of(e) + ")");
             }
         }
         if (found.isEmpty() && !failures.isEmpty())

@@ -3,6 +3,7 @@ package io.tidemark.broker.node;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.LogKeys;
+import io.tidemark.common.port.IoReason;
 import io.tidemark.common.port.MemoryBudgets;
 import io.tidemark.common.port.ProcessFiles;
 import io.tidemark.common.port.StateKind;
@@ -10,7 +11,6 @@ import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.directory.MetaProperties;
-import io.tidemark.replication.inspect.IoReason;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.producer.ProducerBudget;
@@ -44,7 +44,7 @@ final class BrokerLogs {
             } catch (IOException | CorruptStateFileException e) {
                 throw new NodeStartException(
                         "Failed to identify the log directory %s: %s".formatted(directory,
-                                e instanceof IOException io ? IoReason.of(io) : e.getMessage()),
+                                IoReason.of(e)),
                         e);
             }
         }

@@ -6,6 +6,7 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.port.HostNames;
+import io.tidemark.common.port.IoReason;
 import io.tidemark.controller.identity.IdentityRefused;
 import io.tidemark.controller.node.ControllerNode;
 import io.tidemark.controller.raft.RaftRefused;
@@ -101,7 +102,7 @@ public final class Node {
                     new ControllerNode.Environment(environment.disk(), environment.clock(),
                             environment.randomness(), environment.faults(), environment.stop()));
         } catch (IOException | RaftRefused | IdentityRefused e) {
-            throw new NodeStartException("Failed to start the controller: " + e.getMessage(), e);
+            throw new NodeStartException("Failed to start the controller: " + IoReason.of(e), e);
         }
     }
 

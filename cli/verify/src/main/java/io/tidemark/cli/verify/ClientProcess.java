@@ -13,6 +13,7 @@ import io.tidemark.cli.verify.workload.ProcessContext;
 import io.tidemark.cli.verify.workload.Tally;
 import io.tidemark.cli.verify.workload.WorkloadPlan;
 import io.tidemark.common.port.BoundedPool;
+import io.tidemark.common.port.IoReason;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -110,7 +111,7 @@ final class ClientProcess implements AutoCloseable {
         try {
             history.close();
         } catch (IOException e) {
-            throw new CommandException("Failed to write the history (" + e.getMessage() + ")", e);
+            throw new CommandException("Failed to write the history (" + IoReason.of(e) + ")", e);
         } finally {
             shutdown.close();
         }

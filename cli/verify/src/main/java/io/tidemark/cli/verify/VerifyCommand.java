@@ -16,6 +16,7 @@ import io.tidemark.cli.verify.history.HistoryWriter;
 import io.tidemark.cli.verify.workload.RecordShape;
 import io.tidemark.cli.verify.workload.Tally;
 import io.tidemark.cli.verify.workload.WorkloadPlan;
+import io.tidemark.common.port.IoReason;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import java.io.IOException;
@@ -112,7 +113,7 @@ public final class VerifyCommand extends ConsoleCommand {
             if (!interrupted.isRequested())
                 run.readAll();
         } catch (IOException e) {
-            throw new CommandException("Failed to write the history (" + e.getMessage() + ")", e);
+            throw new CommandException("Failed to write the history (" + IoReason.of(e) + ")", e);
         }
     }
 

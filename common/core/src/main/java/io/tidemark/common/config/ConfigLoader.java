@@ -12,6 +12,7 @@ import io.tidemark.common.config.key.Status;
 import io.tidemark.common.config.key.TieringKeys;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
+import io.tidemark.common.port.IoReason;
 import io.tidemark.common.text.Blanks;
 import io.tidemark.common.text.TextEncoding;
 import java.io.IOException;
@@ -117,7 +118,7 @@ public final class ConfigLoader {
                     .of("No such file " + file + ": give the path of " + replacement(file) + "."));
         } catch (IOException e) {
             throw new ConfigException(
-                    List.of("The file " + file + " cannot be read: " + e.getMessage() + "."));
+                    List.of("The file " + file + " cannot be read: " + IoReason.of(e) + "."));
         }
     }
 

@@ -5,6 +5,7 @@ import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.plugin.PluginException;
 import io.tidemark.common.plugin.Plugins;
+import io.tidemark.common.port.IoReason;
 import io.tidemark.common.text.Blanks;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -193,7 +194,7 @@ final class ConfigProviders {
             throw new ConfigException(
                     List.of("Failed to resolve " + ConfigKey.quote(key) + ". " + e.getMessage()));
         } catch (IOException | RuntimeException e) {
-            throw failure(key, quoted + " cannot be read: " + e.getMessage());
+            throw failure(key, quoted + " cannot be read: " + IoReason.of(e));
         }
         if (value == null)
             throw failure(key, quoted + " has no value. Check that it exists" + (builtIn == null ? ""

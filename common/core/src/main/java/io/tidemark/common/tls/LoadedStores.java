@@ -1,6 +1,7 @@
 package io.tidemark.common.tls;
 
 import io.netty.handler.ssl.ClientAuth;
+import io.tidemark.common.port.IoReason;
 import io.tidemark.common.port.OsDisk;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -59,7 +60,7 @@ public final class LoadedStores implements SslEngineFactory {
         try {
             state = load(settings, modifiedMs(settings));
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-            throw new KafkaException(e.getMessage(), e);
+            throw new KafkaException(IoReason.of(e), e);
         }
     }
 
@@ -96,7 +97,7 @@ public final class LoadedStores implements SslEngineFactory {
             String text = pemText(Path.of(file));
             return PemKeyStore.parse(text, text, settings.keyPassword());
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-            throw new KeyException("Failed to load " + file + ": " + e.getMessage(), e);
+            throw new KeyException("Failed to load " + file + ": " + IoReason.of(e), e);
         }
     }
 

@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.IoReason;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.StandaloneLog;
 import io.tidemark.replication.log.LogConfig;
@@ -137,7 +138,7 @@ public final class SegmentLogStorage implements LogStorage {
             return true;
         } catch (LogDirectoryRefusedException | IOException | LogOfflineException
                 | InvalidRecordException e) {
-            refusal = "Failed to open the raft log: " + e.getMessage();
+            refusal = "Failed to open the raft log: " + IoReason.of(e);
             LOG.error("{}", refusal);
             return false;
         } finally {

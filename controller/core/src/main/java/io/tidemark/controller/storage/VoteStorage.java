@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.impl.LocalRaftMetaStorage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.IoReason;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import java.io.IOException;
@@ -62,7 +63,7 @@ final class VoteStorage extends LocalRaftMetaStorage {
                 return isValid(content) ? null : file.path() + " is damaged";
             return lastIndex.getAsLong() == 0 ? null : "there is a metadata log, but no " + file.path();
         } catch (IOException | CorruptStateFileException e) {
-            return file.path() + " cannot be read: " + e.getMessage();
+            return file.path() + " cannot be read: " + IoReason.of(e);
         }
     }
 

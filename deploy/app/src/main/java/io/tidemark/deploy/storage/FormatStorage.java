@@ -5,6 +5,7 @@ import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.PropertiesFile;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.port.IoReason;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.controller.identity.InitialUsers;
@@ -90,7 +91,7 @@ final class FormatStorage extends ConsoleCommand implements OptionHints {
             if (missing.isEmpty())
                 out().println("All of the log directories are already formatted.");
         } catch (IOException e) {
-            throw new CommandException("Failed to format the log directories: " + e.getMessage(), e);
+            throw new CommandException("Failed to format the log directories: " + IoReason.of(e), e);
         }
         return 0;
     }

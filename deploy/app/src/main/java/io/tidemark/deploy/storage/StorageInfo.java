@@ -4,6 +4,7 @@ import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.cluster.PropertiesFile;
 import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.IoReason;
 import io.tidemark.common.port.OsDisk;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.MetaProperties;
@@ -65,7 +66,7 @@ final class StorageInfo extends ConsoleCommand {
             return null;
         } catch (IOException e) {
             throw new CommandException(
-                    "Failed to read the log directory " + directory + ": " + e.getMessage(), e);
+                    "Failed to read the log directory " + directory + ": " + IoReason.of(e), e);
         }
     }
 

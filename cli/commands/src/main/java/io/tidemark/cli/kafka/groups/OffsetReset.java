@@ -6,6 +6,7 @@ import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.TopicPartitions;
 import io.tidemark.cli.groups.TopicSelection;
 import io.tidemark.cli.groups.kind.GroupOffsets;
+import io.tidemark.common.port.IoReason;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -90,7 +91,7 @@ final class OffsetReset {
                         "The file of --from-file has no offsets of the group '" + group + "'");
             return ResetScenario.nearest(log, offsets, err);
         } catch (IOException e) {
-            throw new CommandException("Failed to read the file of --from-file: " + e.getMessage(), e);
+            throw new CommandException("Failed to read the file of --from-file: " + IoReason.of(e), e);
         }
     }
 

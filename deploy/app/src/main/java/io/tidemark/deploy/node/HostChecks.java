@@ -61,8 +61,9 @@ record HostChecks(Properties system, boolean isService) {
         Path directory = Path.of(system.getProperty(directoryKey, system.getProperty("java.io.tmpdir")));
         if (system.containsKey(installedKey) || canExecuteIn(directory))
             return Optional.empty();
-        return Optional.of(("Batches compressed with %s will be refused: %s is not writable, or is mounted"
-                + " noexec. Add -Djava.io.tmpdir=DIR to TIDEMARK_OPTS").formatted(codec, directory));
+        return Optional.of(("Batches compressed with %s will be refused: %s is missing, not writable, or"
+                + " mounted noexec. -Djava.io.tmpdir=DIR in TIDEMARK_OPTS names another directory")
+                .formatted(codec, directory));
     }
 
     private static boolean canExecuteIn(Path directory) {

@@ -26,9 +26,7 @@ public final class LogLoan {
         this.directory = directory;
         this.log = log;
         this.owner = log.owner();
-        log.transferTo(
-                new LogEnvironment(owner.disk(), owner.clock(), owner.randomness(), owner.faultHandler(),
-                        OPEN_SEGMENTS));
+        log.transferTo(owner.forTask(OPEN_SEGMENTS));
     }
 
     /** Truncates the log, as {@link LogDirectory#truncate}. On the I/O thread. */

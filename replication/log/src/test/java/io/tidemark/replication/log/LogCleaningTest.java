@@ -24,6 +24,7 @@ import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.TimestampedOffset;
 import java.io.IOException;
+import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -56,6 +57,19 @@ class LogCleaningTest {
         assertThat(it.records()).containsExactly("3:b=2", "4:c=1", "5:a=3");
         assertThat(it.log.cleanedUpTo()).isEqualTo(7);
         assertThat(it.log.logEndOffset()).isEqualTo(8);
+    }
+
+    @Test
+    void compactionsLeaveNoDirectMemoryToTheCollector() throws IOException {
+        BufferPoolMXBean direct = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+                .filter(pool -> pool.getName().equals("direct")).findFirst().orElseThrow();
+        it.put("a=0").roll().compact();
+        for (int i = 1; i <= 5; i++) {
+            it.put("a=" + i).roll();
+            long before = direct.getMemoryUsed();
+            it.compact();
+            assertThat(direct.getMemoryUsed()).isLessThanOrEqualTo(before);
+        }
     }
 
     @Test

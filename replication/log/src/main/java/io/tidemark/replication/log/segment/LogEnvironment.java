@@ -8,6 +8,7 @@ import io.tidemark.replication.producer.ProducerBudget;
 import io.tidemark.replication.record.BatchScanner;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,8 @@ public final class LogEnvironment {
     private final FaultHandler faultHandler;
     private final OpenFiles openFiles;
     private final @Nullable ProducerBudget producerBudget;
-    private final ByteBuffer scratch = ByteBuffer.allocateDirect(SCRATCH_BYTES);
+    private final IntFunction<ByteBuffer> allocator;
+    private final ByteBuffer scratch;
     private @Nullable ByteBuffer window;
 
     /** Creates the environment of an owner without a budget. */
@@ -41,12 +43,29 @@ public final class LogEnvironment {
 
     public LogEnvironment(Disk disk, Clock clock, Randomness randomness, FaultHandler faultHandler,
             int maxOpenSegments, @Nullable ProducerBudget producerBudget) {
+        this(disk, clock, randomness, faultHandler, maxOpenSegments, producerBudget,
+                ByteBuffer::allocateDirect);
+    }
+
+    private LogEnvironment(Disk disk, Clock clock, Randomness randomness, FaultHandler faultHandler,
+            int maxOpenSegments, @Nullable ProducerBudget producerBudget, IntFunction<ByteBuffer> allocator) {
+        this.allocator = allocator;
+        this.scratch = allocator.apply(SCRATCH_BYTES);
         this.producerBudget = producerBudget;
         this.disk = disk;
         this.clock = clock;
         this.randomness = randomness;
         this.faultHandler = faultHandler;
         this.openFiles = new OpenFiles(maxOpenSegments);
+    }
+
+    /**
+     * Returns an environment for one task on other threads. Its buffers are in the heap: direct ones would pile up
+     * after their tasks until the old generation is collected.
+     */
+    public LogEnvironment forTask(int maxOpenSegments) {
+        return new LogEnvironment(disk, clock, randomness, faultHandler, maxOpenSegments, null,
+                ByteBuffer::allocate);
     }
 
     public Disk disk() {
@@ -96,7 +115,7 @@ public final class LogEnvironment {
     public ByteBuffer window() {
         ByteBuffer known = window;
         if (known == null) {
-            known = ByteBuffer.allocateDirect(BatchScanner.WHOLE_WINDOW_BYTES);
+            known = allocator.apply(BatchScanner.WHOLE_WINDOW_BYTES);
             window = known;
         }
         return known.clear();

@@ -70,8 +70,7 @@ public final class SegmentFiles {
     /** Returns the same files with an environment of their own, for a compaction or a repair on other threads. */
     public SegmentFiles forRewrite() {
         expectLeftovers();
-        return named("", new LogEnvironment(environment.disk(), environment.clock(), environment.randomness(),
-                environment.faultHandler(), OPEN_SEGMENTS));
+        return named("", environment.forTask(OPEN_SEGMENTS));
     }
 
     /** Called before a deletion or a rewrite, whose files may still be there at the shutdown. */

@@ -5,13 +5,17 @@ import io.tidemark.common.port.OutOfMemory;
 import io.tidemark.deploy.logging.OutOfMemoryAppender;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Halts a node that is out of memory where the JVM does not. It has its own thread, since any other may be stuck. */
+/**
+ * Halts a node that is out of memory where the JVM does not, and trims an oversized heap. It has its own thread, since any
+ * other may be stuck.
+ */
 final class MemoryWatch {
     private static final int CHECK_EVERY_SECONDS = 2;
 
@@ -44,18 +48,24 @@ final class MemoryWatch {
     }
 
     private void watch(GarbageCollectorMXBean full, CountDownLatch stopped) {
+        Optional<HeapTrimmer> trimmer = HeapTrimmer.ofProcess(clock.monotonicNanos());
         try {
-            while (!stopped.await(CHECK_EVERY_SECONDS, TimeUnit.SECONDS))
+            while (!stopped.await(CHECK_EVERY_SECONDS, TimeUnit.SECONDS)) {
                 check(full);
+                trimmer.ifPresent(heap -> heap.trimIfOversized(usedBytes(), clock.monotonicNanos()));
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
+    private static long usedBytes() {
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+
     private void check(GarbageCollectorMXBean full) {
         Runtime runtime = Runtime.getRuntime();
-        if (runtime.totalMemory() - runtime.freeMemory() < CollectorOverhead.FULL_HEAP
-                * runtime.maxMemory()) {
+        if (usedBytes() < CollectorOverhead.FULL_HEAP * runtime.maxMemory()) {
             overhead.reset();
             return;
         }

@@ -17,10 +17,12 @@ public final class UsageWatch {
     /**
      * What the nodes need for it. A sample of the heap pauses a node, which must cause no failover. The states of ended
      * producers and the markers of transactions expire during the first quarter of an hour, instead of after a day.
+     * The cache of remote chunks fills up in that time too, as the readers seek in a growing history.
      */
     public static final String SETTINGS = TidemarkCluster.PATIENT + """
             producer.id.expiration.ms=300000
             log.cleaner.delete.retention.ms=300000
+            remote.log.index.file.cache.total.size.bytes=67108864
             """;
 
     private static final int SAMPLES = 60;

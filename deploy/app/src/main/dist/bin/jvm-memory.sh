@@ -166,8 +166,9 @@ tune_g1() {
   # What outlives a request is state, which further pauses would only copy again.
   add_defaults -XX:MaxTenuringThreshold=1
   # G1 answers frequent pauses by doubling the heap, but only a larger young generation would make them rarer.
+  # With 0 it adds one region at a time. It still adds as many as the contents need.
   memory_flags+=(-XX:+UnlockExperimentalVMOptions)
-  add_defaults -XX:G1ExpandByPercentOfAvailable=1
+  add_defaults -XX:G1ExpandByPercentOfAvailable=0
   # After five minutes without a collection, one in the background returns unused heap to the system.
   add_defaults -XX:G1PeriodicGCInterval=300000
   # In so small a young generation, more threads would only wait for each other. The JVM has 16 for 21 cores.

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,6 +114,25 @@ class JvmMemoryTest {
         assertThat(flags(command, Map.of())).contains("-Xmx1024m");
     }
 
+    @Test
+    void frequentCollectionsOfGarbageLeaveTheHeapSmall() throws Exception {
+        write("Garbage.java", """
+                void main() {
+                    byte[][] recent = new byte[1000][];
+                    for (int i = 0; i < 3_000_000; i++)
+                        recent[i % recent.length] = new byte[1000];
+                    IO.println(Runtime.getRuntime().totalMemory() >> 20);
+                }""");
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(flags(NODE, Map.of("TIDEMARK_OPTS", "-XX:ActiveProcessorCount=2")));
+        command.add(root.resolve("Garbage.java").toString());
+
+        int heapMib = Integer.parseInt(run(new ProcessBuilder(command), Map.of()).getLast());
+
+        assertThat(heapMib).isLessThan(512);
+    }
+
     private void memory(long mib) throws IOException {
         write("proc/meminfo", "MemTotal:       " + (mib << 10) + " kB\nMemFree:        1 kB");
     }
@@ -124,12 +144,15 @@ class JvmMemoryTest {
     }
 
     private List<String> flags(String call, Map<String, String> variables) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder("bash", "-euc",
+        return run(new ProcessBuilder("bash", "-euc",
                 "nproc() { echo 32; }; source \"$0\"; " + call + "; printf '%s\\n' \"${memory_flags[@]}\"",
-                SCRIPT.toString(), root.toString()).redirectErrorStream(true);
+                SCRIPT.toString(), root.toString()), variables);
+    }
+
+    private static List<String> run(ProcessBuilder builder, Map<String, String> variables) throws Exception {
         builder.environment().keySet().removeIf(name -> !name.equals("PATH"));
         builder.environment().putAll(variables);
-        Process process = builder.start();
+        Process process = builder.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
         return output.lines().toList();

@@ -7,7 +7,8 @@ import java.nio.ByteBuffer;
 
 /**
  * Copies chunks of a log to another log directory, one after the other, on I/O threads. It reuses a buffer of one
- * chunk, and allocates a larger one only for a larger batch.
+ * chunk, and allocates a larger one only for a larger batch. Both are in the heap: direct ones would pile up while a
+ * directory is drained.
  */
 public final class LogChunkCopier {
     /** The size of a chunk in bytes; a single batch may be larger. */
@@ -54,7 +55,7 @@ public final class LogChunkCopier {
 
     private ByteBuffer read(LogRegion region) throws IOException {
         try {
-            ByteBuffer into = region.bytes() > CHUNK_BYTES ? ByteBuffer.allocateDirect(region.bytes())
+            ByteBuffer into = region.bytes() > CHUNK_BYTES ? ByteBuffer.allocate(region.bytes())
                     : chunk();
             region.read(into);
             return into.flip();
@@ -69,7 +70,7 @@ public final class LogChunkCopier {
 
     private ByteBuffer chunk() {
         if (buffer.capacity() == 0)
-            buffer = ByteBuffer.allocateDirect(CHUNK_BYTES);
+            buffer = ByteBuffer.allocate(CHUNK_BYTES);
         return buffer.clear();
     }
 }

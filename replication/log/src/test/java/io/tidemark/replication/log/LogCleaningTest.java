@@ -23,8 +23,8 @@ import io.tidemark.replication.record.LogRead.Records;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.TimestampedOffset;
+import io.tidemark.sim.DirectBuffers;
 import java.io.IOException;
-import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -61,14 +61,12 @@ class LogCleaningTest {
 
     @Test
     void compactionsLeaveNoDirectMemoryToTheCollector() throws IOException {
-        BufferPoolMXBean direct = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
-                .filter(pool -> pool.getName().equals("direct")).findFirst().orElseThrow();
         it.put("a=0").roll().compact();
         for (int i = 1; i <= 5; i++) {
             it.put("a=" + i).roll();
-            long before = direct.getMemoryUsed();
+            long before = DirectBuffers.usedBytes();
             it.compact();
-            assertThat(direct.getMemoryUsed()).isLessThanOrEqualTo(before);
+            assertThat(DirectBuffers.usedBytes()).isLessThanOrEqualTo(before);
         }
     }
 

@@ -6,6 +6,7 @@ import static io.tidemark.replication.replica.MovableReplica.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.directory.LogChunkCopier;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig.Flushing;
 import io.tidemark.replication.log.PartitionLog;
@@ -20,7 +21,9 @@ import io.tidemark.replication.request.MoveProgress;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
+import io.tidemark.sim.DirectBuffers;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -48,7 +51,7 @@ class ReplicaMoveTest {
         assertThat(move.offsetLag()).isPositive();
     }
 
-    private void isAt(java.nio.file.Path directory) {
+    private void isAt(Path directory) {
         assertThat(it.logDirectory()).isEqualTo(directory);
         assertThat(it.directories()).containsExactly(directory.resolve("t-0").toString());
         it.hasAllThatWasAcknowledged();
@@ -65,6 +68,18 @@ class ReplicaMoveTest {
                     Batches.idempotent(7, (short) 0, sequence, 1, new byte[1]));
             it.it.passMs(0);
             assertThat(result.error()).as("sequence %d", sequence).isEqualTo(Errors.NONE);
+        }
+    }
+
+    @Test
+    void movesLeaveNoChunkOfDirectMemoryToTheCollector() {
+        it.leading().with(1);
+        for (Path target : List.of(B, A, B, A)) {
+            long before = DirectBuffers.usedBytes();
+            it.moveTo(target);
+            it.untilMoved();
+            assertThat(DirectBuffers.usedBytes() - before).isLessThan(LogChunkCopier.CHUNK_BYTES);
+            isAt(target);
         }
     }
 

@@ -14,16 +14,15 @@ import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.deploy.container.ContainerNode;
 import io.tidemark.deploy.logging.LogbackLevels;
+import io.tidemark.deploy.storage.KafkaStorage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,9 +95,7 @@ public final class NodeProcess {
 
     private NodeConfig configOnHost() throws CommandException {
         NodeConfig config = config();
-        List<Path> directories = Stream.concat(config.logDirs().stream(), Stream.of(config.metadataLogDir()))
-                .distinct().toList();
-        HostChecks.ofProcess().warnings(directories).forEach(LOG::warn);
+        HostChecks.ofProcess().warnings(KafkaStorage.directories(config)).forEach(LOG::warn);
         return config;
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.cli.completion;
 
+import io.tidemark.cli.ShellWord;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,8 +62,8 @@ final class CompletionModel {
             if (!each.hidden())
                 lines.add("arg " + value(command, each, each.paramLabel()));
         }
-        function.append("  ").append(quoted(path)).append(") printf '%s\\n'");
-        lines.forEach(line -> function.append(" \\\n    ").append(quoted(line)));
+        function.append("  ").append(ShellWord.of(path)).append(") printf '%s\\n'");
+        lines.forEach(line -> function.append(" \\\n    ").append(ShellWord.of(line)));
         function.append(" ;;\n");
         for (CommandLine sub : command.subcommands().values().stream().distinct().toList())
             add((path + " " + sub.getCommandName()).strip(), sub.getCommandSpec());
@@ -102,9 +103,5 @@ final class CompletionModel {
                 .map(each -> isEnum ? each.toLowerCase(Locale.ROOT) : each)
                 .forEach(each -> values.append(each).append(','));
         return values.toString();
-    }
-
-    private static String quoted(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
     }
 }

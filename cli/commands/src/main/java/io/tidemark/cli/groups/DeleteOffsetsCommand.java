@@ -1,6 +1,7 @@
 package io.tidemark.cli.groups;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ShellWord;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.show.ConsoleText;
@@ -47,7 +48,7 @@ final class DeleteOffsetsCommand extends ConnectingCommand {
             if (partitions.isEmpty())
                 throw new CommandException(
                         "The group '" + name + "' has no offset there; 'tidemark groups describe "
-                                + name + "' shows where it has some");
+                                + ShellWord.of(name) + "' shows where it has some");
             stored.requireDeletable(partitions, before.keySet());
             if (!isSure && !dryRun)
                 throw new CommandException(

@@ -1,5 +1,6 @@
 package io.tidemark.cli.health;
 
+import io.tidemark.cli.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -64,7 +65,7 @@ public final class ApplicationDiagnosis {
                 "No member of group " + application.groupId() + " has " + (names.count() == 1 ? "task " : "")
                         + names.counted("task") + ".",
                 "The members that should get them wait until others have given them up, or have not sent a heartbeat since.",
-                "'tidemark groups describe " + application.groupId()
+                "'tidemark groups describe " + ShellWord.of(application.groupId())
                         + "' lists the tasks to come; look at the logs of the members that have had them.");
     }
 

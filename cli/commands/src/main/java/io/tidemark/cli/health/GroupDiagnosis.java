@@ -1,5 +1,6 @@
 package io.tidemark.cli.health;
 
+import io.tidemark.cli.ShellWord;
 import io.tidemark.cli.health.ObservedGroup.OpenTransaction;
 import io.tidemark.cli.health.ObservedGroup.Progress;
 import io.tidemark.cli.show.ConsoleText;
@@ -61,7 +62,7 @@ public final class GroupDiagnosis {
                         + Wording.duration(group.watchedMs()) + ".",
                 "A rebalance waits for all members; one that is processing records joins only at its next poll, or is removed after its max.poll.interval.ms.",
                 "Look for members that process for long, or that start again and again; 'tidemark groups describe "
-                        + group.groupId() + "' lists them.");
+                        + ShellWord.of(group.groupId()) + "' lists them.");
     }
 
     /** The members that hold partitions with unread records and have committed nothing. */

@@ -1,5 +1,6 @@
 package io.tidemark.cli.health;
 
+import io.tidemark.cli.ShellWord;
 import io.tidemark.cli.health.ObservedShareGroup.LetterTopic;
 import io.tidemark.cli.health.ObservedShareGroup.SharedPartition;
 import io.tidemark.cli.show.ConsoleText;
@@ -115,7 +116,7 @@ public final class ShareGroupDiagnosis {
                     "Up to " + ConsoleText.count(letters.waiting(), "dead letter") + " in " + letters.name()
                             + (letters.waiting() == 1 ? " has" : " have") + " not been sent back.",
                     "Members have rejected the records, or they were delivered too often.",
-                    "Correct the cause; then 'tidemark groups redrive " + group.groupId()
+                    "Correct the cause; then 'tidemark groups redrive " + ShellWord.of(group.groupId())
                             + "' shows what it would send back, and does so with --yes.",
                     PartitionNames.NONE);
     }

@@ -1,6 +1,7 @@
 package io.tidemark.cli.redrive;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ShellWord;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.LogOffsets;
 import io.tidemark.cli.cluster.Position;
@@ -92,7 +93,8 @@ final class RangePlan {
     }
 
     private String decision(TopicPartition letters) {
-        return "say where to go on with 'tidemark groups reset " + ShareGroupOffsets.redriveGroup(group)
+        return "say where to go on with 'tidemark groups reset "
+                + ShellWord.of(ShareGroupOffsets.redriveGroup(group))
                 + " --topic "
                 + letters.topic() + " --to POSITION', such as earliest or 7d";
     }
@@ -121,7 +123,8 @@ final class RangePlan {
             return HandledLetters.of(committed);
         } catch (IllegalArgumentException e) {
             throw new CommandException("The offset of the group '" + group + "' in " + partition + " is "
-                    + e.getMessage() + "; 'tidemark groups reset " + group + "' sets another one", e);
+                    + e.getMessage() + "; 'tidemark groups reset " + ShellWord.of(group)
+                    + "' sets another one", e);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.cli.redrive;
 
 import io.tidemark.cli.CommandException;
+import io.tidemark.cli.ShellWord;
 import io.tidemark.cli.groups.kind.ShareGroupOffsets;
 import io.tidemark.common.port.Clock;
 import java.time.Duration;
@@ -249,7 +250,7 @@ final class RedriveLoop {
                 + partition
                 + " are sent, after runs with many different filters, or with many records that their"
                 + " topics refuse. Send the others without a filter; or give them up with 'tidemark groups reset "
-                + progress + " --topic " + partition.topic() + ":" + partition.partition()
+                + ShellWord.of(progress) + " --topic " + partition.topic() + ":" + partition.partition()
                 + " --to OFFSET'; or raise " + OffsetStorage.MAX_METADATA + " of the brokers");
     }
 }

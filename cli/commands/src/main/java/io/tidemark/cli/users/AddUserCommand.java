@@ -2,6 +2,7 @@ package io.tidemark.cli.users;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.PrivateFiles;
+import io.tidemark.cli.ShellWord;
 import io.tidemark.cli.cluster.ClusterClient;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.PropertiesFile;
@@ -51,7 +52,7 @@ final class AddUserCommand extends ConnectingCommand {
             if (!credentials.mechanisms(user).isEmpty())
                 throw new CommandException(
                         "There is a user '" + user + "' already; 'tidemark users set-password "
-                                + user + "' changes the password");
+                                + ShellWord.of(user) + "' changes the password");
             if (!dryRun && file != null)
                 addWithFile(credentials, chosen, file, clientConfig);
             else if (!dryRun)

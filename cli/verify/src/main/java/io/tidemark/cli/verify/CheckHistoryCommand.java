@@ -2,6 +2,7 @@ package io.tidemark.cli.verify;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
+import io.tidemark.cli.ShellWord;
 import io.tidemark.cli.show.JsonLines;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -31,7 +32,8 @@ final class CheckHistoryCommand extends ConsoleCommand {
             new JsonLines(out()).write(verdict.json());
         else
             verdict.print(out());
-        report.write(directory, verdict.result(), "History", "tidemark verify check " + directory);
+        report.write(directory, verdict.result(), "History",
+                "tidemark verify check " + ShellWord.of(directory));
         return verdict.exitCode();
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.deploy.node;
 
+import io.tidemark.cli.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,8 @@ record HostChecks(Properties system, boolean isService) {
             return Optional.empty();
         return owner(directory).filter(owner -> !owner.equals(ROOT))
                 .map(owner -> ("Running as root in %s, which belongs to %s. Before that user starts the node"
-                        + " again, run: chown -R %2$s: %1$s").formatted(directory, owner));
+                        + " again, run: chown -R %s: %s")
+                        .formatted(directory, owner, ShellWord.of(owner), ShellWord.of(directory)));
     }
 
     private static Optional<String> owner(Path directory) {

@@ -1,5 +1,6 @@
 package io.tidemark.deploy.quickstart;
 
+import io.tidemark.cli.ShellWord;
 import io.tidemark.deploy.security.ClusterFiles;
 import java.io.PrintWriter;
 import java.util.stream.Collectors;
@@ -15,7 +16,7 @@ final class ClusterInstructions {
                 .map(each -> Long.toString(each.pid()))
                 .collect(Collectors.joining(" "));
         String login = !cluster.isSecure() ? ""
-                : " --command-config " + cluster.directory().resolve(ClusterFiles.ADMIN_FILE);
+                : " --command-config " + ShellWord.of(cluster.directory().resolve(ClusterFiles.ADMIN_FILE));
         out.printf("""
 
                 The cluster goes on. Any Kafka client finds it at
@@ -34,7 +35,7 @@ final class ClusterInstructions {
                 """, cluster.bootstrapServers(), cluster.nodes().getFirst().address(), Topic.NAME, login,
                 cluster.nodes().getFirst().registryUrl(), cluster.nodes().getFirst().registryUrl(),
                 metrics(cluster), cluster.directory(), pids,
-                cluster.directory());
+                ShellWord.of(cluster.directory()));
         out.flush();
     }
 

@@ -2,6 +2,7 @@ package io.tidemark.deploy.security;
 
 import io.tidemark.cli.CommandException;
 import io.tidemark.cli.ConsoleCommand;
+import io.tidemark.cli.ShellWord;
 import io.tidemark.cli.show.Table;
 import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
@@ -69,11 +70,12 @@ final class InitSecurityCommand extends ConsoleCommand {
                 !each.isNew() ? "exists" : dryRun ? "missing" : "new", each.purpose()));
         table.print(out(), "");
         if (!dryRun && machineDirectory == null)
-            out().println("Next: run 'tidemark node " + options.directory.resolve("node-N/server.properties")
+            out().println("Next: run 'tidemark node "
+                    + ShellWord.of(options.directory.resolve("node-N/server.properties"))
                     + "' for each node N");
         else if (!dryRun)
             out().println("Next: copy the content of each node's directory to " + machineDirectory
-                    + " on its machine, and run 'tidemark node " + machineDirectory
+                    + " on its machine, and run 'tidemark node " + ShellWord.of(machineDirectory)
                     + "/server.properties' there");
     }
 }

@@ -49,12 +49,13 @@ class HostChecksTest {
 
     @Test
     void rootIsWarnedOfTheDirectoryOfAnotherUser() throws IOException {
-        if (Files.getAttribute(directory, "unix:uid").equals(0))
-            Files.setAttribute(directory, "unix:uid", NOBODY);
+        Path data = Files.createDirectory(directory.resolve("my data"));
+        if (Files.getAttribute(data, "unix:uid").equals(0))
+            Files.setAttribute(data, "unix:uid", NOBODY);
         system.setProperty("user.name", "root");
 
-        assertThat(warnings()).singleElement().asString()
-                .endsWith("chown -R " + Files.getOwner(directory).getName() + ": " + directory);
+        assertThat(new HostChecks(system, false).warnings(List.of(data))).singleElement().asString()
+                .endsWith("chown -R " + Files.getOwner(data).getName() + ": '" + data + "'");
     }
 
     @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.sim.SeededRandomness;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -25,6 +27,16 @@ class LocalClusterTest {
         cluster.remove();
 
         assertThat(cluster.directory().resolve("node-1")).isNotEmptyDirectory();
+    }
+
+    @Test
+    void thePrintedCommandRemovesOnlyItsDirectory() throws Exception {
+        LocalCluster cluster = create();
+        StringWriter out = new StringWriter();
+
+        ClusterInstructions.print(cluster, new PrintWriter(out));
+
+        assertThat(out.toString()).endsWith("rm -r '" + cluster.directory() + "'\n");
     }
 
     @Test
@@ -57,7 +69,7 @@ class LocalClusterTest {
     }
 
     private LocalCluster create() throws Exception {
-        return LocalCluster.create(Files.createDirectory(temporary.resolve("cluster")),
+        return LocalCluster.create(Files.createDirectory(temporary.resolve("my cluster")),
                 temporary.resolve("launcher"), 1, new SeededRandomness(1));
     }
 }

@@ -24,6 +24,8 @@ final class HeapTrimmer {
     /** The size at the start or after the last trim; flags such as {@code -Xms} may allow no smaller one. */
     private long trimmedBytes;
     private long trimmedNanos;
+    /** The lowest use since the last trim. Only marking shows whether what was added later is garbage. */
+    private long neededBytes = Long.MAX_VALUE;
 
     HeapTrimmer(long youngBytes, LongSupplier heapBytes, Runnable mark, long nowNanos) {
         this.youngBytes = youngBytes;
@@ -45,11 +47,13 @@ final class HeapTrimmer {
 
     /** Blocks the caller while the heap is marked. */
     void trimIfOversized(long usedBytes, long nowNanos) {
-        long allowedBytes = Math.max(trimmedBytes, MAX_TIMES_NEEDED * (usedBytes + youngBytes));
+        neededBytes = Math.min(neededBytes, usedBytes);
+        long allowedBytes = Math.max(trimmedBytes, MAX_TIMES_NEEDED * (neededBytes + youngBytes));
         if (heapBytes.getAsLong() <= allowedBytes || nowNanos - trimmedNanos < MIN_INTERVAL_NANOS)
             return;
         mark.run();
         trimmedBytes = heapBytes.getAsLong();
         trimmedNanos = nowNanos;
+        neededBytes = Long.MAX_VALUE;
     }
 }

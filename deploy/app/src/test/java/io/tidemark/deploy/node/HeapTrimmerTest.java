@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 
 class HeapTrimmerTest {
     private static final long YOUNG = 50;
-    private static final long USED = 100;
 
+    private long used = 100;
     private long heap = 16;
     private long heapAfterMarking = 330;
     private int markings;
@@ -19,7 +19,7 @@ class HeapTrimmerTest {
 
     private int markingsAt(int second, long size) {
         heap = size;
-        trimmer.trimIfOversized(USED, TimeUnit.SECONDS.toNanos(second));
+        trimmer.trimIfOversized(used, TimeUnit.SECONDS.toNanos(second));
         return markings;
     }
 
@@ -34,6 +34,22 @@ class HeapTrimmerTest {
         assertThat(markingsAt(60, 2_000)).isOne();
         assertThat(markingsAt(89, 2_000)).isOne();
         assertThat(markingsAt(90, 2_000)).isEqualTo(2);
+    }
+
+    @Test
+    void garbageThatGrowsWithTheHeapIsNotTakenForNeed() {
+        assertThat(markingsAt(60, 400)).isZero();
+        used = 300;
+        assertThat(markingsAt(120, 700)).isOne();
+    }
+
+    @Test
+    void whatSurvivesMarkingIsNeeded() {
+        assertThat(markingsAt(60, 400)).isZero();
+        used = 300;
+        heapAfterMarking = 700;
+        assertThat(markingsAt(120, 700)).isOne();
+        assertThat(markingsAt(180, 1_400)).isOne();
     }
 
     @Test

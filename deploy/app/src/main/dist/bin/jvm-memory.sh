@@ -189,7 +189,7 @@ limit_direct_memory() {
   add_defaults "-XX:MaxDirectMemorySize=${direct}m"
 }
 
-# size_node ROOT: sets memory_flags for a node.
+# size_node ROOT: sets memory_flags and the environment for a node.
 size_node() {
   local memory cores heap collector size given_flags
   find_given_flags
@@ -198,9 +198,9 @@ size_node() {
   find_node_heap
   limit_heap
   if ((heap > SMALL_HEAP)); then choose_collector G1; else choose_collector Serial; fi
+  find_cores "$1"
+  ! is_given '-XX:ActiveProcessorCount=([0-9]+)' || cores=$((10#${BASH_REMATCH[1]}))
   if [[ $collector == G1 ]]; then
-    find_cores "$1"
-    ! is_given '-XX:ActiveProcessorCount=([0-9]+)' || cores=$((10#${BASH_REMATCH[1]}))
     tune_g1
   elif [[ $collector == Serial ]]; then
     # With the JVM's third, the old generation would be too small for full budgets, and each collection a full one.
@@ -212,6 +212,9 @@ size_node() {
   add_defaults -XX:FreqInlineSize=120 -XX:InlineSmallCode=600
   # The C library keeps what the compilers have freed, which is a tenth of an idle node.
   [[ $OSTYPE != linux-gnu* ]] || add_defaults -XX:TrimNativeHeapInterval=60000
+  # That does not reach the free end of an arena, which grows to twice the largest freed block. By default there are
+  # eight arenas for each core of the host, whatever a container's limits.
+  export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-$cores}
   # Without this flag any library could catch the error, and the node would go on with state that is half changed.
   # shellcheck disable=SC2016 # The JVM runs the command in a shell.
   add_defaults -XX:+ExitOnOutOfMemoryError '-XX:OnOutOfMemoryError="$TIDEMARK_BIN/report-out-of-memory"'

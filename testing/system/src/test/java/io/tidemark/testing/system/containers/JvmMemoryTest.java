@@ -115,6 +115,18 @@ class JvmMemoryTest {
     }
 
     @Test
+    void mallocHasAnArenaForEachCoreThatTheNodeMayUse() throws Exception {
+        String call = NODE + "; env";
+        assertThat(flags(call, Map.of())).contains("MALLOC_ARENA_MAX=32");
+        assertThat(flags(call, Map.of("MALLOC_ARENA_MAX", "5"))).contains("MALLOC_ARENA_MAX=5");
+
+        write("proc/self/cgroup", "0::/");
+        write("sys/fs/cgroup/memory.max", 512 << 20);
+        write("sys/fs/cgroup/cpu.max", "200000 100000");
+        assertThat(flags(call, Map.of())).contains("MALLOC_ARENA_MAX=2");
+    }
+
+    @Test
     void frequentCollectionsOfGarbageLeaveTheHeapSmall() throws Exception {
         write("Garbage.java", """
                 void main() {

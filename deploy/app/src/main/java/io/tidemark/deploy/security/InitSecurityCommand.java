@@ -69,11 +69,13 @@ final class InitSecurityCommand extends ConsoleCommand {
         entries.forEach(each -> table.row(options.directory.resolve(each.name()),
                 !each.isNew() ? "exists" : dryRun ? "missing" : "new", each.purpose()));
         table.print(out(), "");
-        if (!dryRun && machineDirectory == null)
+        if (dryRun)
+            return;
+        if (machineDirectory == null)
             out().println("Next: run 'tidemark node "
                     + ShellWord.of(options.directory.resolve("node-N/server.properties"))
                     + "' for each node N");
-        else if (!dryRun)
+        else
             out().println("Next: copy the content of each node's directory to " + machineDirectory
                     + " on its machine, and run 'tidemark node " + ShellWord.of(machineDirectory)
                     + "/server.properties' there");

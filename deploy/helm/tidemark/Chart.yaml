@@ -2,6 +2,6 @@ apiVersion: v2
 name: tidemark
 description: A cluster of Tidemark, a broker for Kafka's clients, without an operator
 type: application
-version: 1.0.0-SNAPSHOT
-appVersion: 1.0.0-SNAPSHOT
+version: 1.0.0
+appVersion: 1.0.0
 kubeVersion: ">=1.30.0-0"

@@ -9,6 +9,7 @@ import io.tidemark.common.port.SystemClock;
 import io.tidemark.common.port.SystemRandomness;
 import io.tidemark.controller.storage.SegmentLogStorage;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.directory.MetaProperties;
@@ -78,11 +79,12 @@ final class AppendSession implements AutoCloseable {
         }
     }
 
-    /** Whether a node has evidently used a directory. A mere broker with this command's id is not recognized. */
+    /** Whether a node has evidently used a directory. */
     static boolean belongsToNode(Path directory) throws CommandException, IOException {
         try {
             MetaProperties found = MetaProperties.read(OsDisk.INSTANCE, directory);
             return (found != null && found.nodeId() != NODE_ID)
+                    || LogDirectory.hasServed(OsDisk.INSTANCE, directory)
                     || Files.exists(directory.resolve(SegmentLogStorage.DIRECTORY_NAME));
         } catch (CorruptStateFileException e) {
             throw new CommandException(String.valueOf(e.getMessage()));

@@ -80,7 +80,7 @@ public record KafkaDirectory(Disk disk, Path path, Stage stage, String clusterId
 
     /** Whether a Tidemark broker has registered with this directory, so that its logs may have changed. */
     public boolean hasServed() throws IOException {
-        return disk.exists(path.resolve(BrokerEpochMarker.FILE_NAME));
+        return LogDirectory.hasServed(disk, path);
     }
 
     /** Moves the directory to a stage. */

@@ -63,12 +63,17 @@ public final class LogDirectory implements AutoCloseable {
         this.previousRun = previousRun;
         this.lost = new LostLogs(disk, path,
                 OffsetCheckpoint.readOrEmpty(disk, path.resolve(LostLogs.FILE_NAME)));
-        this.listsItsLogs = disk.exists(path.resolve(BrokerEpochMarker.FILE_NAME))
+        this.listsItsLogs = hasServed(disk, path)
                 && disk.exists(path.resolve(OffsetCheckpoint.HIGH_WATERMARKS));
         this.checkpoints = new LogCheckpoints(disk, path, logs);
         this.newLogs = new NewLogsFile(disk, path);
         previousRun.addCreated(newLogs.read());
         this.space = new DiskSpace(disk, path);
+    }
+
+    /** Whether a registered broker has evidently used a directory. The directory need not exist. */
+    public static boolean hasServed(Disk disk, Path path) throws IOException {
+        return disk.exists(path.resolve(BrokerEpochMarker.FILE_NAME));
     }
 
     /** Whether a directory has logs of partitions other than the cluster's metadata. The directory need not exist. */

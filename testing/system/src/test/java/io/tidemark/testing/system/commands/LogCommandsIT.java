@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -115,6 +116,20 @@ class LogCommandsIT {
     }
 
     @Test
+    void appendWarnsOfTheDirectoryOfABrokerWithItsOwnId() throws Exception {
+        Files.writeString(Path.of(logs, ".tidemark_epoch"), "7 marks-deletions boot");
+
+        assertThat(run("", "append", logs, "things-0").err()).contains("belongs to a node");
+    }
+
+    /** A full disk is recognized by such a message. The commands here run with {@code LANGUAGE=de}. */
+    @Test
+    void messagesOfTheSystemAreNotTranslated() throws Exception {
+        assertThat(run("", "check", temporary.resolve("x".repeat(300)).toString()).err())
+                .contains("File name too long");
+    }
+
+    @Test
     void aWriterIsNotDisturbedAndKeepsOthersOut() throws Exception {
         Path out = temporary.resolve("writer.out");
         Process writer = launch(ProcessBuilder.Redirect.PIPE, out, temporary.resolve("writer.err"), "append",
@@ -172,6 +187,7 @@ class LogCommandsIT {
         ProcessBuilder builder = new ProcessBuilder(command).redirectInput(in).redirectOutput(out.toFile())
                 .redirectError(err.toFile());
         builder.environment().put("TIDEMARK_LOG_LEVEL", "ERROR");
+        builder.environment().putAll(Map.of("LC_ALL", "C.UTF-8", "LANGUAGE", "de"));
         builder.environment().keySet()
                 .removeAll(List.of("TIDEMARK_DEBUG", "JAVA_TOOL_OPTIONS", "TIDEMARK_OPTS"));
         return builder.start();

@@ -1,17 +1,65 @@
 package io.tidemark.broker.telemetry;
 
 import com.google.re2j.PatternSyntaxException;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** An operator's regular expression in the JDK's syntax, with a bound on the work that a client's text causes. */
+/**
+ * An operator's regular expression in the JDK's syntax, with a bound on the work of a match.
+ *
+ * <p>The matcher runs on a text that counts each access. It can also backtrack without reading, as in
+ * {@code (|)(|)(|)}, so each choice and assertion gets an empty lookahead, which reads the text's length.
+ */
 final class BacktrackingPattern {
-    /** How often a match may read a character: about a millisecond. */
-    private static final int MAX_READS = 200_000;
+    /** How often a match may access the text: a few milliseconds. */
+    private static final int MAX_READS = 400_000;
+
+    private static final String PROBE = "(?=)";
+    private static final Pattern NOTHING = Pattern.compile("(?!)");
+
+    /** What a comment hides from the JDK would still be a token here. */
+    private static final Pattern INNER_COMMENT = Pattern.compile("#[^#\\v]*+\\v");
+    private static final Pattern TOKEN = Pattern.compile("""
+            (?<choice> \\| | \\( (?: \\? (?: <?[=!] | > | <\\w++> | [a-zU-]*+[:)] ) )?
+                | (?: [*+?] | \\{ [\\d,\\s]++ } ) [?+]? )
+            | (?<assertion> [$^] | \\\\ (?: b\\{g} | [bBAZzG] | [1-9]\\d*+ | k<\\w++> ) )
+            | (?<set> \\[ \\^? ]? )
+            | \\\\ (?: Q .*? (?: \\\\E | \\z ) | [xpPN] \\{ [^}]*+ } | c? . )
+            | .
+            """, Pattern.COMMENTS | Pattern.DOTALL);
 
     private final Pattern pattern;
 
     BacktrackingPattern(String expression) {
-        pattern = Pattern.compile(expression);
+        pattern = compile(expression);
+    }
+
+    /** An expression whose work cannot be counted matches nothing. */
+    private static Pattern compile(String expression) {
+        try {
+            return INNER_COMMENT.matcher(expression).find() ? NOTHING
+                    : Pattern.compile(withProbes(expression));
+        } catch (IllegalArgumentException tooComplex) {
+            return NOTHING;
+        }
+    }
+
+    private static String withProbes(String expression) {
+        StringBuilder out = new StringBuilder(PROBE);
+        int openSets = 0;
+        for (Matcher token = TOKEN.matcher(expression); token.find();) {
+            String text = token.group();
+            if (token.group("set") != null)
+                openSets++;
+            else if (openSets > 0)
+                openSets -= text.equals("]") ? 1 : 0;
+            else if (token.group("choice") != null)
+                text += PROBE;
+            else if (token.group("assertion") != null)
+                text = "(?:" + PROBE + text + ")";
+            out.append(text);
+        }
+        return out.toString();
     }
 
     /**
@@ -21,7 +69,7 @@ final class BacktrackingPattern {
      */
     boolean matches(String text) {
         try {
-            return pattern.matcher(new CountedText(text)).matches();
+            return pattern.matcher(new CountedText(text)).useTransparentBounds(true).matches();
         } catch (StackOverflowError tooDeep) {
             throw new PatternSyntaxException("too much recursion");
         }
@@ -37,14 +85,19 @@ final class BacktrackingPattern {
 
         @Override
         public int length() {
+            countRead();
             return text.length();
         }
 
         @Override
         public char charAt(int index) {
+            countRead();
+            return text.charAt(index);
+        }
+
+        private void countRead() {
             if (++reads > MAX_READS)
                 throw new PatternSyntaxException("too much backtracking");
-            return text.charAt(index);
         }
 
         @Override

@@ -45,6 +45,7 @@ public final class SimulatedDisk implements Disk {
     private boolean crashed;
     private int incarnation;
     private int boots;
+    private int mounts;
 
     public SimulatedDisk(long seed) {
         this(seed, PAGE_BYTES);
@@ -91,6 +92,13 @@ public final class SimulatedDisk implements Disk {
         processCrash();
     }
 
+    /** As {@link #powerFailure}, but only the volume fails: the machine keeps running, and mounts it again. */
+    public synchronized void volumeFailure(Randomness chance) {
+        names.losePower(chance);
+        mounts++;
+        processCrash();
+    }
+
     /** Whether the disk has crashed; each operation fails until {@link #restart}. */
     public synchronized boolean isCrashed() {
         return crashed;
@@ -107,6 +115,11 @@ public final class SimulatedDisk implements Disk {
     @Override
     public synchronized String bootId() {
         return "boot-" + boots;
+    }
+
+    @Override
+    public synchronized String mountId(Path path) {
+        return Integer.toString(mounts);
     }
 
     /** Makes all current data durable. Not counted as an operation. */

@@ -283,6 +283,11 @@ public final class BallastDisk implements Disk {
     }
 
     @Override
+    public String mountId(Path path) {
+        return disk.mountId(path);
+    }
+
+    @Override
     public String bootId() {
         return disk.bootId();
     }

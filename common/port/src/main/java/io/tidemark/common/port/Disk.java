@@ -114,10 +114,17 @@ public interface Disk {
     long totalBytes(Path path) throws IOException;
 
     /**
-     * An id that changes with each boot of the machine. While it is the same, everything that was written is still
-     * there, forced or not, even if the process that wrote it crashed. Empty where the system has no such id.
+     * An id that changes with each boot of the machine. While it and the {@link #mountId} are the same, everything that
+     * was written is still there, forced or not, even if the process that wrote it crashed. Empty where the system has
+     * no such id.
      */
     String bootId();
+
+    /**
+     * An id that changes when the file system that holds {@code path} is unmounted and mounted again. Empty where the
+     * system has no such id.
+     */
+    String mountId(Path path);
 
     /**
      * Takes an exclusive lock on {@code lockFile}, against this process and all others, until the lock is closed or the

@@ -27,6 +27,7 @@ public final class OsDisk implements Disk {
 
     /** Linux only. A container reads the id of its host, whose page cache holds what the container has written. */
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+    private static final Path SYSFS = Path.of("/sys");
 
     /**
      * The lock files that this process holds. They are not opened a second time, since closing the second channel would
@@ -180,6 +181,11 @@ public final class OsDisk implements Disk {
     @Override
     public long totalBytes(Path path) throws IOException {
         return Files.getFileStore(path).getTotalSpace();
+    }
+
+    @Override
+    public String mountId(Path path) {
+        return MountIds.of(SYSFS, path);
     }
 
     @Override

@@ -15,15 +15,17 @@ import org.slf4j.LoggerFactory;
  * acknowledged records, as after a clean shutdown, and stays eligible to lead (KIP-966). After a power failure the boot
  * id differs, and the epoch is ignored.
  *
- * <p>A broker puts the word {@code marks-deletions} between the two. Earlier releases skip it when they read the file,
- * and drop it when they register; so it shows whether the last broker has written a {@code DeletionMarker} for each
- * deletion. Stateless; blocks.
+ * <p>More words stand between the two. Earlier releases skip them when they read the file, and drop them when they
+ * register. {@code mount=ID} ({@link Disk#mountId}) must match too: a volume that fails loses its page cache, and no
+ * longer lets the broker delete this file. {@code marks-deletions} shows that the last broker has written a
+ * {@code DeletionMarker} for each deletion. Stateless; blocks.
  */
 final class BrokerEpochMarker {
     static final String FILE_NAME = ".tidemark_epoch";
     static final int MAX_BYTES = 1024;
 
     private static final String MARKS_DELETIONS = " marks-deletions ";
+    private static final String MOUNT = " mount=";
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerEpochMarker.class);
 
@@ -31,12 +33,13 @@ final class BrokerEpochMarker {
 
     /** Writes the file into a log directory. */
     static void write(Disk disk, Path logDirectory, long brokerEpoch) throws IOException {
-        file(disk, logDirectory).write(brokerEpoch + " " + disk.bootId());
+        file(disk, logDirectory).write(brokerEpoch + mount(disk, logDirectory) + " " + disk.bootId());
     }
 
     /** As {@link #write}, for a broker that has checkpointed the log start offsets of all logs in the directory. */
     static void writeForBroker(Disk disk, Path logDirectory, long brokerEpoch) throws IOException {
-        file(disk, logDirectory).write(brokerEpoch + MARKS_DELETIONS + disk.bootId());
+        file(disk, logDirectory)
+                .write(brokerEpoch + mount(disk, logDirectory) + MARKS_DELETIONS + disk.bootId());
     }
 
     /** Returns whether the last broker that used the directory has marked its deletions of segments. */
@@ -61,6 +64,8 @@ final class BrokerEpochMarker {
             String text = file(disk, logDirectory).readText(MAX_BYTES);
             if (text == null || bootId.isEmpty() || !text.endsWith(" " + bootId))
                 return CleanShutdownMarker.NO_EPOCH;
+            if (text.contains(MOUNT) && !text.contains(mount(disk, logDirectory) + " "))
+                return CleanShutdownMarker.NO_EPOCH;
             return Long.parseLong(text.substring(0, text.indexOf(' ')));
         } catch (CorruptStateFileException | NumberFormatException e) {
             LOG.warn("Failed to read {}; assuming that the broker lost power: {}",
@@ -72,6 +77,10 @@ final class BrokerEpochMarker {
     /** Deletes the file: from now on the directory may hold less than was written. */
     static void delete(Disk disk, Path logDirectory) throws IOException {
         file(disk, logDirectory).delete();
+    }
+
+    private static String mount(Disk disk, Path logDirectory) {
+        return MOUNT + disk.mountId(logDirectory);
     }
 
     private static AtomicFile file(Disk disk, Path logDirectory) {

@@ -110,8 +110,7 @@ final class LogDirectories {
 
     void checkpoint() {
         for (LogDirectory directory : all()) checkpoint(directory);
-        if (isEpochOutdated())
-            deleteBrokerEpoch();
+        deleteOutdatedEpoch();
     }
 
     static void checkpoint(LogDirectory directory) {
@@ -141,7 +140,9 @@ final class LogDirectories {
     }
 
     /** One deleted file suffices. */
-    private void deleteBrokerEpoch() {
+    private void deleteOutdatedEpoch() {
+        if (!isEpochOutdated())
+            return;
         isEpochRecorded = false;
         for (LogDirectory directory : all()) {
             try {
@@ -163,11 +164,13 @@ final class LogDirectories {
                         e.toString());
             }
         }
+        deleteOutdatedEpoch(); // Last, since the final flush may be what fails.
         opened.clear();
     }
 
     /** Retires all logs and releases the directories, without a clean shutdown. */
     void close() {
+        deleteOutdatedEpoch();
         List<LogDirectory> open = List.copyOf(all());
         opened.clear();
         for (LogDirectory directory : open) {

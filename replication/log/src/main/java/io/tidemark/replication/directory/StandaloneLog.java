@@ -113,7 +113,7 @@ public final class StandaloneLog implements AutoCloseable {
             if (checkpoint.restarting())
                 opened.restartAt(checkpoint.logStartOffset());
             opened.flush();
-            BrokerEpochMarker.write(environment.disk(), directory, 0); // only its boot id matters here
+            BrokerEpochMarker.write(environment.disk(), directory, 0); // the epoch does not matter here
             return opened;
         } catch (IOException | LogDirectoryRefusedException | RuntimeException e) {
             log.retire();

@@ -39,6 +39,8 @@ import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LogStoreTest {
     private static final Uuid TOPIC_ID = Uuid.fromString("dGVzdC10b3BpYy1pZC0wMA");
@@ -120,6 +122,30 @@ class LogStoreTest {
         try (LogStore again = open("a", "b")) {
             assertThat(again.directories()).extracting(LogDirectory::previousBrokerEpoch)
                     .containsExactly(-1L, -1L);
+        }
+    }
+
+    @Test
+    void aVolumeThatWasMountedAgainMayHaveLostSomething() throws Exception {
+        SimulatedDisk simulated = new SimulatedDisk(1);
+        Path directory = Path.of("/data");
+        openOn(simulated, directory).recordBrokerEpoch(7);
+        simulated.volumeFailure(new SeededRandomness(1));
+        simulated.restart();
+        assertThat(openOn(simulated, directory).directories().getFirst().previousBrokerEpoch()).isEqualTo(-1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDirectoryThatFailsAfterTheLastCheckpointMayHaveLostSomething(boolean isOrderly) throws Exception {
+        try (LogStore store = open("a")) {
+            store.recordBrokerEpoch(7);
+            store.directories().getFirst().fail(new IOException("on purpose"));
+            if (isOrderly)
+                store.closeCleanly(7);
+        }
+        try (LogStore again = open("a")) {
+            assertThat(again.directories().getFirst().previousBrokerEpoch()).isEqualTo(-1);
         }
     }
 

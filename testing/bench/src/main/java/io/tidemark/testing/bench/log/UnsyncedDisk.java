@@ -127,6 +127,11 @@ final class UnsyncedDisk implements Disk {
     }
 
     @Override
+    public String mountId(Path path) {
+        return OsDisk.INSTANCE.mountId(path);
+    }
+
+    @Override
     public String bootId() {
         return OsDisk.INSTANCE.bootId();
     }

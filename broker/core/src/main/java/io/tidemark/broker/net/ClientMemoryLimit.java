@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the memory that only clients can free: incomplete frames, or responses that are not read. Above the limit,
+ * Limits the memory that only clients can free: incomplete frames, long polls, or unread responses. Above the limit,
  * the connections that have made no progress for the longest time are closed, so that idle clients do not take memory
  * from active ones. Safe on any thread.
  */

@@ -54,7 +54,8 @@ public final class ClientNetwork implements AutoCloseable {
         this.shards = shards;
         this.clock = clock;
         this.security = security;
-        memory = new RequestMemory(NetLimits.of(config).requestMemoryBytes());
+        memory = new RequestMemory(NetLimits.of(config).requestMemoryBytes(),
+                Runtime.getRuntime().maxMemory());
         addressQuotas = newAddressQuotas(config, clock);
         quota = new ConnectionQuota(
                 ConnectionLimits.of(new DynamicBrokerConfig(config, Map.of(), Map.of()), config.listeners()),

@@ -30,7 +30,7 @@ public final class NetCounters {
         SLOW_FRAME,
         /** It did not read its responses, and memory was short. */
         NOT_READING,
-        /** The direct memory had no room for its request. */
+        /** The direct memory or the heap had no room for its request. */
         NO_MEMORY,
         /** A request could not be responded to. */
         NO_ANSWER

@@ -48,6 +48,15 @@ public record NetLimits(int maxFrameBytes, long requestMemoryBytes, long maxIdle
      */
     static final long PARTIAL_GRACE_MS = 1_000;
 
+    /** The part of the heap for decoded requests, and for responses that wait behind them. */
+    static final int DECODED_ONE_IN = 4;
+
+    /** Heap per connection that does not count towards that part, so that a small request always passes. */
+    static final long FREE_DECODED_BYTES = 4 << 10;
+
+    /** How long a connection may wait for a response while more than half of that part is in use. */
+    static final long DECODED_GRACE_MS = 1_000;
+
     /** No client of Kafka's waits longer for a connection ({@code socket.connection.setup.timeout.max.ms}). */
     static final long LONGEST_LOGIN_MS = 30_000;
 

@@ -5,6 +5,7 @@ import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.common.wire.DecodedRequest;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,8 +81,11 @@ final class RequestDispatch {
         switch (context.decoder().decode(frame)) {
             case DecodedRequest.Request request -> {
                 connection.activity().setClientId(request.header().clientId());
-                context.listener().onRequest(connection, request,
-                        responses.add(UnansweredRequest.OfKafka.of(frame, request, nowNanos)));
+                Responder<ApiMessage> responder = responses
+                        .tryAdd(UnansweredRequest.OfKafka.of(frame, request, nowNanos), request.heapBytes());
+                if (responder == null)
+                    return false;
+                context.listener().onRequest(connection, request, responder);
             }
             case DecodedRequest.NodeStatus request ->
                 context.listener().onNodeStatus(connection, request.body(),

@@ -10,21 +10,35 @@ import org.jspecify.annotations.Nullable;
  * Limits the memory of requests, of all connections together. When the limit is reached, no connection reads on
  * except one that holds the pass: it may complete its current frame, so that clients with half of a large frame each
  * cannot block each other for ever. The limit can be exceeded by one read from each socket, since a connection
- * notices it only afterwards. Safe on any thread.
+ * notices it only afterwards. The heap of decoded requests has a limit of its own; see {@link ConnectionHeap}.
+ * Safe on any thread.
  */
 final class RequestMemory {
     private final long bound;
     private final ClientMemoryLimit partialFrames;
+    private final long heapBound;
+    private final ClientMemoryLimit decoded;
     private final AtomicLong used = new AtomicLong();
     private final AtomicReference<@Nullable Object> pass = new AtomicReference<>();
 
     /** At most one entry for each waiting connection. */
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
 
-    /** @param bound in bytes; {@link Long#MAX_VALUE} for no limit */
-    RequestMemory(long bound) {
+    /** @param bound of the frames, in bytes; {@link Long#MAX_VALUE} for no limit */
+    RequestMemory(long bound, long maxHeapBytes) {
         this.bound = bound;
         partialFrames = new ClientMemoryLimit(bound / 2, NetLimits.PARTIAL_GRACE_MS);
+        heapBound = maxHeapBytes / NetLimits.DECODED_ONE_IN;
+        decoded = new ClientMemoryLimit(heapBound / 2, NetLimits.DECODED_GRACE_MS);
+    }
+
+    /** Returns the limiter of decoded messages: above half of their heap, the connections that wait longest are closed. */
+    ClientMemoryLimit decoded() {
+        return decoded;
+    }
+
+    boolean hasHeapFor(long bytes) {
+        return decoded.total() + bytes <= heapBound;
     }
 
     /** Returns the limiter of incomplete frames: above half of the memory, the slowest connections are closed. */

@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
 final class ResponseOrder {
     private static final Logger LOG = LoggerFactory.getLogger(ResponseOrder.class);
 
+    /** The heap that any request takes beside its values. */
+    private static final int REQUEST_OVERHEAD_BYTES = 512;
+
     /** A request's place in the order. Takes its response on any thread, and passes it to the shard. */
     private final class PendingRequest implements Responder<ApiMessage> {
         private final UnansweredRequest request;
@@ -29,8 +32,18 @@ final class ResponseOrder {
         /** Null if none is to be sent. */
         private @Nullable ApiMessage response;
 
+        /** What it has taken from the {@link ConnectionHeap}. */
+        private long heapBytes;
+
         PendingRequest(UnansweredRequest request) {
             this.request = request;
+        }
+
+        boolean takeHeap(long bytes) {
+            boolean isTaken = heap.take(bytes);
+            if (isTaken)
+                heapBytes += bytes;
+            return isTaken;
         }
 
         @Override
@@ -55,6 +68,7 @@ final class ResponseOrder {
     private final ClientConnection connection;
     private final ListenerContext context;
     private final ConnectionMemory memory;
+    private final ConnectionHeap heap;
     private final UnsentResponses unsent;
     private final ConnectionTimeouts timeouts;
     private final Deque<PendingRequest> pending = new ArrayDeque<>();
@@ -67,11 +81,22 @@ final class ResponseOrder {
         this.memory = memory;
         this.unsent = unsent;
         this.timeouts = timeouts;
+        heap = new ConnectionHeap(connection, context);
     }
 
     /** Adds a request behind all others, and takes ownership of its frame. */
     Responder<ApiMessage> add(UnansweredRequest request) {
         PendingRequest added = new PendingRequest(request);
+        pending.add(added);
+        return added;
+    }
+
+    /** As {@link #add}, if the heap has room for the request. Otherwise closes the connection and returns null. */
+    @Nullable
+    Responder<ApiMessage> tryAdd(UnansweredRequest request, long heapBytes) {
+        PendingRequest added = new PendingRequest(request);
+        if (!added.takeHeap(REQUEST_OVERHEAD_BYTES + heapBytes))
+            return null;
         pending.add(added);
         return added;
     }
@@ -95,14 +120,17 @@ final class ResponseOrder {
     private void complete(PendingRequest completed, @Nullable ApiMessage response) {
         if (completed.isComplete)
             throw new IllegalStateException("answered twice: " + completed.request);
+        if (!isEnded && response != null && !completed.equals(pending.peekFirst()))
+            completed.takeHeap(completed.request.heapBytesOf(response));
         completed.isComplete = true;
+        completed.response = response;
         if (isEnded) {
-            discard(completed.request, response);
+            discard(completed);
             return;
         }
-        completed.response = response;
         while (!pending.isEmpty() && pending.getFirst().isComplete) {
             PendingRequest first = pending.removeFirst();
+            heap.release(first.heapBytes);
             write(first.request, first.response);
         }
         connection.onRequestComplete();
@@ -146,12 +174,13 @@ final class ResponseOrder {
         isEnded = true;
         for (PendingRequest each = pending.poll(); each != null; each = pending.poll()) {
             if (each.isComplete)
-                discard(each.request, each.response);
+                discard(each);
         }
     }
 
-    private void discard(UnansweredRequest request, @Nullable ApiMessage response) {
-        SegmentRegion.releaseAll(response);
-        memory.release(request.frame());
+    private void discard(PendingRequest dropped) {
+        SegmentRegion.releaseAll(dropped.response);
+        heap.release(dropped.heapBytes);
+        memory.release(dropped.request.frame());
     }
 }

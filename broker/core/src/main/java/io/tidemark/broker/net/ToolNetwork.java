@@ -53,7 +53,7 @@ public final class ToolNetwork {
                 Math.min(node.requestMemoryBytes(), REQUEST_MEMORY_BYTES), node.maxIdleMs(),
                 node.maxFrameMs(), node.maxLoginMs());
         ListenerContext context = new ListenerContext(connections.listener().name(), clock, limits,
-                new RequestMemory(limits.requestMemoryBytes()),
+                new RequestMemory(limits.requestMemoryBytes(), Runtime.getRuntime().maxMemory()),
                 new ClientMemoryLimit(NetLimits.MIN_UNSENT_BYTES, NetLimits.UNREAD_GRACE_MS),
                 ClientNetwork.decoder(limits, served), new ResponseEncoder(PooledByteBufAllocator.DEFAULT),
                 requests,

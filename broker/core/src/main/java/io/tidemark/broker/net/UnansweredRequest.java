@@ -9,11 +9,14 @@ import io.tidemark.common.wire.NodeStatusBody;
 import io.tidemark.common.wire.OutgoingFrame;
 import io.tidemark.common.wire.ResponseEncoder;
 import io.tidemark.common.wire.SendPart;
+import io.tidemark.common.wire.WireLimits;
 import java.util.List;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.MessageSizeAccumulator;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.jspecify.annotations.Nullable;
 
 /** A request without a response yet. Owned by the connection's shard. */
@@ -27,6 +30,21 @@ sealed interface UnansweredRequest {
      * @param response null if none is sent
      */
     default void addTo(RequestMeters meters, long nowNanos, @Nullable ApiMessage response) {}
+
+    /** Estimates the heap that the response takes while it waits for earlier ones. */
+    default long heapBytesOf(ApiMessage response) {
+        return estimateHeapBytes(response, response.highestSupportedVersion());
+    }
+
+    private static long estimateHeapBytes(ApiMessage response, short version) {
+        MessageSizeAccumulator size = new MessageSizeAccumulator();
+        try {
+            response.addSize(size, new ObjectSerializationCache(), version);
+        } catch (RuntimeException reportedWhenItIsWritten) {
+            return 0;
+        }
+        return (long) size.sizeExcludingZeroCopy() * WireLimits.HEAP_BYTES_PER_BYTE;
+    }
 
     /** Writes the response. */
     OutgoingFrame encode(ApiMessage response, ResponseEncoder encoder);
@@ -58,6 +76,12 @@ sealed interface UnansweredRequest {
         public void addTo(RequestMeters meters, long nowNanos, @Nullable ApiMessage response) {
             if (sinceNanos != NOT_MEASURED)
                 meters.add(apiKey, isOfFollower, nowNanos - sinceNanos, response);
+        }
+
+        /** Responses to Produce often wait, but are no larger than what their requests are counted as. */
+        @Override
+        public long heapBytesOf(ApiMessage response) {
+            return apiKey == ApiKeys.PRODUCE ? 0 : estimateHeapBytes(response, version);
         }
 
         @Override

@@ -19,7 +19,8 @@ public final class SimulatedClient {
     public static ClientConnection connection() {
         ListenerContext context = new ListenerContext("PLAINTEXT", SystemClock.INSTANCE,
                 new NetLimits(1, 1, 0, 1, 30_000),
-                new RequestMemory(1), new ClientMemoryLimit(1, 1), null, null, null, null, null, plaintext());
+                new RequestMemory(1, 1), new ClientMemoryLimit(1, 1), null, null, null, null, null,
+                plaintext());
         return new ClientConnection(new EmbeddedChannel(), null, context, null);
     }
 

@@ -43,6 +43,8 @@ final class TestNetwork implements AutoCloseable {
     record ReceivedRequest(ClientConnection connection, DecodedRequest.Request request,
             Responder<ApiMessage> responder) {}
 
+    static final long HEAP_BYTES = 64 << 20;
+
     final List<ReceivedRequest> requests = new CopyOnWriteArrayList<>();
     final AtomicInteger ended = new AtomicInteger();
     final NetCounters counters = new NetCounters();
@@ -89,7 +91,7 @@ final class TestNetwork implements AutoCloseable {
                 "log.dirs=/data", settings);
         Listener listenerConfig = config.listeners().bound().getFirst();
         shards = ShardGroup.start(shardCount, new FailingFaultHandler());
-        memory = new RequestMemory(limits.requestMemoryBytes());
+        memory = new RequestMemory(limits.requestMemoryBytes(), HEAP_BYTES);
         RequestListener listener = new RequestListener() {
             @Override
             public void onRequest(ClientConnection connection, DecodedRequest.Request request,

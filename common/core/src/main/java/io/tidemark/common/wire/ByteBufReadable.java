@@ -117,7 +117,7 @@ final class ByteBufReadable implements Readable {
     @Override
     public byte[] readArray(int length) {
         requireLength(length);
-        chargeValues(1);
+        chargeCopy(length);
         byte[] bytes = new byte[length];
         buf.readBytes(bytes);
         return bytes;
@@ -143,7 +143,7 @@ final class ByteBufReadable implements Readable {
         if (length == 0) {
             return "";
         }
-        chargeValues(1);
+        chargeCopy(length);
         String text = buf.toString(buf.readerIndex(), length, StandardCharsets.UTF_8);
         // A byte that is not UTF-8 becomes three when the text is written again, to a response or to the controller.
         if (length > Short.MAX_VALUE / 3 && ByteBufUtil.utf8Bytes(text) > Short.MAX_VALUE) {
@@ -260,6 +260,10 @@ final class ByteBufReadable implements Readable {
                 throw new MalformedFrame(Reason.TOO_MANY_PROBES, "arrays that are large if keys collide");
             }
         }
+    }
+
+    private void chargeCopy(int bytes) {
+        chargeValues(1L + bytes / WireLimits.RETAINED_BYTES_PER_VALUE);
     }
 
     private void chargeValues(long count) {

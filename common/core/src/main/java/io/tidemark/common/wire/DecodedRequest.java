@@ -11,8 +11,13 @@ public sealed interface DecodedRequest {
     /** The correlation id that the response must carry. */
     int correlationId();
 
-    /** A request that is served. Its records and byte buffers are views of the frame's memory. */
-    record Request(ApiKeys apiKey, RequestHeaderData header, ApiMessage body) implements DecodedRequest {
+    /**
+     * A request that is served. Its records and byte buffers are views of the frame's memory.
+     *
+     * @param heapBytes an estimate of what its values take
+     */
+    record Request(ApiKeys apiKey, RequestHeaderData header, ApiMessage body,
+            long heapBytes) implements DecodedRequest {
         public short version() {
             return header.requestApiVersion();
         }

@@ -11,6 +11,7 @@ import io.tidemark.common.wire.MalformedFrame.Reason;
 import java.io.IOException;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
  * Reads request frames. Immutable; safe on any thread.
@@ -75,7 +76,8 @@ public final class RequestDecoder {
         ByteBufReadable in = new ByteBufReadable(frame.duplicate(), limits);
         RequestHeaderData header = MessageReader.readHeader(new RequestHeaderData(),
                 apiKey.requestHeaderVersion(version), in);
-        return new Request(apiKey, header, MessageReader.readBody(apiKey.messageType.newRequest(),
-                apiKey.messageType.requestSchemas()[version], version, in));
+        ApiMessage body = MessageReader.readBody(apiKey.messageType.newRequest(),
+                apiKey.messageType.requestSchemas()[version], version, in);
+        return new Request(apiKey, header, body, in.values() * WireLimits.RETAINED_BYTES_PER_VALUE);
     }
 }

@@ -4,7 +4,8 @@ package io.tidemark.common.wire;
  * Bounds the memory and the processor time that decoding one frame takes. Immutable; safe on any thread.
  *
  * <p>A <em>value</em> is anything that needs an object of its own and whose number the bytes determine: an array, each
- * of its elements, each known tagged field, a string that is not empty, a byte array, a buffer. Decoding a frame of B
+ * of its elements, each known tagged field, a string that is not empty, a byte array, a buffer. A string or a byte
+ * array counts once more for each {@value #RETAINED_BYTES_PER_VALUE} bytes, since it is copied. Decoding a frame of B
  * bytes with V values allocates at most {@value #HEAP_BYTES_PER_VALUE} V + {@value #HEAP_BYTES_PER_BYTE} B bytes of
  * heap and a few KiB, garbage included; a test checks that for every array of every message. As a value takes at least
  * one byte, a small frame cannot cause large allocations. The records in a frame are not read here and cost one value
@@ -29,6 +30,9 @@ public record WireLimits(int maxFrameBytes, int maxArrayElements, int maxStringB
     /** The largest heap use per value, in bytes. */
     public static final int HEAP_BYTES_PER_VALUE = 256;
 
+    /** An estimate of the heap that a value takes while its request waits, in bytes. */
+    public static final int RETAINED_BYTES_PER_VALUE = 128;
+
     /** The largest heap use per byte of a frame, in bytes: fixed fields, and a string's chars of two bytes. */
     public static final int HEAP_BYTES_PER_BYTE = 8;
 
@@ -40,7 +44,7 @@ public record WireLimits(int maxFrameBytes, int maxArrayElements, int maxStringB
 
     /** Requests of a client that has not authenticated yet: ApiVersions and the SASL exchange. */
     public static final WireLimits BEFORE_AUTHENTICATION = new WireLimits(512 << 10, 1_000, Short.MAX_VALUE,
-            100, 1_000, 1_000_000L);
+            100, 20_000, 1_000_000L);
 
     /** Responses of another node: as large as a whole cluster's metadata. */
     public static final WireLimits RESPONSES = new WireLimits(256 << 20, 1_000_000, Short.MAX_VALUE, 100_000,

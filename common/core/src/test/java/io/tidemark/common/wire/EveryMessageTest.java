@@ -141,8 +141,8 @@ class EveryMessageTest {
         if (of.isRequest()) {
             DecodedRequest decoded = new RequestDecoder(WireLimits.REQUESTS, TestVersions.ALL)
                     .decode(frame);
-            assertThat(decoded).as("%s", of)
-                    .isEqualTo(new DecodedRequest.Request(of.apiKey(), (RequestHeaderData) header, body));
+            assertThat(decoded).as("%s", of).extracting("apiKey", "header", "body")
+                    .containsExactly(of.apiKey(), header, body);
         } else {
             DecodedResponse decoded = new ResponseDecoder(WireLimits.RESPONSES).decode(of.apiKey(),
                     of.version(), frame);

@@ -19,9 +19,13 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -34,6 +38,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -123,13 +130,34 @@ class NodeMemoryIT {
                         .mapToObj(each -> new MetadataRequestTopic().setName("t" + each)).toList());
         try (ServerProcess node = start(AotCache.environment(LAUNCHER, "-Xmx64m"))) {
             awaitServing(node);
-            try (RawKafkaClient client = new RawKafkaClient(
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.getFirst()),
-                    RESPONSE_TIMEOUT_MS)) {
+            try (RawKafkaClient client = connect()) {
                 assertThatIOException().isThrownBy(() -> client.call(ApiKeys.METADATA, (short) 12, request));
             }
             assertThat(node.output()).doesNotContain("OutOfMemoryError");
             CreatedTopics.createUnreplicated(address(), TOPIC);
+        }
+    }
+
+    /** Each request is within the limits, and all of them together have a quarter of the bytes that may be queued. */
+    @Test
+    void largeFetchesThatWaitDoNotFillTheHeap() throws Exception {
+        FetchRequestData request = new FetchRequestData().setMinBytes(1).setMaxWaitMs(10_000)
+                .setTopics(List.of(new FetchTopic().setTopic(TOPIC)
+                        .setPartitions(Collections.nCopies(30_000, new FetchPartition()))));
+        try (ServerProcess node = start(AotCache.environment(LAUNCHER, "-Xmx64m"));
+                ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
+            awaitServing(node);
+            CreatedTopics.createUnreplicated(address(), TOPIC);
+            Callable<Object> fetch = () -> {
+                try (RawKafkaClient client = connect()) {
+                    return client.call(ApiKeys.FETCH, (short) 4, request);
+                }
+            };
+            List<Future<Object>> fetches = clients.invokeAll(Collections.nCopies(64, fetch));
+
+            assertThat(node.output()).doesNotContain("OutOfMemoryError")
+                    .contains("take too much of the heap");
+            assertThat(fetches).extracting(Future::state).contains(Future.State.SUCCESS, Future.State.FAILED);
         }
     }
 
@@ -189,6 +217,11 @@ class NodeMemoryIT {
                 throw new UncheckedIOException(e);
             }
         });
+    }
+
+    private RawKafkaClient connect() throws IOException {
+        return new RawKafkaClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.getFirst()),
+                RESPONSE_TIMEOUT_MS);
     }
 
     private String address() {

@@ -1,0 +1,111 @@
+package io.tidemark.broker.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.broker.net.NetCounters.CloseReason;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssignment;
+import org.apache.kafka.common.message.SyncGroupResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.Test;
+
+/** Requests and responses that wait may take a quarter of {@link TestNetwork#HEAP_BYTES}: 16 MiB. */
+class ConnectionHeapTest {
+    private static final NetLimits LIMITS = new NetLimits(32 << 20, 128 << 20, 0, 60_000, 30_000);
+    private static final int PARTITIONS_PER_MIB = 8 << 10;
+
+    @Test
+    void aRequestWithoutRoomClosesItsConnectionWhileSmallOnesPass() throws Exception {
+        try (TestNetwork network = network();
+                RawClient first = network.client();
+                RawClient second = network.client();
+                RawClient small = network.client()) {
+            first.send(fetch(16 * PARTITIONS_PER_MIB));
+            network.request(0);
+            second.send(fetch(PARTITIONS_PER_MIB));
+            assertThat(second.isClosed()).isTrue();
+
+            small.send(fetch(20));
+            network.request(1).responder().respond(new FetchResponseData());
+            assertThat(small.receiveCorrelationId()).isEqualTo(20);
+            network.request(0).responder().respondNothing();
+            awaitRelease(network);
+        }
+    }
+
+    @Test
+    void aboveHalfOfTheLimitAConnectionThatOnlyWaitsIsClosed() throws Exception {
+        try (TestNetwork network = network(); RawClient client = network.client()) {
+            client.send(fetch(9 * PARTITIONS_PER_MIB));
+            assertThat(client.isClosed()).isTrue();
+            assertThat(network.counters.count(CloseReason.NO_MEMORY)).isOne();
+            network.request(0).responder().respondNothing();
+            awaitRelease(network);
+        }
+    }
+
+    @Test
+    void answeredRequestsDoNotCount() throws Exception {
+        try (TestNetwork network = network(); RawClient client = network.client()) {
+            for (int i = 0; i < 4; i++) {
+                client.send(fetch(7 * PARTITIONS_PER_MIB));
+                network.request(i).responder().respond(new FetchResponseData());
+                assertThat(client.receiveCorrelationId()).isEqualTo(7 * PARTITIONS_PER_MIB);
+            }
+            awaitRelease(network);
+        }
+    }
+
+    @Test
+    void byteArraysCountByTheirLength() throws Exception {
+        try (TestNetwork network = network(); RawClient client = network.client()) {
+            client.send(sync(17 << 20));
+            assertThat(client.isClosed()).isTrue();
+            assertThat(network.requests).isEmpty();
+            awaitRelease(network);
+        }
+    }
+
+    @Test
+    void responsesCountWhileTheyWaitForAnEarlierOne() throws Exception {
+        try (TestNetwork network = network(); RawClient client = network.client()) {
+            for (int i = 0; i < 20; i++)
+                client.send(sync(0));
+            network.request(19);
+            for (int i = 1; i < 20; i++)
+                network.request(i).responder()
+                        .respond(new SyncGroupResponseData().setAssignment(new byte[1 << 20]));
+            assertThat(client.isClosed()).isTrue();
+            network.request(0).responder().respondNothing();
+            awaitRelease(network);
+        }
+    }
+
+    private static TestNetwork network() throws IOException {
+        return new TestNetwork(LIMITS, Integer.MAX_VALUE);
+    }
+
+    private static void awaitRelease(TestNetwork network) throws InterruptedException {
+        Waits.until("all memory is released",
+                () -> network.memory.used() == 0 && network.memory.decoded().total() == 0);
+    }
+
+    /** The number of partitions is also the correlation id. */
+    private static byte[] fetch(int partitions) {
+        return RawClient.frame(ApiKeys.FETCH, (short) 4, partitions,
+                new FetchRequestData().setTopics(List.of(new FetchTopic().setTopic("t")
+                        .setPartitions(Collections.nCopies(partitions, new FetchPartition())))));
+    }
+
+    private static byte[] sync(int bytes) {
+        return RawClient.frame(ApiKeys.SYNC_GROUP, (short) 3, 0, new SyncGroupRequestData()
+                .setAssignments(List.of(new SyncGroupRequestAssignment().setAssignment(new byte[bytes]))));
+    }
+}

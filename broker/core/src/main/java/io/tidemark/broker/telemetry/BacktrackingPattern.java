@@ -17,8 +17,8 @@ final class BacktrackingPattern {
     private static final String PROBE = "(?=)";
     private static final Pattern NOTHING = Pattern.compile("(?!)");
 
-    /** What a comment hides from the JDK would still be a token here. */
-    private static final Pattern INNER_COMMENT = Pattern.compile("#[^#\\v]*+\\v");
+    /** With the flag {@code x} the JDK skips comments, and blanks even within an escape, so its tokens would differ. */
+    private static final Pattern SKIPPED = Pattern.compile("#[^#\\v]*+\\v|\\\\c(?![a-zA-Z])");
     private static final Pattern TOKEN = Pattern.compile("""
             (?<choice> \\| | \\( (?: \\? (?: <?[=!] | > | <\\w++> | [a-zU-]*+[:)] ) )?
                 | (?: [*+?] | \\{ [\\d,\\s]++ } ) [?+]? )
@@ -37,7 +37,7 @@ final class BacktrackingPattern {
     /** An expression whose work cannot be counted matches nothing. */
     private static Pattern compile(String expression) {
         try {
-            return INNER_COMMENT.matcher(expression).find() ? NOTHING
+            return SKIPPED.matcher(expression).find() ? NOTHING
                     : Pattern.compile(withProbes(expression));
         } catch (IllegalArgumentException tooComplex) {
             return NOTHING;

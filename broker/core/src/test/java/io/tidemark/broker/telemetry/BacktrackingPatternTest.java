@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import com.google.re2j.PatternSyntaxException;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,8 +31,9 @@ class BacktrackingPatternTest {
                 .isEqualTo(TEXTS.stream().filter(Pattern.compile(expression).asMatchPredicate()).toList());
     }
 
-    @Test
-    void anExpressionThatContinuesAfterACommentMatchesNothing() {
-        assertThat(new BacktrackingPattern("(?x)#[\n(|)").matches("")).isFalse();
+    @ParameterizedTest
+    @ValueSource(strings = {"(?x)#[\n(|)", "(?x)\\c [?(|)"})
+    void anExpressionThatHidesItsChoicesMatchesNothing(String expression) {
+        assertThat(new BacktrackingPattern(expression).matches("")).isFalse();
     }
 }

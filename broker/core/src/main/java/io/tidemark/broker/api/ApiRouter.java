@@ -93,7 +93,11 @@ public final class ApiRouter implements RequestListener, ServedVersions {
         try {
             if (request.apiKey() != ApiKeys.FETCH)
                 observers.forEach(each -> each.onRequest(connection));
-            route.handle(connection, request, responder);
+            // The response to a fetch that an observer has completed may have closed the connection.
+            if (connection.isClosed())
+                responder.respondNothing();
+            else
+                route.handle(connection, request, responder);
         } catch (RuntimeException e) {
             LOG.error("Unexpected error handling {} version {} from {}", request.apiKey(), request.version(),
                     connection, e);

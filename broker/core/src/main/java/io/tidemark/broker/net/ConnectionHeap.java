@@ -8,8 +8,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Counts the heap that one connection's decoded requests take, and the responses that wait behind them. That can be
- * many times the size of their frames. Pausing all reads at the limit would let a few long polls block every client, so
- * connections are closed instead. Owned by the connection's shard.
+ * many times the size of their frames. Pausing all reads at the limit would let a few long polls block every client. So
+ * only connections that hold some of it pause, and if that is not enough, they are closed. Owned by the connection's shard.
  */
 final class ConnectionHeap {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionHeap.class);
@@ -27,9 +27,9 @@ final class ConnectionHeap {
     }
 
     /** Counts a message until {@link #release}, or closes the connection and returns false if there is no room. */
-    boolean take(long messageBytes) {
+    boolean take(long messageBytes, boolean isOfFollower) {
         long growth = shared(bytes + messageBytes) - share.bytes();
-        if (growth > 0 && !context.memory().hasHeapFor(growth)) {
+        if (growth > 0 && !context.memory().hasHeapFor(growth, isOfFollower)) {
             close();
             return false;
         }
@@ -46,6 +46,11 @@ final class ConnectionHeap {
         bytes -= messageBytes;
         if (share.bytes() > 0)
             share.set(shared(bytes), context.clock().monotonicNanos());
+    }
+
+    /** Returns whether the connection may add a request to those that are pending. */
+    boolean mayGrow() {
+        return share.bytes() == 0 || !context.memory().decoded().isHalfUsed();
     }
 
     private static long shared(long bytes) {

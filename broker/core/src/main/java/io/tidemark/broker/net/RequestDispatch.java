@@ -54,8 +54,7 @@ final class RequestDispatch {
     }
 
     boolean canReceive() {
-        return responses.size() < NetLimits.MAX_UNANSWERED && !isIdentifying
-                && (login == null || !login.isBusy());
+        return responses.hasRoom() && !isIdentifying && (login == null || !login.isBusy());
     }
 
     /**
@@ -87,9 +86,14 @@ final class RequestDispatch {
                     return false;
                 context.listener().onRequest(connection, request, responder);
             }
-            case DecodedRequest.NodeStatus request ->
-                context.listener().onNodeStatus(connection, request.body(),
-                        responses.add(new UnansweredRequest.OfNodeStatus(frame, request.correlationId())));
+            case DecodedRequest.NodeStatus request -> {
+                Responder<ApiMessage> responder = responses.tryAdd(
+                        new UnansweredRequest.OfNodeStatus(frame, request.correlationId()),
+                        request.heapBytes());
+                if (responder == null)
+                    return false;
+                context.listener().onNodeStatus(connection, request.body(), responder);
+            }
             case DecodedRequest.UnservedApiVersions unserved -> responses.addUnserved(unserved, frame);
             case DecodedRequest.UnservedVersion unserved -> {
                 return refuse(unserved.apiKey() + " version " + unserved.version());

@@ -37,8 +37,9 @@ final class RequestMemory {
         return decoded;
     }
 
-    boolean hasHeapFor(long bytes) {
-        return decoded.total() + bytes <= heapBound;
+    /** Followers may exceed the limit by half, so that clients cannot stop replication. */
+    boolean hasHeapFor(long bytes, boolean isOfFollower) {
+        return decoded.total() + bytes <= heapBound + (isOfFollower ? heapBound / 2 : 0);
     }
 
     /** Returns the limiter of incomplete frames: above half of the memory, the slowest connections are closed. */

@@ -39,8 +39,8 @@ final class ResponseOrder {
             this.request = request;
         }
 
-        boolean takeHeap(long bytes) {
-            boolean isTaken = heap.take(bytes);
+        boolean takeHeap(long bytes, boolean isOfFollower) {
+            boolean isTaken = heap.take(bytes, isOfFollower);
             if (isTaken)
                 heapBytes += bytes;
             return isTaken;
@@ -95,7 +95,7 @@ final class ResponseOrder {
     @Nullable
     Responder<ApiMessage> tryAdd(UnansweredRequest request, long heapBytes) {
         PendingRequest added = new PendingRequest(request);
-        if (!added.takeHeap(REQUEST_OVERHEAD_BYTES + heapBytes))
+        if (!added.takeHeap(REQUEST_OVERHEAD_BYTES + heapBytes, request.isOfFollower()))
             return null;
         pending.add(added);
         return added;
@@ -105,6 +105,10 @@ final class ResponseOrder {
     void addUnserved(DecodedRequest.UnservedApiVersions request, ByteBuf frame) {
         add(new UnansweredRequest.OfKafka(frame, ApiKeys.API_VERSIONS, (short) 0, request.correlationId()))
                 .respond(context.unservedApiVersions().get());
+    }
+
+    boolean hasRoom() {
+        return pending.size() < NetLimits.MAX_UNANSWERED && heap.mayGrow();
     }
 
     int size() {
@@ -121,7 +125,7 @@ final class ResponseOrder {
         if (completed.isComplete)
             throw new IllegalStateException("answered twice: " + completed.request);
         if (!isEnded && response != null && !completed.equals(pending.peekFirst()))
-            completed.takeHeap(completed.request.heapBytesOf(response));
+            completed.takeHeap(completed.request.heapBytesOf(response), /* isOfFollower= */ false);
         completed.isComplete = true;
         completed.response = response;
         if (isEnded) {

@@ -24,6 +24,11 @@ sealed interface UnansweredRequest {
     /** The request's frame, retained until the response is written. */
     ByteBuf frame();
 
+    /** Whether it claims to be a fetch of a follower. */
+    default boolean isOfFollower() {
+        return false;
+    }
+
     /**
      * Counts the request when its response is sent.
      *

@@ -295,7 +295,7 @@ class ClientConnectionTest {
         }
     }
 
-    private static byte[] nodeStatus(int correlationId, byte[] body) {
+    static byte[] nodeStatus(int correlationId, byte[] body) {
         return ByteBuffer.allocate(14 + body.length).putInt(10 + body.length).putShort(NodeStatusApi.KEY)
                 .putShort(NodeStatusApi.VERSION).putInt(correlationId).putShort((short) -1).put(body).array();
     }

@@ -2,10 +2,15 @@ package io.tidemark.broker.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.api.ApiRouter;
 import io.tidemark.broker.net.NetCounters.CloseReason;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.status.NodeStatusRequest;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -37,6 +42,50 @@ class ConnectionHeapTest {
             assertThat(small.receiveCorrelationId()).isEqualTo(20);
             network.request(0).responder().respondNothing();
             awaitRelease(network);
+        }
+    }
+
+    @Test
+    void followersHaveRoomWhenClientsHaveNone() throws Exception {
+        try (TestNetwork network = network();
+                RawClient client = network.client();
+                RawClient follower = network.client()) {
+            client.send(fetch(16 * PARTITIONS_PER_MIB));
+            network.request(0);
+            follower.send(fetch(PARTITIONS_PER_MIB, 2));
+            network.request(1).responder().respondNothing();
+            network.request(0).responder().respondNothing();
+            awaitRelease(network);
+        }
+    }
+
+    @Test
+    void requestsForTheNodesStatusCount() throws Exception {
+        try (TestNetwork network = network();
+                RawClient first = network.client();
+                RawClient second = network.client()) {
+            first.send(fetch(16 * PARTITIONS_PER_MIB));
+            network.request(0);
+            second.send(ClientConnectionTest.nodeStatus(1, NodeStatusRequest.newBuilder()
+                    .addAllTopics(Collections.nCopies(1_000, "t")).build().toByteArray()));
+            assertThat(second.isClosed()).isTrue();
+            network.request(0).responder().respondNothing();
+            awaitRelease(network);
+        }
+    }
+
+    @Test
+    void aClientThatPipelinesIsPausedLongBeforeTheLimit() throws Exception {
+        try (TestNetwork network = network(); RawClient client = network.client()) {
+            client.send(fetch(5 * PARTITIONS_PER_MIB));
+            client.send(fetch(1));
+            network.request(0);
+            assertThat(client.staysSilentFor(200)).isTrue();
+            assertThat(network.requests).hasSize(1);
+
+            network.request(0).responder().respondNothing();
+            network.request(1).responder().respond(new FetchResponseData());
+            assertThat(client.receiveCorrelationId()).isOne();
         }
     }
 
@@ -88,6 +137,26 @@ class ConnectionHeapTest {
         }
     }
 
+    @Test
+    void noHandlerRunsOnceTheConnectionIsClosed() throws Exception {
+        AtomicBoolean isHandled = new AtomicBoolean();
+        ApiRouter router = new ApiRouter(1, List.of(), List.of(), (_, _, _) -> {}, () -> {
+            isHandled.set(true);
+            return ClusterImage.EMPTY;
+        });
+        try (TestNetwork network = network(); RawClient client = network.client()) {
+            network.work = request -> {
+                TestNetwork.ReceivedRequest received = network.requests.getFirst();
+                received.connection().close(CloseReason.NO_MEMORY, "an earlier response");
+                router.onRequest(received.connection(), request, received.responder());
+            };
+            client.send(RawClient.frame(ApiKeys.API_VERSIONS, (short) 2, 0, new ApiVersionsRequestData()));
+            assertThat(client.isClosed()).isTrue();
+            awaitRelease(network);
+            assertThat(isHandled).isFalse();
+        }
+    }
+
     private static TestNetwork network() throws IOException {
         return new TestNetwork(LIMITS, Integer.MAX_VALUE);
     }
@@ -97,11 +166,16 @@ class ConnectionHeapTest {
                 () -> network.memory.used() == 0 && network.memory.decoded().total() == 0);
     }
 
-    /** The number of partitions is also the correlation id. */
     private static byte[] fetch(int partitions) {
+        return fetch(partitions, -1);
+    }
+
+    /** The number of partitions is also the correlation id. */
+    private static byte[] fetch(int partitions, int replicaId) {
         return RawClient.frame(ApiKeys.FETCH, (short) 4, partitions,
-                new FetchRequestData().setTopics(List.of(new FetchTopic().setTopic("t")
-                        .setPartitions(Collections.nCopies(partitions, new FetchPartition())))));
+                new FetchRequestData().setReplicaId(replicaId)
+                        .setTopics(List.of(new FetchTopic().setTopic("t")
+                                .setPartitions(Collections.nCopies(partitions, new FetchPartition())))));
     }
 
     private static byte[] sync(int bytes) {

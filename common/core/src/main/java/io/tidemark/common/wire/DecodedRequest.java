@@ -29,7 +29,13 @@ public sealed interface DecodedRequest {
     }
 
     /** NodeStatus, which is not one of Kafka's requests ({@link NodeStatusApi}). */
-    record NodeStatus(int correlationId, NodeStatusRequest body) implements DecodedRequest {}
+    record NodeStatus(int correlationId, NodeStatusRequest body) implements DecodedRequest {
+        /** The most that its objects take; each has at least two bytes. */
+        public long heapBytes() {
+            return Math.min(body.getSerializedSize() / 2L, NodeStatusParser.MAX_OBJECTS)
+                    * WireLimits.RETAINED_BYTES_PER_VALUE;
+        }
+    }
 
     /**
      * ApiVersions in a version that is not served: the response must be in version 0, with UNSUPPORTED_VERSION and the

@@ -64,8 +64,10 @@ final class BrokerEpochMarker {
             String text = file(disk, logDirectory).readText(MAX_BYTES);
             if (text == null || bootId.isEmpty() || !text.endsWith(" " + bootId))
                 return CleanShutdownMarker.NO_EPOCH;
-            if (text.contains(MOUNT) && !text.contains(mount(disk, logDirectory) + " "))
+            if (text.contains(MOUNT) && !text.contains(mount(disk, logDirectory) + " ")) {
+                LOG.info("The volume of {} was mounted again since its last use", logDirectory);
                 return CleanShutdownMarker.NO_EPOCH;
+            }
             return Long.parseLong(text.substring(0, text.indexOf(' ')));
         } catch (CorruptStateFileException | NumberFormatException e) {
             LOG.warn("Failed to read {}; assuming that the broker lost power: {}",

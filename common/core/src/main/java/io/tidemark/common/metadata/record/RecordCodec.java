@@ -61,7 +61,9 @@ public final class RecordCodec {
             MetadataRecord record = RECORDS.parseFrom(in);
             in.checkLastTagWas(0);
             in.popLimit(outer);
-            in.resetSizeCounter();
+            // A stream ends at 2 GiB unless its counter is reset, but each reset moves the rest of its buffer.
+            if (in.getTotalBytesRead() > MAX_RECORD_BYTES)
+                in.resetSizeCounter();
             return record;
         } catch (InvalidProtocolBufferException e) {
             // Protobuf's parsers wrap the exceptions of the source.

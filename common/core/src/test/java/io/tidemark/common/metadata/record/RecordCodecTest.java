@@ -34,6 +34,22 @@ class RecordCodecTest {
     }
 
     @Test
+    void aStreamPassesItsSizeLimitWithFewResetsOfItsCounter() throws Exception {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        byte[] part = stream();
+        while (bytes.size() < 2.5 * RecordCodec.MAX_RECORD_BYTES)
+            bytes.writeBytes(part);
+        CodedInputStream in = CodedInputStream.newInstance(new ByteArrayInputStream(bytes.toByteArray()));
+        in.setSizeLimit(2 * RecordCodec.MAX_RECORD_BYTES);
+        int resets = 0;
+        while (!in.isAtEnd()) {
+            assertThat(RecordCodec.readDelimited(in)).isEqualTo(RECORD);
+            resets += in.getTotalBytesRead() == 0 ? 1 : 0;
+        }
+        assertThat(resets).isEqualTo(2);
+    }
+
+    @Test
     void aBatchReadsBackAsItWasWritten() throws Exception {
         MetadataBatch batch = MetadataBatch.newBuilder().setEpoch(3).setSequence(9).addRecords(RECORD)
                 .build();

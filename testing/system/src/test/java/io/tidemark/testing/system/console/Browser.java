@@ -8,6 +8,7 @@ import io.tidemark.testing.cluster.Polling;
 import java.io.File;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +22,6 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
-import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
 /** A headless Chromium, used as a person would. Each step is repeated until it succeeds, since pages reload their parts. */
@@ -39,6 +39,7 @@ final class Browser implements AutoCloseable {
 
     private final ChromeDriver driver;
     private final URI console;
+    private final List<String> log = new ArrayList<>();
 
     Browser(URI console) {
         this.console = console;
@@ -91,7 +92,7 @@ final class Browser implements AutoCloseable {
             if (element.getTagName().equals("a") && element.getDomAttribute("hx-get") == null)
                 driver.get(Objects.requireNonNull(element.getDomProperty("href")));
             else
-                driver.executeScript("arguments[0].click()", element);
+                driver.executeScript("(window.lastClicked = arguments[0]).click()", element);
         });
     }
 
@@ -142,12 +143,25 @@ final class Browser implements AutoCloseable {
             try {
                 if (condition.getAsBoolean())
                     return this;
+                repeatUnsentChange();
             } catch (WebDriverException replacedMeanwhile) {
                 last = replacedMeanwhile;
             }
         }
-        throw new AssertionError(
-                "Timed out waiting for " + what + " at " + driver.getCurrentUrl() + ": " + text(), last);
+        throw new AssertionError("Timed out waiting for %s at %s: %s%n%s".formatted(what,
+                driver.getCurrentUrl(), text(), readLog()), last);
+    }
+
+    /** Chromium drops unsent requests when any network interface changes, as when another test starts a container. */
+    private void repeatUnsentChange() {
+        if (text().contains("This node does not answer. The change")
+                && readLog().removeIf(each -> each.contains("net::ERR_NETWORK_CHANGED")))
+            script("window.lastClicked.click()");
+    }
+
+    private List<String> readLog() {
+        driver.manage().logs().get(LogType.BROWSER).forEach(each -> log.add(each.getMessage()));
+        return log;
     }
 
     private static void pause(Polling polling) {
@@ -183,10 +197,12 @@ final class Browser implements AutoCloseable {
 
     /** Returns the errors of scripts and the violations of the security policy since the last call. */
     List<String> takeErrors() {
-        return driver.manage().logs().get(LogType.BROWSER).getAll().stream().map(LogEntry::getMessage)
+        List<String> errors = readLog().stream()
                 .filter(each -> each.contains("Content Security Policy") || each.contains("Uncaught")
                         || each.matches(".*/assets/.*status of 404.*"))
                 .toList();
+        log.clear();
+        return errors;
     }
 
     @Override

@@ -16,6 +16,17 @@
       <artifactId>tidemark-cluster</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- testing/cluster calls these two, which the parent would limit to tests. -->
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>compile</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>compile</scope>
+    </dependency>
     <dependency>
       <!-- Only so that MirrorMaker's jars are there before a benchmark runs; none of them is on the class path. -->
       <groupId>io.tidemark</groupId>

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * @param threads the number of threads
  * @param descriptors the number of open file descriptors
  */
-record NodeGauges(double rssMb, int threads, int descriptors) {
-    static NodeGauges worst(ServerCluster cluster) throws IOException {
+public record NodeGauges(double rssMb, int threads, int descriptors) {
+    public static NodeGauges worst(ServerCluster cluster) throws IOException {
         NodeGauges worst = new NodeGauges(0, 0, 0);
         for (int node : cluster.nodes())
             worst = worst.max(of(cluster.process(node).pid()));
@@ -33,7 +33,7 @@ record NodeGauges(double rssMb, int threads, int descriptors) {
                 Math.max(descriptors, other.descriptors));
     }
 
-    void put(Figures figures, String prefix) {
+    public void put(Figures figures, String prefix) {
         figures.put(prefix + "_rss_mb", rssMb);
         figures.put(prefix + "_threads", threads);
         figures.put(prefix + "_descriptors", descriptors);

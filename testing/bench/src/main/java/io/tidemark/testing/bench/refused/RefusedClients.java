@@ -18,10 +18,12 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.netty.pkitesting.X509Bundle;
 import io.tidemark.common.sasl.TokenIssuer;
 import io.tidemark.common.tls.TestAuthority;
+import io.tidemark.testing.cluster.Polling;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
@@ -41,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 /** Connections that nodes must refuse, each for one reason, and how long the nodes take to close them. */
 final class RefusedClients implements AutoCloseable {
     private static final short SASL_VERSION = 1;
+    private static final Duration MAX_BACKLOG = Duration.ofMinutes(1);
 
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final List<Integer> ports;
@@ -141,6 +144,13 @@ final class RefusedClients implements AutoCloseable {
         public void exceptionCaught(ChannelHandlerContext context, Throwable refused) {
             context.close();
         }
+    }
+
+    /** Waits until all connections are closed. Clients that get only idle processors can be far behind. */
+    void awaitClosed() throws InterruptedException {
+        long deadline = System.nanoTime() + MAX_BACKLOG.toNanos();
+        Polling polling = new Polling();
+        while (stillOpen() > 0 && System.nanoTime() < deadline) polling.pause();
     }
 
     int stillOpen() {

@@ -6,6 +6,7 @@ import io.tidemark.testing.bench.Clusters;
 import io.tidemark.testing.bench.Figures;
 import io.tidemark.testing.bench.LatencyProbe;
 import io.tidemark.testing.bench.LatencyProbe.Latencies;
+import io.tidemark.testing.bench.NodeGauges;
 import io.tidemark.testing.bench.Part;
 import io.tidemark.testing.bench.host.LowestPriority;
 import io.tidemark.testing.cluster.CreatedTopics;
@@ -79,7 +80,9 @@ public final class RefusedClientsPart implements Part {
             String servers = cluster.bootstrapServers();
             CreatedTopics.create(servers, List.of(TOPIC), 1, NODES, client);
             LatencyProbe.measure(servers, TOPIC, RECORDS, client);
+            NodeGauges.worst(cluster).put(figures, name + "_before");
             measure(servers, client, crowd, timed, figures);
+            NodeGauges.worst(cluster).put(figures, name + "_after");
         }
     }
 
@@ -106,6 +109,7 @@ public final class RefusedClientsPart implements Part {
                 improve(beside, LatencyProbe.measure(servers, TOPIC, RECORDS, client));
                 crowding.get();
                 timing.get();
+                crowd.awaitClosed();
             }
         }
         Pause.ms(1_000);

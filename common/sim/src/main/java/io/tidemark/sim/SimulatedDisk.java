@@ -46,6 +46,7 @@ public final class SimulatedDisk implements Disk {
     private int incarnation;
     private int boots;
     private int mounts;
+    private boolean hasMountId = true;
 
     public SimulatedDisk(long seed) {
         this(seed, PAGE_BYTES);
@@ -119,7 +120,12 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public synchronized String mountId(Path path) {
-        return Integer.toString(mounts);
+        return hasMountId ? Integer.toString(mounts) : "";
+    }
+
+    /** Makes this a file system whose mounts cannot be told apart. */
+    public synchronized void hideMountId() {
+        hasMountId = false;
     }
 
     /** Makes all current data durable. Not counted as an operation. */

@@ -185,7 +185,11 @@ public final class OsDisk implements Disk {
 
     @Override
     public String mountId(Path path) {
-        return MountIds.of(SYSFS, path);
+        try {
+            return MountIds.of(SYSFS, Files.getFileStore(path).type(), path);
+        } catch (IOException noSysfs) {
+            return "";
+        }
     }
 
     @Override

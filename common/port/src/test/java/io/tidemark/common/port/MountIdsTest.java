@@ -25,17 +25,28 @@ class MountIdsTest {
         Files.createSymbolicLink(Files.createDirectories(sysfs.resolve("dev/block")).resolve(number),
                 Path.of("../../devices/virtual/block/dm-3"));
         Path loaded = Files.createDirectories(sysfs.resolve("fs", type, "dm-3"));
-        String first = MountIds.of(sysfs, data);
-        assertThat(MountIds.of(sysfs, data)).isNotEmpty().isEqualTo(first);
+        String first = MountIds.of(sysfs, type, data);
+        assertThat(MountIds.of(sysfs, type, data)).isNotEmpty().isEqualTo(first);
 
         Files.move(loaded, sysfs.resolve("unloaded"));
         Files.createDirectory(loaded);
-        assertThat(MountIds.of(sysfs, data)).isNotEmpty().isNotEqualTo(first);
+        assertThat(MountIds.of(sysfs, type, data)).isNotEmpty().isNotEqualTo(first);
     }
 
     @Test
-    void aFileSystemWithoutABlockDeviceHasNone() {
-        assertThat(MountIds.of(sysfs, data)).isEmpty();
+    void btrfsHasTheIdOfItsLatestMount() throws IOException {
+        Path driver = Files.createDirectories(sysfs.resolve("fs/btrfs"));
+        assertThat(MountIds.of(sysfs, "btrfs", data)).isEmpty();
+
+        long one = (long) Files.getAttribute(Files.createDirectory(driver.resolve("one")), "unix:ino");
+        long other = (long) Files.getAttribute(Files.createDirectory(driver.resolve("other")), "unix:ino");
+        assertThat(MountIds.of(sysfs, "btrfs", data)).isEqualTo(Long.toString(Math.max(one, other)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"zfs", "nfs4", "virtiofs"})
+    void otherVolumesHaveNone(String type) throws IOException {
+        assertThat(MountIds.of(sysfs, type, data)).isEmpty();
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * id differs, and the epoch is ignored.
  *
  * <p>More words stand between the two. Earlier releases skip them when they read the file, and drop them when they
- * register. {@code mount=ID} ({@link Disk#mountId}) must match too: a volume that fails loses its page cache, and no
+ * register. {@code mount=ID} ({@link Disk#mountId}) must be known and match: a volume that fails loses its page cache, and no
  * longer lets the broker delete this file. {@code marks-deletions} shows that the last broker has written a
  * {@code DeletionMarker} for each deletion. Stateless; blocks.
  */
@@ -64,10 +64,8 @@ final class BrokerEpochMarker {
             String text = file(disk, logDirectory).readText(MAX_BYTES);
             if (text == null || bootId.isEmpty() || !text.endsWith(" " + bootId))
                 return CleanShutdownMarker.NO_EPOCH;
-            if (text.contains(MOUNT) && !text.contains(mount(disk, logDirectory) + " ")) {
-                LOG.info("The volume of {} was mounted again since its last use", logDirectory);
+            if (text.contains(MOUNT) && !isSameMount(text, disk, logDirectory))
                 return CleanShutdownMarker.NO_EPOCH;
-            }
             return Long.parseLong(text.substring(0, text.indexOf(' ')));
         } catch (CorruptStateFileException | NumberFormatException e) {
             LOG.warn("Failed to read {}; assuming that the broker lost power: {}",
@@ -79,6 +77,14 @@ final class BrokerEpochMarker {
     /** Deletes the file: from now on the directory may hold less than was written. */
     static void delete(Disk disk, Path logDirectory) throws IOException {
         file(disk, logDirectory).delete();
+    }
+
+    private static boolean isSameMount(String text, Disk disk, Path logDirectory) {
+        String id = disk.mountId(logDirectory);
+        if (!id.isEmpty() && text.contains(MOUNT + id + " "))
+            return true;
+        LOG.info("The volume of {} may have been mounted again since its last use", logDirectory);
+        return false;
     }
 
     private static String mount(Disk disk, Path logDirectory) {

@@ -135,6 +135,17 @@ class LogStoreTest {
         assertThat(openOn(simulated, directory).directories().getFirst().previousBrokerEpoch()).isEqualTo(-1);
     }
 
+    @Test
+    void aVolumeWithoutAMountIdMayHaveLostSomething() throws Exception {
+        SimulatedDisk simulated = new SimulatedDisk(1);
+        simulated.hideMountId();
+        Path directory = Path.of("/data");
+        openOn(simulated, directory).recordBrokerEpoch(7);
+        simulated.volumeFailure(new SeededRandomness(1));
+        simulated.restart();
+        assertThat(openOn(simulated, directory).directories().getFirst().previousBrokerEpoch()).isEqualTo(-1);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aDirectoryThatFailsAfterTheLastCheckpointMayHaveLostSomething(boolean isOrderly) throws Exception {

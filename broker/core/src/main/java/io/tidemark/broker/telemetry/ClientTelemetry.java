@@ -55,6 +55,7 @@ public final class ClientTelemetry implements MetricSource {
     private final Randomness randomness;
     private final Map<Uuid, TelemetryClient> clients = new HashMap<>();
     private ConfigsImage configs = ClusterImage.EMPTY.configs();
+    /** Each client is matched against these at its next request: matching all at once would hold up the others. */
     private MetricsSubscriptions subscriptions = MetricsSubscriptions.NONE;
     private long sweptMs;
     private long droppedValues;
@@ -164,26 +165,25 @@ public final class ClientTelemetry implements MetricSource {
     private TelemetryClient client(ClientDescription description) {
         refresh();
         TelemetryClient known = clients.get(description.instanceId());
-        if (known != null)
+        if (known != null) {
+            known.resubscribe(subscriptions);
             return known;
+        }
         if (clients.size() >= MAX_CLIENTS)
             clients.values().stream().min(TelemetryClient.BY_LAST_REQUEST)
                     .ifPresent(each -> clients.remove(each.description().instanceId()));
-        TelemetryClient created = new TelemetryClient(description, subscriptions.of(description));
+        TelemetryClient created = new TelemetryClient(description, subscriptions);
         clients.put(description.instanceId(), created);
         return created;
     }
 
-    /** Applies changed subscriptions, and forgets clients that are gone. */
+    /** Reads changed subscriptions, and forgets clients that are gone. */
     @SuppressWarnings("ReferenceEquality") // An unchanged image is the same object.
     private void refresh() {
         ConfigsImage newest = images.get().configs();
         if (newest != configs) {
             configs = newest;
-            MetricsSubscriptions before = subscriptions;
-            subscriptions = before.newest(newest);
-            if (subscriptions != before)
-                clients.values().forEach(each -> each.resubscribe(subscriptions.of(each.description())));
+            subscriptions = subscriptions.newest(newest);
         }
         long nowMs = clock.monotonicMs();
         if (nowMs - sweptMs >= SWEEP_MS) {

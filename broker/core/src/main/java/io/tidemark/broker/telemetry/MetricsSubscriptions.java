@@ -14,10 +14,12 @@ import org.apache.kafka.common.Uuid;
 /**
  * All subscriptions to metrics of clients. Immutable.
  *
+ * @param version rises with each change
  * @param configs those of type CLIENT_METRICS, from which the subscriptions were read
  */
-record MetricsSubscriptions(Map<ConfigResource, ConfigImage> configs, List<MetricsSubscription> all) {
-    static final MetricsSubscriptions NONE = new MetricsSubscriptions(Map.of(), List.of());
+record MetricsSubscriptions(long version, Map<ConfigResource, ConfigImage> configs,
+        List<MetricsSubscription> all) {
+    static final MetricsSubscriptions NONE = new MetricsSubscriptions(0, Map.of(), List.of());
 
     private static final String ALL_METRICS = "*";
 
@@ -40,7 +42,7 @@ record MetricsSubscriptions(Map<ConfigResource, ConfigImage> configs, List<Metri
                 newest.put(resource, config);
         });
         return newest.equals(configs) ? this
-                : new MetricsSubscriptions(newest,
+                : new MetricsSubscriptions(version + 1, newest,
                         newest.values().stream().map(MetricsSubscription::of).toList());
     }
 

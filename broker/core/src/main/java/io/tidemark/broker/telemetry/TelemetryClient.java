@@ -29,6 +29,7 @@ final class TelemetryClient {
     private final ClientDescription description;
     private final ClientSeries series = new ClientSeries();
     private Wanted wanted;
+    private long subscriptionsVersion;
     private long askedMs = NEVER;
     private long pushedMs = NEVER;
     private long lastRequestMs = NEVER;
@@ -38,9 +39,10 @@ final class TelemetryClient {
     private Errors lastError = Errors.NONE;
     private boolean hasEnded;
 
-    TelemetryClient(ClientDescription description, Wanted wanted) {
+    TelemetryClient(ClientDescription description, MetricsSubscriptions subscriptions) {
         this.description = description;
-        this.wanted = wanted;
+        wanted = subscriptions.of(description);
+        subscriptionsVersion = subscriptions.version();
     }
 
     ClientDescription description() {
@@ -56,7 +58,11 @@ final class TelemetryClient {
     }
 
     /** Applies changed subscriptions. The client gets them after its next push, which is refused. */
-    void resubscribe(Wanted newest) {
+    void resubscribe(MetricsSubscriptions subscriptions) {
+        if (subscriptions.version() == subscriptionsVersion)
+            return;
+        subscriptionsVersion = subscriptions.version();
+        Wanted newest = subscriptions.of(description);
         if (newest.equals(wanted))
             return;
         wanted = newest;

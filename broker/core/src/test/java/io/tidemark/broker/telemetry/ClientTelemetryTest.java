@@ -270,6 +270,14 @@ class ClientTelemetryTest {
     }
 
     @Test
+    void aClientKeepsItsSubscriptionUntilItsNextRequest() throws Exception {
+        push(ask(NEW, "app-1"), OtlpPayloads.sum(SENT, 10, true));
+        subscribe("producers", Map.of("interval.ms", "1000"));
+        clock.advanceMs(2L * MINUTE_MS);
+        assertThat(page("kafka_client_")).hasSize(1);
+    }
+
+    @Test
     void theMetricsOfASilentClientDisappear() throws Exception {
         GetTelemetrySubscriptionsResponseData agreed = ask(NEW, "app-1");
         push(agreed, OtlpPayloads.sum(SENT, 10, true));

@@ -60,6 +60,7 @@ public final class ClusterDiagnosis {
         if (cluster.isMetadataOld())
             findings.addAll(QuorumFindings.of(cluster.quorum(), brokers));
         findings.addAll(partitionFindings(partitions));
+        findings.addAll(DiskFindings.ofPartitions(cluster));
         findings.addAll(RemoteStorageFindings.ofPartitions(cluster));
         findings.addAll(DamageFindings.of(cluster));
         return findings.size() <= MAX_FINDINGS ? findings : findings.subList(0, MAX_FINDINGS);

@@ -46,6 +46,11 @@ final class DiskFindings {
         return findings;
     }
 
+    /** The full disks that refuse records for a partition that was read. */
+    static List<HealthFinding> ofPartitions(ObservedCluster cluster) {
+        return of(cluster).stream().filter(each -> each.severity() == Severity.OUTAGE).toList();
+    }
+
     private static HealthFinding failed(int broker, ObservedDirectory directory) {
         String failure = String.valueOf(directory.failure());
         return new HealthFinding("directoryFailed", Severity.DEGRADED, Subject.broker(broker), null,

@@ -21,12 +21,16 @@ final class MemoryFindings {
         boolean isRefusing = budget.getRefusing();
         if (!isRefusing && !NodeStatusApi.isNearBudget(budget.getUsedBytes(), budget.getLimitBytes()))
             return Optional.empty();
+        String use = "The %s on broker %d use %s of their memory budget of %s.".formatted(
+                budget.getDescription(),
+                broker, Wording.bytes(budget.getUsedBytes()), Wording.bytes(budget.getLimitBytes()));
         return Optional.of(new HealthFinding(isRefusing ? "memoryBudgetExhausted" : "memoryBudgetLow",
                 isRefusing ? Severity.DEGRADED : Severity.NOTICE, Subject.broker(broker), null,
-                "The %s on broker %d use %s of their memory budget of %s.".formatted(budget.getDescription(),
-                        broker, Wording.bytes(budget.getUsedBytes()), Wording.bytes(budget.getLimitBytes())),
-                isRefusing ? "It has refused new ones in the last minute; existing ones are served."
-                        : "At the limit it refuses new ones.",
+                isRefusing
+                        ? "Broker %d has refused new %s in the last minute.".formatted(broker,
+                                budget.getDescription())
+                        : use,
+                isRefusing ? use + " Existing ones are served." : "At the limit it refuses new ones.",
                 "Give the node more memory or raise %s, and restart it; or %s."
                         .formatted(budget.getKey(), wayToFree(budget.getKey())))
                 .about(List.of(broker)));

@@ -157,6 +157,17 @@ class ClusterDiagnosisTest {
                 each -> each.text().contains("It refuses new records for 1 partition that it leads"));
     }
 
+    @Test
+    void aFullDiskIsNamedForThePartitionsThatItRefuses() {
+        ClusterFixture fixture = new ClusterFixture().topic("orders", 2, 2, 1, 2, 3).directory(2,
+                new ObservedDirectory("/data", 1_000, 0, null, Set.of(new TopicPartition("orders", 0))));
+        fixture.status(2).addDisksBuilder().setDirectory("/data").setFull(true);
+        ObservedCluster cluster = fixture.build();
+        assertThat(only(ClusterDiagnosis.of(cluster).outages()).code()).isEqualTo("diskFull");
+        ObservedCluster elsewhere = cluster.with(List.of(cluster.partitions().getLast()));
+        assertThat(ClusterDiagnosis.of(elsewhere).partitionFindings()).isEmpty();
+    }
+
     private static ObservedDirectory disk(long total, long usable) {
         return new ObservedDirectory("/data", total, usable, null, Set.of());
     }

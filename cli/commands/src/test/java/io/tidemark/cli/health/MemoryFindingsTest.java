@@ -27,5 +27,6 @@ class MemoryFindingsTest {
         HealthFinding finding = finding(10, true).orElseThrow();
         assertThat(finding.code()).isEqualTo("memoryBudgetExhausted");
         assertThat(finding.severity()).isEqualTo(Severity.DEGRADED);
+        assertThat(finding.problem()).contains("has refused new producer states");
     }
 }

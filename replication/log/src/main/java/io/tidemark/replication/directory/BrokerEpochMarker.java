@@ -74,6 +74,13 @@ final class BrokerEpochMarker {
         }
     }
 
+    /** Warns if only the volume keeps this file from being evidence. */
+    static void warnOfUnknownMount(Disk disk, Path logDirectory) {
+        if (!disk.bootId().isEmpty() && disk.mountId(logDirectory).isEmpty())
+            LOG.warn("Failed to identify the mount of {}, so a killed process will count as a power failure."
+                    + " Use ext4 or XFS, and allow access to /sys", logDirectory);
+    }
+
     /** Deletes the file: from now on the directory may hold less than was written. */
     static void delete(Disk disk, Path logDirectory) throws IOException {
         file(disk, logDirectory).delete();
@@ -81,10 +88,10 @@ final class BrokerEpochMarker {
 
     private static boolean isSameMount(String text, Disk disk, Path logDirectory) {
         String id = disk.mountId(logDirectory);
-        if (!id.isEmpty() && text.contains(MOUNT + id + " "))
-            return true;
-        LOG.info("The volume of {} may have been mounted again since its last use", logDirectory);
-        return false;
+        boolean isSame = !id.isEmpty() && text.contains(MOUNT + id + " ");
+        if (!isSame)
+            LOG.info("The volume of {} may have been mounted again since its last use", logDirectory);
+        return isSame;
     }
 
     private static String mount(Disk disk, Path logDirectory) {

@@ -40,12 +40,12 @@ final class PreviousRun {
         this.closed = new ConcurrentHashMap<>(shutdown == null ? Map.of() : shutdown.logs());
         this.known = new ConcurrentHashMap<>(
                 readCheckpoints(wasClean && disk.exists(path.resolve(CleanShutdownMarker.FILE_NAME))));
-        long epochWithoutLoss = BrokerEpochMarker.read(disk, path);
-        this.brokerEpoch = shutdown == null ? epochWithoutLoss : shutdown.brokerEpoch();
+        this.brokerEpoch = shutdown == null ? BrokerEpochMarker.read(disk, path) : shutdown.brokerEpoch();
     }
 
     /** Reads a locked directory, and deletes the evidence of a clean shutdown, which the first write outdates. Blocks. */
     static PreviousRun take(Disk disk, Path path) throws IOException {
+        BrokerEpochMarker.warnOfUnknownMount(disk, path);
         PreviousRun run = new PreviousRun(disk, path);
         CleanShutdownMarker.delete(disk, path);
         ClosedLogsFile.delete(disk, path);

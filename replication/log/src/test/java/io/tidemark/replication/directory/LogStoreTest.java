@@ -21,6 +21,7 @@ import io.tidemark.replication.record.AppendOutcome.Appended;
 import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.sim.FailingFaultHandler;
+import io.tidemark.sim.LoggedLines;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
 import java.io.IOException;
@@ -38,12 +39,16 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LogStoreTest {
     private static final Uuid TOPIC_ID = Uuid.fromString("dGVzdC10b3BpYy1pZC0wMA");
+
+    @RegisterExtension
+    final LoggedLines markerLog = new LoggedLines(BrokerEpochMarker.class);
 
     @TempDir
     Path root;
@@ -144,6 +149,8 @@ class LogStoreTest {
         simulated.volumeFailure(new SeededRandomness(1));
         simulated.restart();
         assertThat(openOn(simulated, directory).directories().getFirst().previousBrokerEpoch()).isEqualTo(-1);
+        assertThat(markerLog.messages())
+                .anyMatch(each -> each.startsWith("Failed to identify the mount of /data"));
     }
 
     @ParameterizedTest

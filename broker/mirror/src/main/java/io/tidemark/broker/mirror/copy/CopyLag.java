@@ -30,11 +30,10 @@ final class CopyLag {
     private long beganMs;
     private long copiedTimestampMs = RecordBatch.NO_TIMESTAMP;
 
-    CopyLag(Clock clock, LeaderMirroring leader) {
+    CopyLag(Clock clock, LeaderMirroring leader, boolean isCompacted) {
         this.clock = clock;
         this.leader = leader;
         long wallMs = clock.wallMs();
-        boolean isCompacted = leader.log().config().compaction().isOn();
         beganMs = clock.monotonicMs() - (isCompacted ? Math.max(0, wallMs - leader.lastAppendMs(wallMs)) : 0);
     }
 

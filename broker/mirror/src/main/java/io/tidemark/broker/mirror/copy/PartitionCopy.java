@@ -58,7 +58,7 @@ final class PartitionCopy {
         this.clock = clock;
         this.assignment = assignment;
         this.leader = leader;
-        lag = new CopyLag(clock, leader);
+        lag = new CopyLag(clock, leader, isCompacted());
         lastAppendMs = clock.monotonicMs();
     }
 
@@ -156,7 +156,8 @@ final class PartitionCopy {
 
     /** Whether any replica may have compacted the log; each does so on its own. */
     boolean isCompacted() {
-        return leader.log().config().compaction().isOn() || leader.log().cleanedUpTo() > 0;
+        return leader.log().config().compaction().isOn() || assignment.wasCompacted()
+                || leader.log().cleanedUpTo() > 0;
     }
 
     /** The epoch of the source's last leader that had all of this log; -1 if none is known. */
@@ -249,7 +250,7 @@ final class PartitionCopy {
             return false;
         }
         LogConfig.Compaction compaction = log.config().compaction();
-        if (compaction.isOn()
+        if (isCompacted()
                 && lag.incompleteMs() > Math.max(MIN_DELETE_RETENTION_MS, compaction.deleteRetentionMs())
                 && batches.hasGapsFrom(log.nextOffset())) {
             halt(Halt.compacted(log.nextOffset()));

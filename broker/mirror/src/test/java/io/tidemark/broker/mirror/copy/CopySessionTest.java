@@ -18,19 +18,26 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A copy has the offsets 0 and 1 of epoch 1, from a leader of epoch 3. Then the source elects another leader. */
+@ParameterizedClass(name = "still compacted: {0}")
+@ValueSource(booleans = {true, false})
 class CopySessionTest {
     private static final int OWN_EPOCH = Era.firstEpoch(1);
 
-    private final OneReplica replica = new OneReplica(
-            LogConfig.DEFAULT.with(new LogConfig.Compaction(true, 0.5, 0, Long.MAX_VALUE, 1_000)), 2);
+    private final OneReplica replica;
     private final PartitionCopy copy;
 
-    CopySessionTest() {
+    CopySessionTest(boolean isStillCompacted) {
+        replica = new OneReplica(
+                LogConfig.DEFAULT
+                        .with(new LogConfig.Compaction(isStillCompacted, 0.5, 0, Long.MAX_VALUE, 1_000)),
+                2);
         replica.lead(OWN_EPOCH, new Mirroring(true, 1, MirrorBounds.getDefaultInstance()));
         copy = new PartitionCopy(replica.scheduler.clock(),
-                new CopyAssignment(OneReplica.id(), OWN_EPOCH, Uuid.ONE_UUID, false),
+                new CopyAssignment(OneReplica.id(), OWN_EPOCH, Uuid.ONE_UUID, false, !isStillCompacted),
                 Objects.requireNonNull(replica.partition.mirroring()));
         CopySession first = connect(3, Map.of());
         fetch(first, 0, 1);
@@ -63,6 +70,16 @@ class CopySessionTest {
 
         assertThat(progress().hasResumption()).isFalse();
         assertThat(progress().getProblem()).contains("offsets 1 to 1", "failover --topics");
+    }
+
+    @Test
+    void aGapAfterALongLagMayHideATombstone() {
+        replica.passMs(61_000);
+
+        fetch(connect(4, Map.of(1, new EpochEndOffset(1, 2), 3, new EpochEndOffset(3, 9))), 8, 3);
+
+        assertThat(progress().getState()).isEqualTo(CopyState.OVERTAKEN);
+        assertThat(progress().getLogEndOffset()).isEqualTo(2);
     }
 
     private CopySession connect(int sourceEpoch, Map<Integer, EpochEndOffset> epochEnds) {

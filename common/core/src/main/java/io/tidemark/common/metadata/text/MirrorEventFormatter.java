@@ -17,10 +17,11 @@ public final class MirrorEventFormatter {
     }
 
     public static String state(MirroredTopicChanged event) {
-        return "%s %s, era %d, id at the source %s%s".formatted(
+        return "%s %s, era %d, id at the source %s%s%s".formatted(
                 event.getPromoted() ? "promoted from" : "read-only in",
                 event.getMirror().isEmpty() ? "a deleted mirror" : "mirror " + event.getMirror(),
                 event.getEra(), UuidValues.toUuid(event.getSourceTopicId()),
+                event.getWasCompacted() ? ", once compacted" : "",
                 event.getBoundsList().stream().map(each -> bounds(each.getPartition(), each))
                         .collect(Collectors.joining()));
     }

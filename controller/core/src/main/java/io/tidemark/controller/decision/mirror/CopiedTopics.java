@@ -15,6 +15,7 @@ import io.tidemark.controller.decision.BoundedBatch;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.config.IncrementalAlterConfigs;
+import io.tidemark.controller.decision.config.TopicConfigs;
 import io.tidemark.controller.decision.topic.CreatePartitions;
 import io.tidemark.controller.decision.topic.CreateTopics;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
@@ -73,7 +75,7 @@ final class CopiedTopics {
                     + " this mirror: delete it, or exclude it from the mirror.", true);
         } else if (!state.getPromoted() && state.getSourceTopicId().equals(source.getId())) {
             if (hasOtherConfigs(source))
-                attempt("config", source, () -> configure(source));
+                attempt("config", source, () -> configure(source, topic, state));
             if (source.getPartitionCount() > topic.partitions().size())
                 attempt("topic", source, () -> grow(source, topic.partitions().size()));
         }
@@ -127,7 +129,8 @@ final class CopiedTopics {
                         each.hasValue() ? each.getValue() : null));
     }
 
-    private Optional<String> configure(SourceTopicDefinition source) {
+    private Optional<String> configure(SourceTopicDefinition source, TopicImage topic,
+            MirroredTopicChanged state) {
         AlterConfigsResource resource = new AlterConfigsResource()
                 .setResourceType(org.apache.kafka.common.config.ConfigResource.Type.TOPIC.id())
                 .setResourceName(source.getName());
@@ -137,7 +140,17 @@ final class CopiedTopics {
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(resource);
         var decided = new IncrementalAlterConfigs().decide(batch.image(), request, context);
-        return add(decided.response().responses().getFirst().errorMessage(), decided.records());
+        List<MetadataRecord> records = new ArrayList<>(decided.records());
+        if (!state.getWasCompacted() && mayEndCompaction(source, topic))
+            records.addAll(
+                    TopicTransitions.records(batch.image(), state.toBuilder().setWasCompacted(true).build()));
+        return add(decided.response().responses().getFirst().errorMessage(), records);
+    }
+
+    private boolean mayEndCompaction(SourceTopicDefinition source, TopicImage topic) {
+        return configs(source).anyMatch(each -> each.getKey().equals(TopicKeys.CLEANUP_POLICY.name()))
+                && new TopicConfigs(batch.image(), context).of(topic).get(TopicKeys.CLEANUP_POLICY)
+                        .contains(TopicConfig.CLEANUP_POLICY_COMPACT);
     }
 
     private static Stream<ConfigEntry> configs(SourceTopicDefinition source) {

@@ -77,7 +77,8 @@ final class TopicTransitions {
             era = Math.max(era, Era.of(each.leaderEpoch()) + 1);
         return change(topic,
                 MirroredTopicChanged.newBuilder().setTopicId(wanted.getTopicId()).setMirror(mirror)
-                        .setSourceTopicId(wanted.getSourceTopicId()).setEra(era).build(),
+                        .setSourceTopicId(wanted.getSourceTopicId()).setEra(era)
+                        .setWasCompacted(was != null && was.getWasCompacted()).build(),
                 _ -> true);
     }
 

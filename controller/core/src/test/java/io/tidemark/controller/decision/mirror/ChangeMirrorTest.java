@@ -16,6 +16,7 @@ import io.tidemark.common.metadata.record.ConfigEntry;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MirrorBounds;
 import io.tidemark.common.metadata.record.MirrorChanged;
+import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.mirror.CopyAdjustment;
 import io.tidemark.common.mirror.CopyAdjustments;
@@ -133,6 +134,18 @@ class ChangeMirrorTest {
                 .isEqualTo(Map.of("retention.ms", "5"));
         accept(apply(source("a", 2).addConfigs(ConfigEntry.newBuilder().setKey("retention.ms"))));
         assertThat(image.configs().of(ConfigResource.topic("a")).values()).isEmpty();
+    }
+
+    @Test
+    void compactionIsRememberedAfterItEndsAndAcrossAReversal() {
+        accept(apply(source("a", 2).addConfigs(config("cleanup.policy", "compact"))));
+        accept(apply(source("a", 2).addConfigs(ConfigEntry.newBuilder().setKey("cleanup.policy")),
+                source("b", 1).addConfigs(config("cleanup.policy", "delete"))));
+        accept(promote(true, "a", "b"));
+        accept(reverse("a", "b"));
+
+        assertThat(image.mirrors().topicsOf("m")).filteredOn(MirroredTopicChanged::getWasCompacted)
+                .extracting(MirroredTopicChanged::getTopicId).containsExactly(UuidValues.of(topic("a").id()));
     }
 
     @Test

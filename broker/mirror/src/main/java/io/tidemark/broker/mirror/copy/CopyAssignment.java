@@ -9,7 +9,7 @@ import org.apache.kafka.common.Uuid;
  * @param id its id in this cluster
  * @param sourceTopicId zero if the source has no topic ids
  * @param followsDeletes whether its first records are deleted when the source deletes them
- * @param wasCompacted whether an earlier cleanup policy has compacted it
+ * @param tombstoneHorizonMs before which time earlier configs may have removed tombstones; 0 if none has compacted it
  */
 record CopyAssignment(TopicIdPartition id, int leaderEpoch, Uuid sourceTopicId, boolean followsDeletes,
-        boolean wasCompacted) {}
+        long tombstoneHorizonMs) {}

@@ -23,11 +23,19 @@ record Halt(CopyState state, String problem, @Nullable MirrorBounds resumption) 
             "The topic was deleted and created again at the source." + KEEP_OR_COPY, null);
 
     static Halt diverged(long offset, long end, @Nullable MirrorBounds resumption) {
-        String cause = "The source does not have the records of offsets %d to %d that are here."
-                .formatted(offset, end - 1);
-        return new Halt(CopyState.DIVERGED, cause + (resumption == null ? KEEP_OR_COPY
+        return new Halt(CopyState.DIVERGED, divergence(offset, end) + (resumption == null ? KEEP_OR_COPY
                 : " Save those that you need, then discard them with 'tidemark mirror resume --discard'."),
                 resumption);
+    }
+
+    static Halt divergedAfterCompaction(long offset, long end) {
+        return new Halt(CopyState.DIVERGED, divergence(offset, end)
+                + " They cannot be discarded, since the topic is or was compacted." + KEEP_OR_COPY, null);
+    }
+
+    private static String divergence(long offset, long end) {
+        return "The source does not have the records of offsets %d to %d that are here.".formatted(offset,
+                end - 1);
     }
 
     static Halt shorter(long end) {

@@ -8,7 +8,6 @@ import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.mirror.CopyState;
 import io.tidemark.common.port.Backoff;
 import io.tidemark.common.port.Clock;
-import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.partition.LeaderMirroring;
 import java.util.Objects;
@@ -156,7 +155,7 @@ final class PartitionCopy {
 
     /** Whether any replica may have compacted the log; each does so on its own. */
     boolean isCompacted() {
-        return leader.log().config().compaction().isOn() || assignment.wasCompacted()
+        return leader.log().config().compaction().isOn() || assignment.tombstoneHorizonMs() > 0
                 || leader.log().cleanedUpTo() > 0;
     }
 
@@ -171,8 +170,11 @@ final class PartitionCopy {
      */
     void diverged(long offset) {
         PartitionLog log = leader.log();
-        halt(Halt.diverged(offset, log.logEndOffset(), isCompacted() || offset < log.logStartOffset() ? null
-                : leader.bounds().toBuilder().setTruncationOffset(offset).build()));
+        if (isCompacted())
+            halt(Halt.divergedAfterCompaction(offset, log.logEndOffset()));
+        else
+            halt(Halt.diverged(offset, log.logEndOffset(), offset < log.logStartOffset() ? null
+                    : leader.bounds().toBuilder().setTruncationOffset(offset).build()));
     }
 
     /** Called when the source's log begins after this one's end. */
@@ -249,14 +251,20 @@ final class PartitionCopy {
             halt(Halt.otherBatch(log.nextOffset()));
             return false;
         }
-        LogConfig.Compaction compaction = log.config().compaction();
         if (isCompacted()
-                && lag.incompleteMs() > Math.max(MIN_DELETE_RETENTION_MS, compaction.deleteRetentionMs())
+                && lag.incompleteMs() > safeLagMs()
                 && batches.hasGapsFrom(log.nextOffset())) {
             halt(Halt.compacted(log.nextOffset()));
             return false;
         }
         return ensureEraAfter(batches.makeEpochsAscend(log.latestEpoch()));
+    }
+
+    /** Returns the age up to which the source still has its tombstones. A longer retention brings none back. */
+    private long safeLagMs() {
+        long retentionMs = leader.log().config().compaction().deleteRetentionMs();
+        return Math.max(MIN_DELETE_RETENTION_MS,
+                Math.min(retentionMs, clock.wallMs() - assignment.tombstoneHorizonMs()));
     }
 
     private boolean store(SourceBatches batches) {

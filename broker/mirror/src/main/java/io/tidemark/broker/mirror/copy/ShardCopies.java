@@ -88,7 +88,7 @@ final class ShardCopies {
                 if (partition.leader() == brokerId && host.of(id.topicPartition()).equals(context.replicas()))
                     assigned.add(new CopyAssignment(id, partition.leaderEpoch(),
                             UuidValues.toUuid(state.getSourceTopicId()),
-                            matches(followsDeletes, topic.name()), state.getWasCompacted()));
+                            matches(followsDeletes, topic.name()), state.getTombstoneHorizonMs()));
             }
         }
         return assigned;

@@ -19,25 +19,27 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A copy has the offsets 0 and 1 of epoch 1, from a leader of epoch 3. Then the source elects another leader. */
-@ParameterizedClass(name = "still compacted: {0}")
-@ValueSource(booleans = {true, false})
+@ParameterizedClass(name = "compacted: {0}, delete.retention.ms: {1}, changed during the lag: {2}")
+@CsvSource({"true, 1000, false", "false, 1000, true", "true, 86400000, true", "false, 86400000, true"})
 class CopySessionTest {
     private static final int OWN_EPOCH = Era.firstEpoch(1);
 
     private final OneReplica replica;
     private final PartitionCopy copy;
 
-    CopySessionTest(boolean isStillCompacted) {
+    CopySessionTest(boolean isCompacted, long deleteRetentionMs, boolean hasChanged) {
         replica = new OneReplica(
                 LogConfig.DEFAULT
-                        .with(new LogConfig.Compaction(isStillCompacted, 0.5, 0, Long.MAX_VALUE, 1_000)),
+                        .with(new LogConfig.Compaction(isCompacted, 0.5, 0, Long.MAX_VALUE,
+                                deleteRetentionMs)),
                 2);
         replica.lead(OWN_EPOCH, new Mirroring(true, 1, MirrorBounds.getDefaultInstance()));
         copy = new PartitionCopy(replica.scheduler.clock(),
-                new CopyAssignment(OneReplica.id(), OWN_EPOCH, Uuid.ONE_UUID, false, !isStillCompacted),
+                new CopyAssignment(OneReplica.id(), OWN_EPOCH, Uuid.ONE_UUID, false,
+                        hasChanged ? replica.scheduler.clock().wallMs() + 30_000 : 0),
                 Objects.requireNonNull(replica.partition.mirroring()));
         CopySession first = connect(3, Map.of());
         fetch(first, 0, 1);
@@ -69,7 +71,7 @@ class CopySessionTest {
         connect(4, Map.of(1, new EpochEndOffset(1, 1), 3, new EpochEndOffset(1, 1)));
 
         assertThat(progress().hasResumption()).isFalse();
-        assertThat(progress().getProblem()).contains("offsets 1 to 1", "failover --topics");
+        assertThat(progress().getProblem()).contains("offsets 1 to 1", "was compacted", "failover --topics");
     }
 
     @Test

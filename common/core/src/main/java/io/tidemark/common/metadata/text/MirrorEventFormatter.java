@@ -6,6 +6,7 @@ import io.tidemark.common.metadata.record.MirrorBounds;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.UuidValues;
+import java.time.Instant;
 import java.util.stream.Collectors;
 
 /** Describes mirrors and their topics. Never shows the value of a client config. */
@@ -21,7 +22,8 @@ public final class MirrorEventFormatter {
                 event.getPromoted() ? "promoted from" : "read-only in",
                 event.getMirror().isEmpty() ? "a deleted mirror" : "mirror " + event.getMirror(),
                 event.getEra(), UuidValues.toUuid(event.getSourceTopicId()),
-                event.getWasCompacted() ? ", once compacted" : "",
+                event.getTombstoneHorizonMs() > 0
+                        ? ", tombstone horizon " + Instant.ofEpochMilli(event.getTombstoneHorizonMs()) : "",
                 event.getBoundsList().stream().map(each -> bounds(each.getPartition(), each))
                         .collect(Collectors.joining()));
     }

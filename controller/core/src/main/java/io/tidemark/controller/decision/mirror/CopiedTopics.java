@@ -50,6 +50,8 @@ final class CopiedTopics {
     private static final Set<String> IGNORED_CONFIGS = Set.of(TopicKeys.REMOTE_STORAGE_ENABLE.name(),
             RestoredTopic.CONFIG);
 
+    private static final Set<String> COMPACTION_CONFIGS = Set.of(TopicKeys.CLEANUP_POLICY.name(),
+            TopicKeys.DELETE_RETENTION_MS.name());
     private static final String POSTPONED = "Too much has changed at once: it follows in a later synchronization.";
 
     private final MirrorBatch batch;
@@ -141,16 +143,20 @@ final class CopiedTopics {
         request.resources().add(resource);
         var decided = new IncrementalAlterConfigs().decide(batch.image(), request, context);
         List<MetadataRecord> records = new ArrayList<>(decided.records());
-        if (!state.getWasCompacted() && mayEndCompaction(source, topic))
-            records.addAll(
-                    TopicTransitions.records(batch.image(), state.toBuilder().setWasCompacted(true).build()));
+        if (configs(source).anyMatch(each -> COMPACTION_CONFIGS.contains(each.getKey())))
+            records.addAll(rememberCompaction(topic, state));
         return add(decided.response().responses().getFirst().errorMessage(), records);
     }
 
-    private boolean mayEndCompaction(SourceTopicDefinition source, TopicImage topic) {
-        return configs(source).anyMatch(each -> each.getKey().equals(TopicKeys.CLEANUP_POLICY.name()))
-                && new TopicConfigs(batch.image(), context).of(topic).get(TopicKeys.CLEANUP_POLICY)
-                        .contains(TopicConfig.CLEANUP_POLICY_COMPACT);
+    /** Returns the records that note what compaction may have removed under the topic's present configs. */
+    private List<MetadataRecord> rememberCompaction(TopicImage topic, MirroredTopicChanged state) {
+        var config = new TopicConfigs(batch.image(), context).of(topic);
+        long horizonMs = Math.max(1, context.nowMs() - config.get(TopicKeys.DELETE_RETENTION_MS));
+        if (!config.get(TopicKeys.CLEANUP_POLICY).contains(TopicConfig.CLEANUP_POLICY_COMPACT)
+                || horizonMs <= state.getTombstoneHorizonMs())
+            return List.of();
+        return TopicTransitions.recordsWithNewEpochs(batch.image(), topic,
+                state.toBuilder().setTombstoneHorizonMs(horizonMs).build(), _ -> true);
     }
 
     private static Stream<ConfigEntry> configs(SourceTopicDefinition source) {

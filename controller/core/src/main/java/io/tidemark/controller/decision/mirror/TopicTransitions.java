@@ -78,7 +78,7 @@ final class TopicTransitions {
         return change(topic,
                 MirroredTopicChanged.newBuilder().setTopicId(wanted.getTopicId()).setMirror(mirror)
                         .setSourceTopicId(wanted.getSourceTopicId()).setEra(era)
-                        .setWasCompacted(was != null && was.getWasCompacted()).build(),
+                        .setTombstoneHorizonMs(was == null ? 0 : was.getTombstoneHorizonMs()).build(),
                 _ -> true);
     }
 
@@ -150,12 +150,18 @@ final class TopicTransitions {
         if (state.getEra() > Era.MAX)
             return invalid("The leader epochs of " + topic.name()
                     + " are exhausted: move its records to a new topic.");
-        List<MetadataRecord> records = new ArrayList<>(records(batch.image(), state));
+        return batch.add(recordsWithNewEpochs(batch.image(), topic, state, isConcerned));
+    }
+
+    /** Returns the records that store a state, and raise the leader epochs of the partitions that it concerns. */
+    static List<MetadataRecord> recordsWithNewEpochs(ClusterImage image, TopicImage topic,
+            MirroredTopicChanged state, IntPredicate isConcerned) {
+        List<MetadataRecord> records = new ArrayList<>(records(image, state));
         IntStream.range(0, topic.partitions().size()).filter(isConcerned)
                 .forEach(number -> new PartitionChangeBuilder(topic.id(), number,
                         topic.partitions().get(number))
                         .newLeaderEpoch(Era.firstEpoch(state.getEra())).toRecord().ifPresent(records::add));
-        return batch.add(records);
+        return records;
     }
 
     private @Nullable TopicImage topic(UuidValue id) {

@@ -144,8 +144,20 @@ class ChangeMirrorTest {
         accept(promote(true, "a", "b"));
         accept(reverse("a", "b"));
 
-        assertThat(image.mirrors().topicsOf("m")).filteredOn(MirroredTopicChanged::getWasCompacted)
+        assertThat(image.mirrors().topicsOf("m")).filteredOn(each -> each.getTombstoneHorizonMs() > 0)
                 .extracting(MirroredTopicChanged::getTopicId).containsExactly(UuidValues.of(topic("a").id()));
+    }
+
+    @Test
+    void aLongerDeleteRetentionBringsNoTombstonesBack() {
+        accept(apply(source("b", 1).addConfigs(config("cleanup.policy", "compact"))
+                .addConfigs(config("delete.retention.ms", "10"))));
+        accept(apply(source("b", 1).addConfigs(config("delete.retention.ms", "500"))));
+        accept(apply(source("b", 1).addConfigs(config("delete.retention.ms", "900"))));
+
+        assertThat(image.mirrors().topicsOf("m")).extracting(MirroredTopicChanged::getTombstoneHorizonMs)
+                .containsExactlyInAnyOrder(0L, context.nowMs() - 10);
+        assertThat(epochs("b")).containsExactly(ERA_1 + 1);
     }
 
     @Test

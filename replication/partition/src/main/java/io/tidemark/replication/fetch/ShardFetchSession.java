@@ -117,7 +117,9 @@ public final class ShardFetchSession {
                 isWatched = here.addPendingFetch(this);
             if (now.isSearchUnfinished())
                 scheduleCheck();
-            return !isWatched || limit < fetch.maxBytes() || now.isThrottled() || now.isSearchUnfinished()
+            // A partition that has got records goes to the back of the queue, behind those that were passed over.
+            boolean isPassedOver = limit < fetch.maxBytes() && now.bytes() == 0;
+            return !isWatched || isPassedOver || now.isThrottled() || now.isSearchUnfinished()
                     || now.isBatchTooLarge();
         }
 
@@ -167,8 +169,14 @@ public final class ShardFetchSession {
             if (hasDataOrError && !awaitsNewPosition)
                 enqueue(this);
             if (partition != null)
-                partition.sent(fetch.reader(), result.bytes());
+                countSent(partition, result.bytes());
             return result;
+        }
+
+        private void countSent(Partition from, int bytes) {
+            from.sent(fetch.reader(), bytes);
+            if (bytes > 0 && fetch.reader() instanceof FetchReader.Follower follower)
+                from.sentToFollower(follower.brokerId(), foundBytes, fetch.maxBytes());
         }
 
         /**

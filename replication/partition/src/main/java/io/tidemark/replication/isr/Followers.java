@@ -49,10 +49,36 @@ final class Followers {
         List<FollowerView> views = new ArrayList<>(all.length);
         for (ReplicaProgress each : all) {
             views.add(new FollowerView(each.brokerId(), each.logStartOffset(), each.logEndOffset(),
-                    nowMs - each.lastCaughtUpMs(), nowMs - each.lastFetchMs(),
+                    nowMs - each.lastCaughtUpMs(), nowMs - each.lastSeenMs(),
                     isr.contains(each.brokerId())));
         }
         return views;
+    }
+
+    /** Restarts the times of the followers that have joined the ISR, so that they are not removed for their past. */
+    void resetJoined(BrokerIds before, BrokerIds after, long nowMs) {
+        for (ReplicaProgress each : all) {
+            if (after.contains(each.brokerId()) && !before.contains(each.brokerId()))
+                each.resetLag(nowMs);
+        }
+    }
+
+    /**
+     * Notes which followers keep pace: all but those that are much slower than a member while writers are held back.
+     */
+    void comparePace(BrokerIds isr, boolean isSaturated, long nowMs) {
+        for (ReplicaProgress each : all) {
+            if (!isSaturated || !isSlow(each, isr))
+                each.markKeepingPace(nowMs);
+        }
+    }
+
+    private boolean isSlow(ReplicaProgress follower, BrokerIds isr) {
+        for (ReplicaProgress other : all) {
+            if (isr.contains(other.brokerId()) && follower.speed().isSlowBeside(other.speed()))
+                return true;
+        }
+        return false;
     }
 
     void resetTimes(long nowMs) {

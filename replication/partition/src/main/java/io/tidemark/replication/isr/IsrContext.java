@@ -1,5 +1,6 @@
 package io.tidemark.replication.isr;
 
+import io.tidemark.replication.flow.SharedWindow;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.metadata.ClusterMetadata;
@@ -10,12 +11,15 @@ import io.tidemark.replication.replica.ReplicationLimits;
  * What the leaders of one shard share to maintain their ISRs. Owned by the shard.
  *
  * @param silentBrokers the brokers that have already kept a produce request waiting for too long
+ * @param transfers how long the brokers may take for the responses that they were sent
+ * @param window what the leaders may append beyond their own windows
  */
 public record IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
-        IsrProposer proposer, SilentBrokers silentBrokers) {
+        IsrProposer proposer, SilentBrokers silentBrokers, TransferTimes transfers, SharedWindow window) {
     public IsrContext(Shard shard, Clock clock, ReplicationLimits limits, ClusterMetadata cluster,
             IsrProposer proposer) {
-        this(shard, clock, limits, cluster, proposer, new SilentBrokers(shard, limits.replicaLagTimeMaxMs()));
+        this(shard, clock, limits, cluster, proposer, new SilentBrokers(shard, limits.replicaLagTimeMaxMs()),
+ new TransferTimes(limits), new SharedWindow(shard, clock, limits));
     }
 
     long nowMs() {

@@ -1,5 +1,8 @@
 package io.tidemark.replication.isr;
 
+import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.List;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.replica.ReplicationLimits;
@@ -8,8 +11,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which replicas belong into the ISR. Three rules:
  * <ul>
- * <li>A member that has not been caught up for {@code replica.lag.time.max.ms} is removed, however few remain.
- * <li>A member that has not fetched for {@link ReplicationLimits#quickLagMs} while a produce request has waited for
+ * <li>A member that has not been caught up for {@code replica.lag.time.max.ms} is removed, and so is one
+ * that has held writers back for that long while another member copied much faster ({@link CopySpeed}). A member that
+ * still copies stays if {@code min.insync.replicas} requires it: without it, writers would not be faster but fail.
+ * <li>A member that has not fetched for {@link ReplicationLimits#quickLagMs}, or longer after a large response
+ * ({@link TransferTimes}), while a produce request has waited for
  * it that long is removed, as long as {@code min.insync.replicas} members remain, so that a hung broker does not
  * block producers for {@code replica.lag.time.max.ms}. If a produce request has already waited that long for it in
  * another partition, and it has not fetched since, it is removed at once. No member is removed by this rule if the
@@ -21,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Owned by the shard; stateless.
  */
 final class IsrPolicy {
+    private static final Comparator<ReplicaProgress> FURTHEST_BEHIND_FIRST = Comparator.comparingLong(ReplicaProgress::logEndOffset);
+
     private final IsrContext context;
     private final LocalReplica local;
     private final Followers followers;
@@ -39,17 +47,30 @@ final class IsrPolicy {
      * @param isrCaughtUpMs when all members had everything; the time of a follower's last fetch may be older, since it
      *     sends its position again only after new records
      */
-    BrokerIds withoutLaggards(BrokerIds isr, long isrCaughtUpMs, long nowMs) {
-        long lagMs = context.limits().replicaLagTimeMaxMs();
-        if (nowMs - isrCaughtUpMs <= lagMs)
-            return isr;
+    BrokerIds withoutLaggards(BrokerIds isr, long isrCaughtUpMs, int minInsync, long nowMs) {
+        List<ReplicaProgress> copying = new ArrayList<>(0);
         BrokerIds left = isr;
         for (int i = 0; i < followers.count(); i++) {
             ReplicaProgress follower = followers.get(i);
-            if (!follower.isCaughtUp(local.log().logEndOffset(), nowMs, lagMs))
+            if (!isLagging(follower, isrCaughtUpMs, nowMs))
+                continue;
+            if (nowMs - Math.max(follower.lastAdvanceMs(), isrCaughtUpMs) > context.limits().replicaLagTimeMaxMs())
                 left = left.minus(follower.brokerId());
+            else
+                copying.add(follower);
         }
+        copying.sort(FURTHEST_BEHIND_FIRST);
+        for (int i = 0; i < copying.size() && left.size() > minInsync; i++)
+            left = left.minus(copying.get(i).brokerId());
         return left;
+    }
+
+    /** A slow follower may still lag as much as one that {@link #isJoining}, or it would join again at once. */
+    private boolean isLagging(ReplicaProgress follower, long isrCaughtUpMs, long nowMs) {
+        ReplicationLimits limits = context.limits();
+        boolean isSlow = nowMs - follower.keptPaceMs() > limits.replicaLagTimeMaxMs();
+        long lagMs = isSlow ? limits.quickLagMs() : limits.replicaLagTimeMaxMs();
+        return nowMs - isrCaughtUpMs > lagMs && !follower.isCaughtUp(local.log().logEndOffset(), nowMs, lagMs);
     }
 
     /**
@@ -65,10 +86,10 @@ final class IsrPolicy {
             ReplicaProgress silent = mostSilent(left, requiredOffset);
             if (silent == null)
                 break;
-            long silentMs = nowMs - Math.max(silent.lastFetchMs(), sinceMs);
-            if (silentMs < context.limits().quickLagMs() && !isKnownSilent(silent))
+            long silentMs = nowMs - Math.max(silent.lastSeenMs(), sinceMs);
+            if (silentMs < context.transfers().allowedSilenceMs(silent.brokerId(), nowMs) && !isKnownSilent(silent))
                 break;
-            if (!context.cluster().haveControllersAnsweredSince(silent.lastFetchMs()))
+            if (!context.cluster().haveControllersAnsweredSince(silent.lastSeenMs()))
                 break;
             left = left.minus(silent.brokerId());
         }
@@ -94,7 +115,7 @@ final class IsrPolicy {
     private boolean isMoreSilent(ReplicaProgress one, ReplicaProgress other) {
         if (isKnownSilent(one) != isKnownSilent(other))
             return isKnownSilent(one);
-        return one.lastFetchMs() < other.lastFetchMs();
+        return one.lastSeenMs() < other.lastSeenMs();
     }
 
     /** Returns the ISR with all followers that may join. */

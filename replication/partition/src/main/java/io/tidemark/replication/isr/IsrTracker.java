@@ -64,6 +64,7 @@ public final class IsrTracker {
 
     /** Applies a later partition epoch of the same leader epoch. */
     public void update(PartitionRegistration later) {
+        followers.resetJoined(registration.isr(), later.isr(), context.nowMs());
         registration = later;
         negotiation.superseded();
         staleLeaderCheck.recheck(later.isr());
@@ -166,6 +167,23 @@ public final class IsrTracker {
         return true;
     }
 
+    /** Records that a follower was sent records, as {@link CopySpeed#sent}. */
+    public void sent(int brokerId, int responseBytes, int requestedBytes) {
+        ReplicaProgress follower = followers.find(brokerId);
+        if (follower == null)
+            return;
+        long nowMs = context.nowMs();
+        follower.speed().sent(responseBytes, requestedBytes, nowMs);
+        context.transfers().sent(brokerId, responseBytes, nowMs);
+    }
+
+    /** Records that other partitions have filled a follower's response. It waits for its turn, and is not silent. */
+    public void passedOver(int brokerId) {
+        ReplicaProgress follower = followers.find(brokerId);
+        if (follower != null)
+            follower.markSeen(context.nowMs());
+    }
+
     /** Returns whether a fetch reports more than the follower's recorded progress. */
     public boolean isAheadOfProgress(FetchReader.Follower reader, long fetchOffset) {
         ReplicaProgress follower = followers.find(reader.brokerId());
@@ -221,7 +239,8 @@ public final class IsrTracker {
         if (followers.count() == 0 || !negotiation.isFree())
             return;
         BrokerIds isr = registration.isr();
-        BrokerIds left = isr.size() < 2 ? isr : policy.withoutLaggards(isr, isrCaughtUpMs, context.nowMs());
+        followers.comparePace(isr, context.window().isSaturated(), context.nowMs());
+        BrokerIds left = isr.size() < 2 ? isr : policy.withoutLaggards(isr, isrCaughtUpMs, minInsync(), context.nowMs());
         if (left.equals(isr))
             left = policy.withIdleJoiners(isr);
         if (!left.equals(isr))

@@ -10,12 +10,22 @@ final class ReplicaProgress {
     static final long UNKNOWN = -1;
 
     private final int brokerId;
+    private final CopySpeed speed = new CopySpeed();
     private long brokerEpoch = IsrMember.ANY_EPOCH;
     private long logStartOffset = UNKNOWN;
     private long logEndOffset = UNKNOWN;
     private long lastFetchMs;
     private long leaderEndAtLastFetch = UNKNOWN;
     private long lastCaughtUpMs;
+    private long lastSeenMs;
+    private long lastAdvanceMs;
+
+    /** An earlier log end offset of the leader that the follower has not reached yet, and the time of that offset. */
+    private long targetOffset = UNKNOWN;
+    private long targetMs;
+
+    /** When it was last found not to slow writers down. */
+    private long keptPaceMs;
 
     /**
      * @param sinceMs counts as its last fetch and as the time it was caught up until it fetches: a new leader gives
@@ -23,8 +33,8 @@ final class ReplicaProgress {
      */
     ReplicaProgress(int brokerId, long sinceMs) {
         this.brokerId = brokerId;
-        this.lastFetchMs = sinceMs;
-        this.lastCaughtUpMs = sinceMs;
+        this.targetMs = sinceMs;
+        resetTimes(sinceMs);
     }
 
     int brokerId() {
@@ -49,13 +59,35 @@ final class ReplicaProgress {
         return lastCaughtUpMs;
     }
 
-    long lastFetchMs() {
-        return lastFetchMs;
+    /** When it last asked for this partition, with a new position or in a response that had no room for it. */
+    long lastSeenMs() {
+        return lastSeenMs;
+    }
+
+    /** When its log last grew. */
+    long lastAdvanceMs() {
+        return lastAdvanceMs;
+    }
+
+    CopySpeed speed() {
+        return speed;
+    }
+
+    long keptPaceMs() {
+        return keptPaceMs;
+    }
+
+    void markKeepingPace(long nowMs) {
+        keptPaceMs = nowMs;
+    }
+
+    void markSeen(long nowMs) {
+        lastSeenMs = nowMs;
     }
 
     /**
      * Records a fetch. A follower that fetches from the leader's log end offset is caught up now; one that fetches
-     * from where that offset was at its previous fetch was caught up then.
+     * from where that offset was at an earlier fetch was caught up then, however many fetches it took to get there.
      *
      * @return false if the fetch has an older broker epoch and is ignored
      */
@@ -66,11 +98,21 @@ final class ReplicaProgress {
             lastCaughtUpMs = nowMs;
         else if (fetchOffset >= leaderEndAtLastFetch && leaderEndAtLastFetch != UNKNOWN)
             lastCaughtUpMs = Math.max(lastCaughtUpMs, lastFetchMs);
+        if (fetchOffset >= targetOffset) {
+            lastCaughtUpMs = Math.max(lastCaughtUpMs, targetMs);
+            targetOffset = leaderEndOffset;
+            targetMs = nowMs;
+        }
+        if (fetchOffset > logEndOffset) {
+            lastAdvanceMs = nowMs;
+            speed.acknowledged(nowMs);
+        }
         brokerEpoch = epoch;
         logEndOffset = fetchOffset;
         logStartOffset = followerLogStart;
         leaderEndAtLastFetch = leaderEndOffset;
         lastFetchMs = nowMs;
+        lastSeenMs = nowMs;
         return true;
     }
 
@@ -87,7 +129,15 @@ final class ReplicaProgress {
     /** Restarts its times: the leader itself was stalled, and cannot tell which followers were silent. */
     void resetTimes(long nowMs) {
         lastFetchMs = nowMs;
-        lastCaughtUpMs = Math.max(lastCaughtUpMs, nowMs);
+        lastSeenMs = nowMs;
+        resetLag(nowMs);
+    }
+
+    /** Gives it the full lag time from now on. */
+    void resetLag(long nowMs) {
+        lastCaughtUpMs = nowMs;
+        lastAdvanceMs = nowMs;
+        keptPaceMs = nowMs;
     }
 
     @Override

@@ -61,7 +61,7 @@ final class StaleLeaderCheck {
         long beforeMs = context.nowMs() - context.limits().quickLagMs();
         for (int i = 0; i < followers.count(); i++) {
             ReplicaProgress each = followers.get(i);
-            if (isr.contains(each.brokerId()) && each.lastFetchMs() <= beforeMs)
+            if (isr.contains(each.brokerId()) && each.lastSeenMs() <= beforeMs)
                 return true;
         }
         return false;

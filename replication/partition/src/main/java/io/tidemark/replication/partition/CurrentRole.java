@@ -1,5 +1,8 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.replication.flow.BackpressureView;
+import io.tidemark.replication.flow.IncomingWrite;
+import io.tidemark.replication.flow.WriteGate;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.PartitionRole.Offline;
@@ -47,7 +50,8 @@ final class CurrentRole implements LogJobs.Owner {
         this.context = context;
         this.local = local;
         this.traffic = traffic;
-        this.pending = new PendingRequests(fetches, new PendingProduces(), new PendingDeletes());
+        this.pending = new PendingRequests(fetches, new PendingProduces(), new PendingDeletes(),
+ new WriteGate(context.isr().window(), () -> role instanceof Leader leader && leader.isCommitting()));
         this.trimming = new LogTrimming(context.jobs(), local, fetches::wake, this::goOffline, this::flushed);
         this.isLogHeld = isLogHeld;
         this.mayLead = mayLead;
@@ -168,6 +172,16 @@ final class CurrentRole implements LogJobs.Owner {
     }
 
     // ---- writing
+
+    void admit(IncomingWrite write) {
+        pending.gate().admit(write);
+        if (pending.gate().isHolding() && role instanceof Leader leader)
+            leader.watchHeldWrites();
+    }
+
+    BackpressureView backpressure() {
+        return pending.gate().view();
+    }
 
     @Override
     public void append(ProduceRequest request) {

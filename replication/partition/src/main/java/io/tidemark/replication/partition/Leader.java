@@ -1,5 +1,6 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.replication.flow.WriteGate;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.isr.IsrTracker;
 import io.tidemark.replication.metadata.PartitionRegistration;
@@ -38,6 +39,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     private final PendingFetches fetches;
     private final PendingProduces produces;
     private final PendingDeletes deletes;
+    private final WriteGate gate;
     private final long epochStartOffset;
     private final IsrTracker isr;
     private final LeaderTiering tiering;
@@ -57,6 +59,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         this.fetches = pending.fetches();
         this.produces = pending.produces();
         this.deletes = pending.deletes();
+        this.gate = pending.gate();
         if (registration.isReadOnly())
             local.log().removeEmptyEpochs();
         else
@@ -67,7 +70,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         this.isr = new IsrTracker(context.isr(), local, registration, epochStartOffset, this);
         this.tiering = new LeaderTiering(context.tier(), local, registration, fetches::wake, retention);
         this.timer = new LeaderTimer(context, this::onTimer);
-        this.appends = new LeaderAppends(context, local, traffic, isr, tiering, produces, timer);
+        this.appends = new LeaderAppends(context, local, traffic, isr, tiering, pending, timer);
     }
 
     /** Starts to lead: flushes if needed, and continues with the pending requests. */
@@ -108,6 +111,11 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     boolean isUnderMinIsr() {
         return isr.isUnderMinIsr();
+    }
+
+    /** Returns whether the high watermark advances when the followers fetch. */
+    boolean isCommitting() {
+        return !isr.isUnderMinIsr() && !isr.isStillStale();
     }
 
     boolean isAnyBehind() {
@@ -157,6 +165,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         if (isr.isUnderMinIsr())
             produces.failAll(ProduceResult.failed(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
         flushed();
+        gate.recheck();
     }
 
     @Override
@@ -213,9 +222,12 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     /** Returns whether the high watermark could advance; then it completes the requests that waited for it. */
     private boolean advanceHighWatermark() {
+        long before = local.log().highWatermark();
         if (!isr.advanceHighWatermark())
             return false;
-        produces.complete(local.log().highWatermark());
+        long highWatermark = local.log().highWatermark();
+        gate.replicated(highWatermark - before, local.log().logEndOffset() - highWatermark);
+        produces.complete(highWatermark);
         fetches.wake();
         return true;
     }
@@ -282,9 +294,17 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
      */
     private FetchedPartition fetchAgain(PartitionFetch fetch, FetchReader.Follower reader,
             boolean atLeastOneBatch) {
-        return isr.isAheadOfProgress(reader, fetch.fetchOffset())
-                ? FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER)
-                : PartitionReads.read(local, fetch, atLeastOneBatch);
+        if (isr.isAheadOfProgress(reader, fetch.fetchOffset()))
+            return FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER);
+        FetchedPartition read = PartitionReads.read(local, fetch, atLeastOneBatch);
+        if (read.isBatchTooLarge())
+            isr.passedOver(reader.brokerId());
+        return read;
+    }
+
+    /** As {@link IsrTracker#sent}. */
+    void sent(int brokerId, int responseBytes, int requestedBytes) {
+        isr.sent(brokerId, responseBytes, requestedBytes);
     }
 
     /**
@@ -355,12 +375,20 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             isr.stalled();
         checkDeletes();
         isr.checkLag();
+        gate.recheck();
+    }
+
+    /** Sets the timer for writes that are held back: like pending requests, they must not wait for a silent follower. */
+    void watchHeldWrites() {
+        timer.fireBy(context.nowMs() + checkIntervalMs());
     }
 
     @Override
     public void checkSilentFollowers() {
         if (produces.oldestSinceMs() != PendingProduces.NEVER)
             isr.removeSilent(produces.oldestRequiredOffset(), produces.oldestSinceMs());
+        else if (gate.isHolding() && local.log().highWatermark() < local.log().logEndOffset())
+            isr.removeSilent(local.log().highWatermark() + 1, gate.progressMs());
     }
 
     private void onTimer(long lateMs) {
@@ -371,12 +399,15 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         // A follower that was about to join and stopped fetching no longer holds the high watermark back.
         advanceHighWatermark();
         checkSilentFollowers();
-        if (!produces.isEmpty() && isr.checkStale())
+        if ((!produces.isEmpty() || gate.isHolding()) && isr.checkStale())
             produces.failAll(ProduceResult.failed(Errors.NOT_LEADER_OR_FOLLOWER));
+        gate.recheck();
         setTimer();
     }
 
     private void setTimer() {
+        if (gate.isHolding())
+            watchHeldWrites();
         if (!produces.isEmpty())
             timer.fireBy(Math.min(nextCheckMs(), produces.earliestDeadlineMs()));
         timer.fireBy(deletes.earliestDeadlineMs());
@@ -388,6 +419,10 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         if (produces.oldestSinceMs() == PendingProduces.NEVER)
             return nowMs + quickLagMs;
         return Math.max(produces.oldestSinceMs() + quickLagMs,
-                nowMs + Math.max(1, quickLagMs / CHECKS_PER_QUICK_LAG));
+                nowMs + checkIntervalMs());
+    }
+
+    private long checkIntervalMs() {
+        return Math.max(1, context.limits().quickLagMs() / CHECKS_PER_QUICK_LAG);
     }
 }

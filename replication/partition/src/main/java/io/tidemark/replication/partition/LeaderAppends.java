@@ -1,5 +1,6 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.replication.flow.WriteGate;
 import io.tidemark.replication.isr.IsrTracker;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
@@ -28,19 +29,21 @@ final class LeaderAppends {
     private final IsrTracker isr;
     private final LeaderTiering tiering;
     private final PendingProduces produces;
+    private final WriteGate gate;
     private final LeaderTimer timer;
     private final RefusedFirstBatches refusedBatches;
     private List<PendingProduce> appendedThisTurn = new ArrayList<>(0);
     private List<PendingProduce> spare = new ArrayList<>(0);
 
     LeaderAppends(ReplicaContext context, LocalReplica local, ReplicaTraffic traffic, IsrTracker isr,
-            LeaderTiering tiering, PendingProduces produces, LeaderTimer timer) {
+            LeaderTiering tiering, PendingRequests pending, LeaderTimer timer) {
         this.context = context;
         this.local = local;
         this.traffic = traffic;
         this.isr = isr;
         this.tiering = tiering;
-        this.produces = produces;
+        this.produces = pending.produces();
+        this.gate = pending.gate();
         this.timer = timer;
         this.refusedBatches = new RefusedFirstBatches(local);
     }
@@ -62,7 +65,7 @@ final class LeaderAppends {
         int bytes = request.records().remaining();
         switch (local.log().append(request.records(), isr.registration().leaderEpoch(), request.origin())) {
             case Appended(long first, long last, long timeMs) -> {
-                traffic.appended(last - first + 1, bytes);
+                countAppended(last - first + 1, bytes);
                 atEndOfTurn(request, first, last, timeMs);
             }
             case Duplicate(long first, long last, long timeMs) -> atEndOfTurn(request, first, last, timeMs);
@@ -102,8 +105,13 @@ final class LeaderAppends {
         int bytes = batches.remaining();
         AppendOutcome outcome = local.log().appendAsFollower(batches);
         if (outcome instanceof Appended(long first, long last, long _))
-            traffic.appended(last - first + 1, bytes);
+            countAppended(last - first + 1, bytes);
         return outcome;
+    }
+
+    private void countAppended(long records, int bytes) {
+        traffic.appended(records, bytes);
+        gate.appended(bytes);
     }
 
     /** Checks before the append: a refused batch is not in the log, so its producer can safely retry it. */

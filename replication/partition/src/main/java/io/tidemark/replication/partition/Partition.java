@@ -1,5 +1,7 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.replication.flow.BackpressureView;
+import io.tidemark.replication.flow.IncomingWrite;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
@@ -122,6 +124,11 @@ public final class Partition {
         return role.get() instanceof Leader leader ? leader.followers() : List.of();
     }
 
+    public BackpressureView backpressure() {
+        context.shard().requireOwner(this);
+        return role.backpressure();
+    }
+
     public boolean isLeader() {
         return role.get() instanceof Leader;
     }
@@ -215,6 +222,15 @@ public final class Partition {
 
     // ---- writing
 
+    /**
+     * Lets a client's write proceed to {@link #append} once the followers have made room for it. Coordinators' records
+     * and transaction markers do not wait here.
+     */
+    public void admit(IncomingWrite write) {
+        context.shard().requireOwner(this);
+        role.admit(write);
+    }
+
     /** Appends a batch together with the others of this turn, or refuses it. */
     public void append(ProduceRequest request) {
         context.shard().requireOwner(this);
@@ -278,6 +294,17 @@ public final class Partition {
     /** Called when records that a fetch found are sent, to account for them. */
     public void sent(FetchReader reader, int bytes) {
         traffic.sent(reader, bytes);
+    }
+
+    /**
+     * Called when a follower is sent records, to measure how fast it copies.
+     *
+     * @param responseBytes the records of all partitions of the shard in that response
+     * @param requestedBytes the most that it would have taken of this partition
+     */
+    public void sentToFollower(int brokerId, int responseBytes, int requestedBytes) {
+        if (role.get() instanceof Leader leader)
+            leader.sent(brokerId, responseBytes, requestedBytes);
     }
 
     /**

@@ -23,6 +23,11 @@ public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long 
     public static final ReplicationLimits DEFAULT = new ReplicationLimits(10_000, 500, 1_150, 100, 20, 10_000,
             10_000, 100, 1);
 
+    /** Clients' timeouts do not grow with the lag time, so a longer one than this does not widen the window. */
+    private static final long MAX_WINDOW_LAG_MS = 10_000;
+    private static final int WINDOWS_PER_LAG = 20;
+    private static final int STALLS_PER_LAG = 4;
+
     public ReplicationLimits {
         if (quickLagMs < 1 || quickLagMs > replicaLagTimeMaxMs)
             throw new IllegalArgumentException(
@@ -36,5 +41,15 @@ public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long 
             throw new IllegalArgumentException("the limit of waiting requests must be positive");
         if (flushCheckMs < 1)
             throw new IllegalArgumentException("the flush check interval must be positive");
+    }
+
+    /** A leader runs ahead of its followers by what they copy in this time, and may borrow as much again. */
+    public long windowMs() {
+        return Math.max(1, Math.min(replicaLagTimeMaxMs, MAX_WINDOW_LAG_MS) / WINDOWS_PER_LAG);
+    }
+
+    /** Replication that makes no progress for this long has stopped, however large its fetches are. */
+    public long stallMs() {
+        return Math.max(quickLagMs, Math.min(replicaLagTimeMaxMs, MAX_WINDOW_LAG_MS) / STALLS_PER_LAG);
     }
 }

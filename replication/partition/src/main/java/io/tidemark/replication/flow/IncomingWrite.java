@@ -1,0 +1,21 @@
+package io.tidemark.replication.flow;
+
+/** A client's batch that is not appended yet. Either {@link #proceed} or {@link #drop} is called, once, on the shard. */
+public interface IncomingWrite {
+    int bytes();
+
+    /** Returns whether its response waits for the followers, as with acks=all. */
+    boolean awaitsReplication();
+
+    /** Returns whether its client expects a response, but has disconnected. That client will send the batch again. */
+    boolean isAbandoned();
+
+    /** Describes its client for operators. Called only if the write is held back. */
+    String writer();
+
+    /** Appends the batch, or refuses it. The replica may have lost its leadership while the write was held back. */
+    void proceed();
+
+    /** Ends an abandoned write without an append. */
+    void drop();
+}

@@ -1,0 +1,106 @@
+package io.tidemark.replication.flow;
+
+/**
+ * The bytes that a leader has appended above its high watermark, and how many that may be: as many as its followers
+ * have copied in the last {@link io.tidemark.replication.replica.ReplicationLimits#windowMs}. What exceeds that counts
+ * as borrowed from the {@link SharedWindow}. Owned by the shard.
+ */
+final class ReplicationWindow {
+    /** The size of the window while nothing is replicated, so that a light writer never waits for other partitions. */
+    static final long MIN_BYTES = 32L << 10;
+
+    /** The largest window, borrowed bytes included: one of a follower's largest fetches in flight, and the next one. */
+    static final long MAX_BYTES = 32L << 20;
+
+    private final SharedWindow shared;
+    private final RecentBytes replicated;
+    private long unreplicatedBytes;
+    private long borrowedBytes;
+
+    /**
+     * Half of the replicated bytes may be appended again however full the window is. So the backlog of an outage slows
+     * writers down while it is copied, but does not stop them.
+     */
+    private long creditBytes;
+
+    /** When the high watermark last advanced, or the log grew beyond it. */
+    private long progressMs;
+
+    ReplicationWindow(SharedWindow shared) {
+        this.shared = shared;
+        replicated = new RecentBytes(shared.limits().windowMs(), shared.nowMs());
+    }
+
+    long unreplicatedBytes() {
+        return unreplicatedBytes;
+    }
+
+    long progressMs() {
+        return progressMs;
+    }
+
+    /** Returns whether a batch can be appended without borrowing. */
+    boolean fits(int bytes) {
+        long total = unreplicatedBytes + bytes;
+        return total <= MIN_BYTES || bytes <= creditBytes || total <= size(shared.nowMs());
+    }
+
+    boolean mayBorrow() {
+        return unreplicatedBytes < MAX_BYTES && !isStalled(shared.nowMs());
+    }
+
+    /** Returns whether replication has stopped, rather than being slow. */
+    boolean isStalled(long nowMs) {
+        return unreplicatedBytes > 0 && nowMs - progressMs >= shared.limits().stallMs();
+    }
+
+    private long size(long nowMs) {
+        return Math.min(MAX_BYTES, MIN_BYTES + replicated.get(nowMs));
+    }
+
+    void appended(int bytes) {
+        long nowMs = shared.nowMs();
+        if (unreplicatedBytes == 0)
+            progressMs = nowMs;
+        unreplicatedBytes += bytes;
+        creditBytes = Math.max(0, creditBytes - bytes);
+        updateBorrowed(nowMs);
+    }
+
+    /**
+     * Counts an advance of the high watermark. All unreplicated records are taken to be equally large, which needs no
+     * memory for each batch, and leaves no error once the followers have caught up.
+     *
+     * @param records how far it has advanced
+     * @param remainingRecords how far it is below the log end offset now
+     */
+    void replicated(long records, long remainingRecords) {
+        long nowMs = shared.nowMs();
+        long bytes = (long) (unreplicatedBytes * (records / (double) (records + remainingRecords)));
+        unreplicatedBytes -= bytes;
+        creditBytes = Math.min(creditBytes + bytes / 2, Math.min(unreplicatedBytes, MAX_BYTES));
+        progressMs = nowMs;
+        replicated.add(bytes, nowMs);
+        shared.replicated(bytes, nowMs);
+        updateBorrowed(nowMs);
+    }
+
+    /**
+     * Settles with the shared window. A partition that is stalled, or that copies the backlog of an outage, would keep
+     * other partitions waiting for long; it cannot borrow, and owes nothing.
+     */
+    void updateBorrowed(long nowMs) {
+        boolean isExempt = unreplicatedBytes <= MIN_BYTES || unreplicatedBytes > 2 * MAX_BYTES
+                || isStalled(nowMs);
+        long borrowed = isExempt ? 0 : Math.max(0, unreplicatedBytes - size(nowMs));
+        shared.addLent(borrowed - borrowedBytes);
+        borrowedBytes = borrowed;
+    }
+
+    /** Forgets the unreplicated bytes, because the replica no longer leads. */
+    void clear() {
+        unreplicatedBytes = 0;
+        creditBytes = 0;
+        updateBorrowed(shared.nowMs());
+    }
+}

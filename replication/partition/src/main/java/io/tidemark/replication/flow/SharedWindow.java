@@ -1,0 +1,101 @@
+package io.tidemark.replication.flow;
+
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Shard;
+import io.tidemark.replication.replica.ReplicationLimits;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+
+/**
+ * The bytes that the partitions of a shard may append beyond their own windows. A partition borrows them when its load
+ * starts or grows, or for a batch that is larger than its window. If each had such an allowance of its own, a thousand
+ * partitions could run a thousand times as far ahead of the same follower. Partitions that wait take turns, with one
+ * batch each. Owned by the shard.
+ */
+public final class SharedWindow {
+    /** The size of the window while nothing is replicated. */
+    static final long MIN_BYTES = 4L << 20;
+
+    private final Shard shard;
+    private final Clock clock;
+    private final ReplicationLimits limits;
+    private final RecentBytes replicated;
+
+    /** At most one entry for each partition of the shard. */
+    private final SequencedSet<WriteGate> waiting = new LinkedHashSet<>();
+    private long lentBytes;
+    private long saturatedUntilMs = Long.MIN_VALUE;
+    private boolean isLendingScheduled;
+
+    public SharedWindow(Shard shard, Clock clock, ReplicationLimits limits) {
+        this.shard = shard;
+        this.clock = clock;
+        this.limits = limits;
+        replicated = new RecentBytes(limits.windowMs(), nowMs());
+    }
+
+    /** Returns whether any partition of the shard has held back a write in the last few seconds. */
+    public boolean isSaturated() {
+        return nowMs() < saturatedUntilMs;
+    }
+
+    void markSaturated() {
+        saturatedUntilMs = nowMs() + limits.stallMs();
+    }
+
+    /** Returns whether a partition may borrow without waiting for its turn. */
+    boolean isAvailable() {
+        return waiting.isEmpty() && hasRoom();
+    }
+
+    private boolean hasRoom() {
+        return lentBytes < MIN_BYTES || lentBytes < MIN_BYTES + replicated.get(nowMs());
+    }
+
+    /** Calls {@link WriteGate#borrow} when it is the gate's turn. A gate that waits already keeps its place. */
+    void await(WriteGate gate) {
+        waiting.add(gate);
+        lendSoon();
+    }
+
+    void stopAwaiting(WriteGate gate) {
+        waiting.remove(gate);
+    }
+
+    /** Counts borrowed bytes; a negative number returns them. */
+    void addLent(long bytes) {
+        lentBytes += bytes;
+        lendSoon();
+    }
+
+    void replicated(long bytes, long nowMs) {
+        replicated.add(bytes, nowMs);
+    }
+
+    private void lendSoon() {
+        if (isLendingScheduled || waiting.isEmpty() || !hasRoom())
+            return;
+        isLendingScheduled = true;
+        shard.schedule(0, this::lend);
+    }
+
+    private void lend() {
+        long bytes = 0;
+        while (bytes < WriteGate.TURN_BYTES && !waiting.isEmpty() && hasRoom())
+            bytes += waiting.removeFirst().borrow();
+        isLendingScheduled = false;
+        lendSoon();
+    }
+
+    Shard shard() {
+        return shard;
+    }
+
+    ReplicationLimits limits() {
+        return limits;
+    }
+
+    long nowMs() {
+        return clock.monotonicMs();
+    }
+}

@@ -1,0 +1,146 @@
+package io.tidemark.replication.flow;
+
+import java.util.function.BooleanSupplier;
+
+/**
+ * Holds back the writes to one partition while its {@link ReplicationWindow} is full, and releases them in their order.
+ * It outlasts the replica's roles. Owned by the shard.
+ *
+ * <p>A write has no timeout here. Either the followers make room, or they leave the ISR, or the replica stops
+ * committing; then all writes proceed, and the partition refuses those that it cannot take before their append.
+ */
+public final class WriteGate {
+    /** After releasing this many bytes, the shard serves its connections before it releases more. */
+    static final long TURN_BYTES = 1L << 20;
+
+    private final SharedWindow shared;
+    private final BooleanSupplier isCommitting;
+    private final ReplicationWindow window;
+    private final HeldWrites held = new HeldWrites();
+    private boolean isReleaseScheduled;
+
+    /** @param isCommitting whether the replica leads, and its high watermark advances when its followers fetch */
+    public WriteGate(SharedWindow shared, BooleanSupplier isCommitting) {
+        this.shared = shared;
+        this.isCommitting = isCommitting;
+        window = new ReplicationWindow(shared);
+    }
+
+    /** Lets a write proceed, now or later. */
+    public void admit(IncomingWrite write) {
+        if (held.isEmpty() && mayPass(write)) {
+            write.proceed();
+            return;
+        }
+        held.add(write, shared.nowMs());
+        shared.markSaturated();
+        releaseSoon();
+    }
+
+    private boolean mayPass(IncomingWrite write) {
+        return window.fits(write.bytes()) || (window.mayBorrow() && shared.isAvailable())
+                || !isCommitting.getAsBoolean() || isExempt(write);
+    }
+
+    /** Writers with acks 0 and 1 wait for followers that copy, but not for one that has stopped. */
+    private boolean isExempt(IncomingWrite write) {
+        return !write.awaitsReplication() && window.isStalled(shared.nowMs());
+    }
+
+    public boolean isHolding() {
+        return !held.isEmpty();
+    }
+
+    /** Returns since when the oldest unreplicated records have waited without any progress. */
+    public long progressMs() {
+        return window.progressMs();
+    }
+
+    public BackpressureView view() {
+        return held.view(window.unreplicatedBytes(), shared.nowMs());
+    }
+
+    // ---- events of the leader
+
+    /** Counts an append of any origin. */
+    public void appended(int bytes) {
+        window.appended(bytes);
+    }
+
+    /** As {@link ReplicationWindow#replicated}. */
+    public void replicated(long records, long remainingRecords) {
+        window.replicated(records, remainingRecords);
+        releaseSoon();
+    }
+
+    /** Called periodically, and when the ISR has changed. Releases the writes that wait for nothing. */
+    public void recheck() {
+        if (window.unreplicatedBytes() > 0)
+            window.updateBorrowed(shared.nowMs());
+        if (held.isEmpty())
+            return;
+        shared.markSaturated();
+        shared.shard().execute(() -> {
+            boolean isStalled = window.isStalled(shared.nowMs());
+            held.removeAll(each -> each.isAbandoned() || (isStalled && !each.awaitsReplication()),
+                    shared.nowMs()).forEach(WriteGate::finish);
+            releaseSoon();
+        });
+    }
+
+    /** Called when the replica has stopped leading. */
+    public void reset() {
+        window.clear();
+        shared.stopAwaiting(this);
+        releaseSoon();
+    }
+
+    // ---- releasing
+
+    /** Releases in a later turn, so that the fetch that has made room is answered first. */
+    private void releaseSoon() {
+        if (isReleaseScheduled || held.isEmpty())
+            return;
+        isReleaseScheduled = true;
+        shared.shard().schedule(0, this::release);
+    }
+
+    private void release() {
+        isReleaseScheduled = false;
+        long bytes = 0;
+        for (IncomingWrite next = held.first(); next != null && bytes < TURN_BYTES; next = held.first()) {
+            if (!mayPass(next)) {
+                if (window.mayBorrow())
+                    shared.await(this);
+                return;
+            }
+            bytes += releaseFirst();
+        }
+        releaseSoon();
+    }
+
+    /** Takes this partition's turn at the shared window, and returns the bytes that it has released. */
+    int borrow() {
+        if (held.isEmpty() || !window.mayBorrow())
+            return 0;
+        int bytes = releaseFirst();
+        if (!held.isEmpty())
+            shared.await(this);
+        releaseSoon();
+        return bytes;
+    }
+
+    private int releaseFirst() {
+        IncomingWrite write = held.removeFirst(shared.nowMs());
+        int bytes = write.bytes();
+        finish(write);
+        return bytes;
+    }
+
+    private static void finish(IncomingWrite write) {
+        if (write.isAbandoned())
+            write.drop();
+        else
+            write.proceed();
+    }
+}

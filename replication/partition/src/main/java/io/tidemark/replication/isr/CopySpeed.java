@@ -1,0 +1,47 @@
+package io.tidemark.replication.isr;
+
+/**
+ * How fast a follower copies while it has something to copy: the bytes of its recent fetch responses, by the time until
+ * it reported their records. Under back-pressure all followers copy at the rate of the slowest, so only this tells them
+ * apart. Owned by the shard.
+ */
+final class CopySpeed {
+    /** A follower is slow if another one is this many times as fast. */
+    static final int SLOW_FACTOR = 4;
+
+    /** A follower asks for more than this only if it copies that much within a few round trips. */
+    static final int DISTANT_FETCH_BYTES = 4 << 20;
+
+    /** The weight that earlier responses keep with each new one. */
+    private static final float DECAY = 0.875f;
+
+    private long sentMs;
+    private int sentBytes;
+    private float bytes;
+    private float ms;
+    private boolean isDistant;
+
+    /**
+     * @param responseBytes of all partitions in the response
+     * @param requestedBytes the most that the follower would have taken of this partition
+     */
+    void sent(int responseBytes, int requestedBytes, long nowMs) {
+        sentMs = nowMs;
+        sentBytes = responseBytes;
+        isDistant = requestedBytes > DISTANT_FETCH_BYTES;
+    }
+
+    /** Called when the follower reports more records than before. */
+    void acknowledged(long nowMs) {
+        if (sentBytes == 0)
+            return;
+        bytes = bytes * DECAY + sentBytes;
+        ms = ms * DECAY + Math.max(1, nowMs - sentMs);
+        sentBytes = 0;
+    }
+
+    /** Returns whether this follower is much slower than another, for a reason other than its distance. */
+    boolean isSlowBeside(CopySpeed other) {
+        return !isDistant && SLOW_FACTOR * bytes * other.ms < other.bytes * ms;
+    }
+}

@@ -1,5 +1,8 @@
 package io.tidemark.broker.follow;
 
+import io.tidemark.common.config.ConfigSource;
+import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.ThreadKeys;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.port.Backoff;
@@ -13,7 +16,33 @@ import io.tidemark.common.port.Backoff;
  * @param maxPartitionBytes the maximum size of one partition's records in it
  * @param maxBackoffMs the longest backoff before a retry
  */
-record FetchSettings(int maxWaitMs, int minBytes, int maxBytes, int maxPartitionBytes, int maxBackoffMs) {
+record FetchSettings(int maxWaitMs, int minBytes, int maxBytes, int maxPartitionBytes, int maxBackoffMs,
+        GrowthLimits growth) {
+    /**
+     * How far fetches grow ({@link FetchSizer}). They exceed the defaults of the sizes, but not values that an operator
+     * has set.
+     *
+     * @param catchingUpBytes the largest response for followers that catch up
+     * @param partitionBytes the most of one partition's records in a response
+     * @param shardBytes the memory for all growing responses of a shard
+     */
+    record GrowthLimits(int catchingUpBytes, int partitionBytes, long shardBytes) {
+        private static final int DIRECT_MEMORY_ONE_IN = 4;
+
+        static GrowthLimits of(NodeConfig node, long directMemoryBytes) {
+            ConfigKey<Integer> response = ReplicationKeys.REPLICA_FETCH_RESPONSE_MAX_BYTES;
+            ConfigKey<Integer> partition = ReplicationKeys.REPLICA_FETCH_MAX_BYTES;
+            return new GrowthLimits(
+                    node.get(response) * (isSet(node, response) ? 1 : FetchLane.CATCHING_UP.weight()),
+                    isSet(node, partition) ? node.get(partition) : Integer.MAX_VALUE,
+                    directMemoryBytes / DIRECT_MEMORY_ONE_IN / node.get(ThreadKeys.NUM_SHARDS));
+        }
+
+        private static boolean isSet(NodeConfig node, ConfigKey<Integer> key) {
+            return node.source(key) != ConfigSource.DEFAULT_CONFIG;
+        }
+    }
+
     /** The first backoff in milliseconds; it doubles with each further failure. */
     private static final int FIRST_BACKOFF_MS = 10;
 
@@ -28,18 +57,15 @@ record FetchSettings(int maxWaitMs, int minBytes, int maxBytes, int maxPartition
 
     private static final int COLLECT_BYTES = 128 << 10;
 
-    /**
-     * The size of a response for followers that catch up. Reading and writing it takes a shard about a millisecond, for
-     * which the records of others wait.
-     */
-    private static final int CATCHING_UP_BYTES = 1 << 20;
+    /** A follower that receives this much of one partition at once belongs in {@link FetchLane#BULK}. */
+    private static final int BULK_BYTES = 256 << 10;
 
-    static FetchSettings of(NodeConfig node) {
+    static FetchSettings of(NodeConfig node, long directMemoryBytes) {
         return new FetchSettings(node.get(ReplicationKeys.REPLICA_FETCH_WAIT_MAX_MS),
                 node.get(ReplicationKeys.REPLICA_FETCH_MIN_BYTES),
                 node.get(ReplicationKeys.REPLICA_FETCH_RESPONSE_MAX_BYTES),
                 node.get(ReplicationKeys.REPLICA_FETCH_MAX_BYTES),
-                node.get(ReplicationKeys.REPLICA_FETCH_BACKOFF_MS));
+                node.get(ReplicationKeys.REPLICA_FETCH_BACKOFF_MS), GrowthLimits.of(node, directMemoryBytes));
     }
 
     /**
@@ -50,13 +76,22 @@ record FetchSettings(int maxWaitMs, int minBytes, int maxBytes, int maxPartition
     FetchSettings forHighThroughput() {
         return new FetchSettings(Math.min(COLLECT_MS, maxWaitMs), Math.max(COLLECT_BYTES, minBytes),
                 maxBytes,
-                maxPartitionBytes, maxBackoffMs);
+                maxPartitionBytes, maxBackoffMs, growth);
     }
 
-    /** Returns the settings for followers that have much to copy. */
-    FetchSettings forCatchingUp() {
-        return new FetchSettings(maxWaitMs, minBytes, Math.min(CATCHING_UP_BYTES, maxBytes),
-                Math.min(CATCHING_UP_BYTES, maxPartitionBytes), maxBackoffMs);
+    /** Returns the settings for a growing fetch of this size. */
+    FetchSettings grownTo(int bytes) {
+        return new FetchSettings(maxWaitMs, minBytes, bytes, Math.min(bytes, growth.partitionBytes()), maxBackoffMs,
+                growth);
+    }
+
+    int maxBytesOf(FetchLane lane) {
+        return lane == FetchLane.CATCHING_UP ? growth.catchingUpBytes() : maxBytes;
+    }
+
+    /** Returns whether so many bytes of one partition in a response show that it is written to heavily. */
+    boolean isBulk(int partitionBytes) {
+        return partitionBytes >= Math.min(BULK_BYTES, maxPartitionBytes);
     }
 
     /** Returns the backoff after this many consecutive failures, from 1. */

@@ -28,14 +28,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches from one leader for followers of one shard, over one connection and in one session: either for those in sync,
- * or for those that catch up. The package documentation describes the protocol. Owned by the shard; bounded by the
+ * Fetches from one leader for the followers of one shard and one {@link FetchLane}, over one connection and in one
+ * session. The package documentation describes the protocol. Owned by the shard; bounded by the
  * number of partitions.
  */
 final class LeaderFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderFetcher.class);
     private static final short VERSION = ApiKeys.FETCH.latestVersion(false);
-    private static final short NUDGE_VERSION = 0;
+    private static final short PING_VERSION = 0;
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     /** What a fetcher tells those of its shard. */
@@ -43,8 +43,17 @@ final class LeaderFetcher {
         /** Called when the fetcher drops a partition, because it no longer follows this leader. */
         void lost(PartitionKey key);
 
-        /** Called when the fetcher drops a partition, because it has caught up or fallen behind. */
+        /** Called when the fetcher drops a partition, because it belongs in another lane. */
         void changedPace(Partition partition);
+
+        /** Returns the lane in which a partition belongs now. */
+        FetchLane laneOf(PartitionKey key, Partition partition);
+
+        /** Called with the size of a partition's records in a response, before they are appended. */
+        void received(PartitionKey key, int bytes);
+
+        /** Returns the fetcher's part of the memory for growing fetches. */
+        long memoryBytes();
 
         /** Called when nothing is left to fetch. */
         void idle();
@@ -67,8 +76,9 @@ final class LeaderFetcher {
 
     private final ShardFetchers.Context context;
     private final int leader;
-    private final boolean isForInSync;
+    private final FetchLane lane;
     private final FetchSettings settings;
+    private final FetchSizer sizer;
     private final Owner owner;
     private final Map<PartitionKey, Followed> followed = new LinkedHashMap<>();
     private final Set<PartitionKey> ready = new LinkedHashSet<>();
@@ -80,9 +90,6 @@ final class LeaderFetcher {
     private @Nullable RequestLink link;
     private long epochOfLink;
     private int failures;
-
-    /** The size of the records in the last response, in bytes. */
-    private int lastBytes;
     private boolean isBackingOff;
     private boolean isInFlight;
     private boolean hasNudged;
@@ -93,12 +100,12 @@ final class LeaderFetcher {
     /** Whether the leader refuses this broker for lack of a right; logged once, until it no longer does. */
     private boolean isRefused;
 
-    /** @param isForInSync whether to fetch for followers in sync, rather than for those that catch up */
-    LeaderFetcher(ShardFetchers.Context context, int leader, boolean isForInSync, Owner owner) {
+    LeaderFetcher(ShardFetchers.Context context, int leader, FetchLane lane, Owner owner) {
         this.context = context;
         this.leader = leader;
-        this.isForInSync = isForInSync;
-        this.settings = isForInSync ? context.settings() : context.settings().forCatchingUp();
+        this.lane = lane;
+ this.settings = context.settings();
+ this.sizer = new FetchSizer(settings, lane, context.clock());
         this.owner = owner;
     }
 
@@ -180,7 +187,7 @@ final class LeaderFetcher {
     /** Followers rarely have to catch up, so that connection does not stay open. */
     private void rest() {
         owner.idle();
-        if (isForInSync || link == null)
+        if (lane != FetchLane.CATCHING_UP || link == null)
             return;
         link.close();
         disconnected();
@@ -190,6 +197,10 @@ final class LeaderFetcher {
         if (isInFlight) {
             nudge(open);
             return;
+        }
+        if (sizer.isProbeDue()) {
+            Runnable answered = sizer.startProbe();
+            open.send(PING_VERSION, new ApiVersionsRequestData(), _ -> answered.run());
         }
         FetchRequestData request = request();
         if (session.isEmpty()) {
@@ -206,14 +217,13 @@ final class LeaderFetcher {
         if (hasNudged || ready.isEmpty() || !open.canSend())
             return;
         hasNudged = true;
-        open.send(NUDGE_VERSION, new ApiVersionsRequestData(), _ -> {
+        open.send(PING_VERSION, new ApiVersionsRequestData(), _ -> {
             // Only the arrival of the request matters.
         });
     }
 
     private FetchRequestData request() {
-        FetchSettings now = lastBytes < FetchSettings.HIGH_THROUGHPUT_BYTES ? settings
-                : settings.forHighThroughput();
+        FetchSettings now = sizer.next(owner.memoryBytes());
         FetchRequestData request = new FetchRequestData()
                 .setReplicaState(new FetchRequestData.ReplicaState().setReplicaId(context.brokerId())
                         .setReplicaEpoch(epochOfLink))
@@ -255,7 +265,7 @@ final class LeaderFetcher {
             if (each == null)
                 continue;
             FetchPosition next = each.partition.fetching().nextFetch();
-            if (next != null && next.leader() == leader && context.isInSync(each.partition) != isForInSync) {
+            if (next != null && next.leader() == leader && owner.laneOf(key, each.partition) != lane) {
                 changed.add(each);
             } else if (next != null && next.leader() == leader) {
                 long heldBackMs = each.partition.fetching().throttledMs();
@@ -321,7 +331,6 @@ final class LeaderFetcher {
             return;
         }
         session.answered(response.sessionId());
-        lastBytes = 0;
         for (FetchResponseData.FetchableTopicResponse topic : response.responses()) {
             for (FetchResponseData.PartitionData each : topic.partitions()) {
                 Followed entry = followed.get(new PartitionKey(topic.topicId(), each.partitionIndex()));
@@ -337,7 +346,8 @@ final class LeaderFetcher {
         if (position == null)
             return;
         LeaderResponse leaderResponse = answer(data);
-        lastBytes += leaderResponse.records().remaining();
+        sizer.received(leaderResponse.records().remaining());
+        owner.received(entry.key, leaderResponse.records().remaining());
         boolean goOn = entry.partition.fetching().fetched(position, leaderResponse);
         boolean isStuck = goOn
                 && (leaderResponse.records().hasRemaining() || leaderResponse.diverging() != null)
@@ -394,6 +404,16 @@ final class LeaderFetcher {
 
     // ---- the connection
 
+    boolean isConnected() {
+        return link != null && link.isConnected();
+    }
+
+    /** Connects before it has any partitions, so that their writers do not wait for that. */
+    void connectAhead() {
+        if (link == null && !isBackingOff && !isClosed)
+            connect();
+    }
+
     private void connect() {
         Optional<Listener> address = context.addresses().of(leader);
         if (address.isEmpty()) {
@@ -417,7 +437,8 @@ final class LeaderFetcher {
     }
 
     private void notReached(String why) {
-        context.contact().failed(leader, why);
+        if (!isIdle())
+            context.contact().failed(leader, why);
         backOff(++failures);
     }
 
@@ -444,7 +465,6 @@ final class LeaderFetcher {
 
     @Override
     public String toString() {
-        return "the fetcher of %d partitions %s from broker %d".formatted(followed.size(),
-                isForInSync ? "in sync" : "that catch up", leader);
+        return "the fetcher of %d partitions in lane %s from broker %d".formatted(followed.size(), lane, leader);
     }
 }

@@ -1,5 +1,7 @@
 package io.tidemark.broker.follow;
 
+import io.tidemark.common.port.DirectMemory;
+import io.tidemark.common.port.Clock;
 import io.tidemark.broker.net.link.BrokerConnector;
 import io.tidemark.broker.peer.BrokerAddresses;
 import io.tidemark.common.config.NodeConfig;
@@ -14,10 +16,12 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * The fetchers for the followers of one shard. Each broker that leads any of them has one {@link LeaderFetcher} for
- * those in sync, and another one while some catch up. Owned by the shard.
+ * The fetchers for the followers of one shard. Each broker that leads any of them has a {@link LeaderFetcher} for
+ * each {@link FetchLane} that is in use. Owned by the shard.
  */
 public final class ShardFetchers implements FetchSchedule {
+    /** A partition leaves {@link FetchLane#BULK} when it has received only small pieces for this long. */
+    static final long BULK_MS = 5_000;
 
     /**
      * The dependencies that all fetchers of the shard share.
@@ -26,7 +30,7 @@ public final class ShardFetchers implements FetchSchedule {
      * @param brokerEpoch this broker's epoch in the newest metadata image
      * @param contact records which leaders do not answer
      */
-    record Context(Shard shard, int brokerId, LongSupplier brokerEpoch, BrokerAddresses addresses,
+    record Context(Shard shard, Clock clock, int brokerId, LongSupplier brokerEpoch, BrokerAddresses addresses,
             BrokerConnector connector,
             FetchSettings settings, LeaderContact contact) {
         /** Whether this broker is in the ISR of a partition. */
@@ -37,18 +41,21 @@ public final class ShardFetchers implements FetchSchedule {
     }
 
     /** Which partitions a fetcher fetches for. */
-    private record Source(int leader, boolean isForInSync) {}
+    private record Source(int leader, FetchLane lane) {}
 
     private final Context context;
     private final Map<Source, LeaderFetcher> bySource = new HashMap<>();
     private final Map<PartitionKey, LeaderFetcher> byPartition = new HashMap<>();
 
+    /** When each partition that is written to heavily last received a large piece. */
+    private final Map<PartitionKey, Long> lastBulkMs = new HashMap<>();
+
     /** Creates an instance without connections. */
-    public ShardFetchers(EventLoopShard shard, NodeConfig node, LongSupplier brokerEpoch,
+    public ShardFetchers(EventLoopShard shard, Clock clock, NodeConfig node, LongSupplier brokerEpoch,
             BrokerAddresses addresses, BrokerConnector connector, LeaderContact contact) {
-        this(new Context(shard, node.nodeId(), brokerEpoch, addresses,
+        this(new Context(shard, clock, node.nodeId(), brokerEpoch, addresses,
                 connector,
-                FetchSettings.of(node), contact));
+                FetchSettings.of(node, DirectMemory.maxBytes()), contact));
     }
 
     ShardFetchers(Context context) {
@@ -62,32 +69,79 @@ public final class ShardFetchers implements FetchSchedule {
             return;
         PartitionKey key = PartitionKey.of(partition.id());
         LeaderFetcher fetcher = bySource
-                .computeIfAbsent(new Source(next.leader(), context.isInSync(partition)), this::create);
+                .computeIfAbsent(new Source(next.leader(), laneOf(next.leader(), key, partition)), this::create);
         LeaderFetcher before = byPartition.put(key, fetcher);
         if (before != null && before != fetcher)
             before.forget(key);
         fetcher.ready(key, partition);
     }
 
+    private FetchLane laneOf(int leader, PartitionKey key, Partition partition) {
+        if (!context.isInSync(partition))
+            return FetchLane.CATCHING_UP;
+        LeaderFetcher bulk = lastBulkMs.containsKey(key) ? bySource.get(new Source(leader, FetchLane.BULK)) : null;
+        return bulk != null && bulk.isConnected() ? FetchLane.BULK : FetchLane.LIGHT;
+    }
+
     private LeaderFetcher create(Source source) {
-        return new LeaderFetcher(context, source.leader, source.isForInSync, new LeaderFetcher.Owner() {
-            @Override
-            public void lost(PartitionKey key) {
-                byPartition.remove(key);
-            }
+        return new LeaderFetcher(context, source.leader, source.lane, new FetcherOwner(source));
+    }
 
-            @Override
-            public void changedPace(Partition partition) {
-                readyToFetch(partition);
-            }
+    /** Coordinates one fetcher with the others. */
+    private final class FetcherOwner implements LeaderFetcher.Owner {
+        private final Source source;
 
-            @Override
-            public void idle() {
-                LeaderFetcher other = bySource.get(new Source(source.leader, !source.isForInSync));
-                if (other == null || other.isIdle())
-                    context.contact().clear(source.leader);
+        FetcherOwner(Source source) {
+            this.source = source;
+        }
+
+        @Override
+        public void lost(PartitionKey key) {
+            byPartition.remove(key);
+            lastBulkMs.remove(key);
+        }
+
+        @Override
+        public void changedPace(Partition partition) {
+            readyToFetch(partition);
+        }
+
+        @Override
+        public FetchLane laneOf(PartitionKey key, Partition partition) {
+            return ShardFetchers.this.laneOf(source.leader, key, partition);
+        }
+
+        @Override
+        public void received(PartitionKey key, int bytes) {
+            if (bytes == 0 || source.lane == FetchLane.CATCHING_UP)
+                return;
+            if (context.settings().isBulk(bytes)) {
+                lastBulkMs.put(key, context.clock().monotonicMs());
+                bySource.computeIfAbsent(new Source(source.leader, FetchLane.BULK), ShardFetchers.this::create)
+                        .connectAhead();
+            } else if (lastBulkMs.get(key) instanceof Long atMs && context.clock().monotonicMs() - atMs > BULK_MS)
+                lastBulkMs.remove(key);
+        }
+
+        @Override
+        public long memoryBytes() {
+            if (source.lane.weight() == 0)
+                return 0;
+            int weights = 0;
+            for (Map.Entry<Source, LeaderFetcher> each : bySource.entrySet())
+                weights += each.getValue().isIdle() ? 0 : each.getKey().lane.weight();
+            return context.settings().growth().shardBytes() / Math.max(1, weights) * source.lane.weight();
+        }
+
+        @Override
+        public void idle() {
+            for (FetchLane lane : FetchLane.values()) {
+                LeaderFetcher other = bySource.get(new Source(source.leader, lane));
+                if (other != null && !other.isIdle())
+                    return;
             }
-        });
+            context.contact().clear(source.leader);
+        }
     }
 
     /** Closes all connections and stops fetching. */

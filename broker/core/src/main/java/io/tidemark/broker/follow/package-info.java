@@ -8,9 +8,9 @@
  *                               after which the partition is ready again
  * </pre>
  *
- * <p><b>Two sessions.</b> Writers wait for the followers in the ISR, and nobody for those that copy a log or return after
- * a crash. So each shard has one session with a leader for the former, and another one, with small responses, while there
- * are any of the latter.
+ * <p><b>Lanes.</b> A shard has up to three sessions with a leader ({@link io.tidemark.broker.follow.FetchLane}): for
+ * followers in the ISR, for those of them that are written to heavily, and for those that copy a log or return after a
+ * crash. The fetches of the last two grow with the round-trip time ({@link io.tidemark.broker.follow.FetchSizer}).
  *
  * <p><b>One request in flight.</b> A fetcher has one Fetch in flight, which the leader answers when there are new
  * records. If a partition has a new position in the meantime (after a new assignment or a finished flush), the

@@ -48,9 +48,9 @@ class LeaderFetcherTest {
     private final SimulatedShard shard = process.shard("shard");
     private final SimulatedDisk disk = new SimulatedDisk(1);
     private final LeaderContact contact = new LeaderContact(scheduler.clock());
-    private final ShardFetchers fetchers = new ShardFetchers(new ShardFetchers.Context(shard, SELF, () -> 10,
+    private final ShardFetchers fetchers = new ShardFetchers(new ShardFetchers.Context(shard, scheduler.clock(), SELF, () -> 10,
             this::addressOf, (_, _, _, listener) -> connected(listener),
-            new FetchSettings(MAX_WAIT_MS, 1, MAX_BYTES, MAX_BYTES, 1_000), contact));
+            new FetchSettings(MAX_WAIT_MS, 1, MAX_BYTES, MAX_BYTES, 1_000, new FetchSettings.GrowthLimits(MAX_BYTES, MAX_BYTES, MAX_BYTES)), contact));
     private final FailingFaultHandler faults = new FailingFaultHandler();
     private final LogStore store = SimulatedReplicas.store(SELF, disk, scheduler.clock(),
             new SeededRandomness(1),

@@ -1,5 +1,6 @@
 package io.tidemark.broker.follow;
 
+import io.tidemark.common.port.Clock;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.broker.peer.BrokerAddresses;
@@ -18,12 +19,12 @@ public final class SimulatedFetchers {
      * @param maxBytes the maximum size of one response, and of one partition in it
      * @param connector opens a connection to the broker on a host
      */
-    public static ShardFetchers of(Shard shard, int brokerId, LongSupplier brokerEpoch,
+    public static ShardFetchers of(Shard shard, Clock clock, int brokerId, LongSupplier brokerEpoch,
             BrokerAddresses addresses, int maxWaitMs, int maxBytes,
             BiFunction<String, BrokerLink.Listener, RequestLink> connector) {
-        return new ShardFetchers(new ShardFetchers.Context(shard, brokerId, brokerEpoch, addresses,
+        return new ShardFetchers(new ShardFetchers.Context(shard, clock, brokerId, brokerEpoch, addresses,
                 (_, host, _, listener) -> connector.apply(host, listener),
-                new FetchSettings(maxWaitMs, 1, maxBytes, maxBytes, 200),
+                new FetchSettings(maxWaitMs, 1, maxBytes, maxBytes, 200, new FetchSettings.GrowthLimits(maxBytes, maxBytes, maxBytes)),
                 new LeaderContact(new SimulatedClock())));
     }
 }

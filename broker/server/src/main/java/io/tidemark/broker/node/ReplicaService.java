@@ -85,7 +85,7 @@ final class ReplicaService implements BrokerService {
                 environment.randomness(), environment.faults());
         leaderContact = new LeaderContact(context.environment().clock());
         fetchers = context.shards().all().stream()
-                .map(shard -> new ShardFetchers(shard, context.config(), context.images()::ownBrokerEpoch,
+                .map(shard -> new ShardFetchers(shard, environment.clock(), context.config(), context.images()::ownBrokerEpoch,
                         context::address, context.connector(shard), leaderContact))
                 .toList();
         repairCalls = context.shards().all().stream().map(this::connect).toList();

@@ -157,7 +157,7 @@ public final class ClusterBroker {
         }
 
         private ShardFetchers fetchers(SimulatedShard shard) {
-            return SimulatedFetchers.of(shard, id, images::ownBrokerEpoch, this::address, FETCH_WAIT_MS,
+            return SimulatedFetchers.of(shard, world.scheduler.clock(), id, images::ownBrokerEpoch, this::address, FETCH_WAIT_MS,
                     2_000 + random.nextInt(6_000), (name, listener) -> new SimulatedLink(host, shard,
                             world.network.host(name), SimulatedLink.PORT, listener));
         }

@@ -1,0 +1,22 @@
+package io.tidemark.broker.follow;
+
+/** The kinds of followers that get a connection of their own, so that no acknowledgement waits behind others' megabytes. */
+enum FetchLane {
+    /** Followers in the ISR. Their fetches have the configured sizes. */
+    LIGHT(0),
+    /** Followers in the ISR that receive large pieces. Their fetches grow to fill the link. */
+    BULK(1),
+    /** Followers outside the ISR. Their fetches grow to twice that size, so that they gain on the writers. */
+    CATCHING_UP(2);
+
+    private final int weight;
+
+    FetchLane(int weight) {
+        this.weight = weight;
+    }
+
+    /** The relative size of its growing fetches. */
+    int weight() {
+        return weight;
+    }
+}
